@@ -177,7 +177,7 @@ dependencies:
 
 # Without one of these its tests are skipped, and say so.
 test-dependencies:
-	@for need in redis-server:redis-server kubectl:kubernetes-client gnuplot:gnuplot-nox chromium:chromium; do \
+	@for need in redis-server:redis-server kubectl:kubernetes-client gnuplot:gnuplot-nox chromium:chromium mandoc:mandoc; do \
 		command -v $${need%:*} >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=$${need#*:} || \
 		echo "tests that need $${need%:*} are skipped" >&2; \
 	done

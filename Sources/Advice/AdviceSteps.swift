@@ -5,9 +5,12 @@ package import SystemModel
 /// What is advised, one thing after the other: each is tried again on the model in which those before it are done, and
 /// left out where it gains nothing there.
 package struct AdviceSteps: Sendable {
-    package private(set) var all: [Proposal] = []
-    /// What is worse with each, once those before it are done.
-    package private(set) var prices: [Measure?] = []
+    /// Each as it was judged once those before it are done.
+    package private(set) var inTurn: [JudgedProposal] = []
+
+    package var all: [Proposal] { inTurn.map(\.proposal) }
+    /// The gravest price of each.
+    package var prices: [Measure?] { inTurn.map(\.prices.first) }
 
     init() {}
 
@@ -15,11 +18,11 @@ package struct AdviceSteps: Sendable {
     init(_ judged: inout [JudgedProposal], _ plan: AdvicePlan, _ effort: Effort) {
         guard let first = judged.firstIndex(where: \.isAdvised) else { return }
         judged[first].step = 1
-        all = [judged[first].proposal]
-        prices = [judged[first].prices.first]
+        inTurn = [judged[first]]
         let later = judged.indices.filter { $0 > first && judged[$0].isAdvised }
         let most = SampleSize(plan.model).steps
-        guard most > 1, !later.isEmpty, all[0].insteadOf == nil, var figures = CaseFigures(all[0].model, effort)
+        guard most > 1, !later.isEmpty, all[0].insteadOf == nil,
+            var figures = judged[first].figures ?? CaseFigures(all[0].model, effort)
         else { return }
         for index in later where all.count < most {
             let wanted = judged[index].proposal
@@ -28,12 +31,14 @@ package struct AdviceSteps: Sendable {
                 wanted.kind == .nodeTimeout
                 ? wanted.onTop(of: figures.model)
                 : plan.after(all[all.count - 1]).proposals.first { $0.kind == wanted.kind }
-            guard let again, again.insteadOf == nil,
-                let next = Judge(before: figures, effort: effort).figures(again), next.judged.isAdvised
+            // A timeout's false failovers stay its price, or its gain.
+            let judge = Judge(
+                before: figures, effort: effort, known: judged[index].measures.filter { $0.restsOn != nil })
+            guard let again, again.insteadOf == nil, let next = judge.figures(again), next.judged.isAdvised
             else { continue }
-            all.append(again)
-            prices.append(next.judged.prices.first)
-            judged[index].step = all.count
+            inTurn.append(next.judged)
+            judged[index].step = inTurn.count
+            inTurn[inTurn.count - 1].step = inTurn.count
             figures = next.after
         }
     }

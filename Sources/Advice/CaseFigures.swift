@@ -72,9 +72,10 @@ struct CaseFigures {
         return true
     }
 
-    /// Of many workers the first: what holds of these holds of the others.
+    /// A sample of many workers: the first ones, and the last, which is the new one where a change adds one.
     private static func drained(_ faults: StandardFaults) -> [String] {
-        Array(faults.occupied.prefix(SampleSize(faults.model).drains))
+        let (all, most) = (faults.occupied, SampleSize(faults.model).drains)
+        return all.count > most ? all.prefix(most - 1) + all.suffix(1) : all
     }
 }
 

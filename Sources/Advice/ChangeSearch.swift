@@ -29,7 +29,7 @@ package struct ChangeSearch {
     }
 
     /// What there is to be better: the worst that is wrong.
-    private enum Figure: CaseIterable {
+    private enum Goal: CaseIterable {
         case well, whole, outage
 
         func measure(_ before: [End], _ after: [End]) -> Measure? {
@@ -73,10 +73,17 @@ package struct ChangeSearch {
     /// Replications that all changes together may take.
     private let budget: Int
     private let reader: ChangeReader?
+    private var homes: [ServerHome]?
 
-    /// - Parameter before: the forecast's replications, in order.
-    package init(_ model: SystemModel, _ scenario: Scenario, before: [End], reader: ChangeReader? = nil) {
+    /// - Parameters:
+    ///   - before: the forecast's replications, in order.
+    ///   - homes: where the servers keep nodes.conf; without them a claim is proposed, but not written into files.
+    package init(
+        _ model: SystemModel, _ scenario: Scenario, before: [End], homes: [ServerHome]? = nil,
+        reader: ChangeReader? = nil
+    ) {
         self.model = model
+        self.homes = homes
         self.reader = reader
         self.scenario = scenario
         self.before = before
@@ -99,25 +106,25 @@ package struct ChangeSearch {
 
     /// Nil where nothing helps beyond chance, and where the replications are too few to tell.
     package func best(_ effort: Effort) -> BestChange? {
-        guard budget >= ChangeSearch.least, let figure else { return nil }
-        let candidates = Array(proposals(for: figure).prefix(budget / ChangeSearch.least))
+        guard budget >= ChangeSearch.least, let goal else { return nil }
+        let candidates = Array(proposals(for: goal).prefix(budget / ChangeSearch.least))
         guard !candidates.isEmpty else { return nil }
         let each = min(ChangeSearch.most, budget / candidates.count)
         let tried = effort.untilStopped(candidates) { proposal -> TriedChange? in
             guard let outcomes = effort.outcomes(proposal.model, scenario, count: each) else { return nil }
-            return TriedChange(proposal: proposal, change: change(proposal, figure, outcomes.map(End.init)))
+            return TriedChange(proposal: proposal, change: change(proposal, goal, outcomes.map(End.init)))
         }
         return TriedChange.best(of: tried, for: model, reader, effort)
     }
 
     /// Nil where it makes the figure better by losing something else.
-    private func change(_ proposal: Proposal, _ figure: Figure, _ after: [End]) -> BestChange? {
-        let isHarmful = Figure.allCases.prefix { $0 != figure }.contains {
+    private func change(_ proposal: Proposal, _ goal: Goal, _ after: [End]) -> BestChange? {
+        let isHarmful = Goal.allCases.prefix { $0 != goal }.contains {
             $0.measure(before, after)?.effect == .worse
         }
-        guard !isHarmful, let measure = figure.measure(before, after) else { return nil }
+        guard !isHarmful, let measure = goal.measure(before, after) else { return nil }
         var change = BestChange(title: proposal.title, measure: measure, apply: proposal.apply)
-        // `advise` knows the directory of the files that a claim is for.
+        // Its many steps are left to `advise`.
         if proposal.kind == .ownClaims {
             change = BestChange(title: proposal.title, measure: measure)
         } else if [.handOver, .dataBeforeNext, .spareWorker].contains(proposal.kind) {
@@ -136,7 +143,7 @@ package struct ChangeSearch {
             model: model, scenario: scenario, names: names, replication: order[order.count / 2], outage: outage)
     }
 
-    private var figure: Figure? {
+    private var goal: Goal? {
         if before.contains(where: { !$0.isWell }) { return .well }
         if before.contains(where: { !$0.isWhole }) { return .whole }
         guard let outage = Durations(before.map(\.outage)) else { return nil }
@@ -146,14 +153,13 @@ package struct ChangeSearch {
     // MARK: What could help
 
     /// Those that fit the scenario, the likeliest help first.
-    private func proposals(for figure: Figure) -> [Proposal] {
+    private func proposals(for goal: Goal) -> [Proposal] {
         let actions = scenario.timeline.map(\.action)
-        let isPolite = actions.contains(where: \.isPolite)
+        let runsHooks = actions.contains { $0.impact == .gracefulStop }
         let isRollout = actions.contains { if case .rollingRestart = $0 { true } else { false } }
-        let drained = actions.flatMap { if case .drain(let target) = $0 { target.machines } else { [String]() } }
-        let homes = StandardFaults(model).deployment?.roster.sets.map { _ in ServerHome(directory: "/data", volume: nil)
-        }
-        let all = Proposals(model, SafetyTable(model), homes: homes ?? [], reader: reader)
+        let drained = actions.flatMap(\.drainedMachines)
+        let usual = StandardFaults(model).deployment?.files.map { ServerHome(directory: $0.directory, volume: nil) }
+        let all = Proposals(model, SafetyTable(model), homes: homes ?? usual ?? [], reader: reader)
         let first: [Proposal.Kind] = [
             .connection, .lazyFlush, .handOver, .dataBeforeNext, .ownClaims, .spareWorker,
         ]
@@ -161,7 +167,7 @@ package struct ChangeSearch {
             guard proposal.insteadOf == nil else { return false }
             switch proposal.kind {
             case .connection, .ownClaims, .lazyFlush: return true
-            case .handOver: return isPolite
+            case .handOver: return runsHooks
             case .dataBeforeNext: return isRollout
             // Pods of a dead worker stay with it, however many others there are.
             case .spareWorker: return false
@@ -170,19 +176,17 @@ package struct ChangeSearch {
             // Who is where decides whether a fault is survived.
             // A machine that isn't there yet would be the only one that keeps its power.
             case .anotherWorker, .anotherWorkerThenReplicas:
-                return !hitsEveryMachine && isQuicklyArranged && figure == .well
-            default: return isQuicklyArranged && figure == .well
+                return !hitsEveryMachine && isQuicklyArranged && goal == .well
+            default: return isQuicklyArranged && goal == .well
             }
         }
-        let spare = figure == .outage ? nil : drained.first.flatMap(all.spareWorker)
+        let spare = goal == .outage ? nil : drained.first.flatMap(all.spareWorker)
         let leading = fitting.filter { first.contains($0.kind) }
         return leading + [spare].compactMap(\.self) + fitting.filter { !first.contains($0.kind) }
     }
 
     private var hitsEveryMachine: Bool {
-        let hit = scenario.timeline.flatMap { step in
-            if case .crashNode(let target, _) = step.action { target.machines } else { [String]() }
-        }
+        let hit = scenario.timeline.map(\.action).filter { $0.impact == .poweredOff }.flatMap(\.machines)
         return Set(hit).isSuperset(of: StandardFaults(model).machines)
     }
 
@@ -190,16 +194,5 @@ package struct ChangeSearch {
     private var isQuicklyArranged: Bool {
         guard let deployment = StandardFaults(model).deployment else { return true }
         return deployment.placement != nil || model.shape.nodes <= 12
-    }
-}
-
-extension Action {
-    /// Pods are told to go, and have the time that their hooks take.
-    fileprivate var isPolite: Bool {
-        switch self {
-        case .deletePod(_, let grace): grace != 0
-        case .rollingRestart, .drain: true
-        default: false
-        }
     }
 }

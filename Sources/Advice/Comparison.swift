@@ -94,12 +94,12 @@ struct Comparison {
         }
         // A worker that comes with the change had nothing that could keep a drain from its end.
         let fresh = then.filter { row in row.end != .done && !now.contains { $0.work.work == row.work.work } }.map {
-            share("a \($0.work.work.name) is ever done", Estimate(exactly: 1), $0.done.estimate)
+            share(Measure.drainEnds($0.work.work.name), Estimate(exactly: 1), $0.done.estimate)
         }
         // A drain that is never done costs no outage, and is no better for it.
         let open =
             pairs.filter { $0.now.end != .done || $0.then.end != .done }.map { pair in
-                share("a \(pair.now.work.work.name) is ever done", pair.now.done.estimate, pair.then.done.estimate)
+                share(Measure.drainEnds(pair.now.work.work.name), pair.now.done.estimate, pair.then.done.estimate)
             } + fresh
         // Where another set of drains ends their worst ones are not of the same workers.
         guard !pairs.contains(where: { ($0.now.end == .done) != ($0.then.end == .done) }) else { return open }

@@ -51,7 +51,7 @@ struct EndStateReader: Sendable {
                 let isBack = step.action.duration.map { step.at + $0 < scenario.horizon } ?? false
                 if !isBack { lost += step.action.machines }
             }
-            if case .drain = step.action { drained += step.action.machines }
+            drained += step.action.drainedMachines
             if case .uncordon = step.action { drained.removeAll(where: step.action.machines.contains) }
         }
         (self.lost, self.drained) = (lost, drained)
@@ -76,7 +76,7 @@ struct EndStateReader: Sendable {
 
     private func state(_ simulation: ClusterSimulation, _ outcome: Outcome) -> String? {
         if let defect = model.defect, defect.separatesServers {
-            return "The cluster never comes into being: \(defect.rawValue)."
+            return "The cluster never forms: \(defect.rawValue)."
         }
         let alive = Set(simulation.endpoints)
         let shards = simulation.slotPieces.enumerated().map { part, piece in
@@ -94,7 +94,8 @@ struct EndStateReader: Sendable {
                 return sentence(gone: gone, of: shards, areOthersDown: unserved.count > gone.count, simulation, alive)
             }
             let slots =
-                unserved.isEmpty ? "The cluster is not well" : "\(Shard.spoken(unserved, of: shards)) take no writes"
+                unserved.isEmpty
+                ? "The cluster has not recovered" : "\(Shard.spoken(unserved, of: shards)) take no writes"
             return "\(slots) at the end: \(outcome.obstacle.rawValue)."
         }
         let waiting = (0..<model.shape.nodes).filter { !alive.contains($0) }
@@ -120,7 +121,8 @@ struct EndStateReader: Sendable {
                     + "REPLICATE on \(replica), with the id of \(source)'s master, ends that."
             }
         }
-        return outcome.missing.contains(.drain) ? "The drain is not done: a disruption budget refuses." : nil
+        return outcome.missing.contains(.drain)
+            ? "kubectl drain hangs: the PodDisruptionBudget blocks an eviction." : nil
     }
 
     /// Slots that have always moved together.
@@ -175,7 +177,7 @@ struct EndStateReader: Sendable {
                 + "\(EndStateReader.list(Array(replicas))) were \(together(machines, servers.count))"
         let until = [homecoming(of: shards, simulation), rescue(of: shards[0], simulation, alive)].compactMap(\.self)
         let ends = until.isEmpty ? "" : " until \(EndStateReader.list(until, "or"))"
-        let more = Set(shards.map(\.owner)).count > 1 ? " The other shards of these slots fare likewise." : ""
+        let more = Set(shards.map(\.owner)).count > 1 ? " The same holds for the other shards of these slots." : ""
         let rest =
             areOthersDown && model.conf.requireFullCoverage
             ? " All other slots refuse writes too (cluster-require-full-coverage)." : ""
@@ -270,7 +272,7 @@ struct EndStateReader: Sendable {
         }
         let starved = take(where: simulation.isKilledWhenLoaded)
         if !starved.isEmpty {
-            sentences.append("\(who(starved, "is", "are")) killed for want of memory whenever the data are loaded")
+            sentences.append("\(who(starved, "is", "are")) OOM-killed each time the data is loaded")
         }
         let pending = take(where: simulation.isPending)
         if let deployment = faults.deployment, !pending.isEmpty {

@@ -1,5 +1,6 @@
 import ClusterModel
 package import DiscreteEvent
+import Quantities
 import RedisCluster
 package import Statistics
 package import SystemModel
@@ -109,8 +110,9 @@ package struct FalseFailovers: Sendable {
         var promoted: [(mechanism: Mechanism, strata: [Share])] = []
         for mechanism in mechanisms(model) {
             var strata: [Share] = []
+            var open = Array(repeating: Array(0..<perLength(effort.replications)), count: lengths)
             for index in edges.indices {
-                guard let share = promotion(model, mechanism, stratum: index, effort) else { return nil }
+                guard let share = promotion(model, mechanism, stratum: index, &open, effort) else { return nil }
                 strata.append(share)
             }
             promoted.append((mechanism, strata))
@@ -130,8 +132,10 @@ package struct FalseFailovers: Sendable {
         return (low, stratum + 1 < edges.count ? edges[stratum + 1] : low + 1)
     }
 
+    /// - Parameter open: for each of the lengths, the replications that are still simulated. One whose replica was
+    ///   promoted while a shorter disturbance lasted takes the same course in every longer one.
     private static func promotion(
-        _ model: SystemModel, _ mechanism: Mechanism, stratum: Int, _ effort: Effort
+        _ model: SystemModel, _ mechanism: Mechanism, stratum: Int, _ open: inout [[Int]], _ effort: Effort
     ) -> Share? {
         let (low, high) = bounds(stratum)
         let faults = StandardFaults(model)
@@ -148,8 +152,11 @@ package struct FalseFailovers: Sendable {
             }
             let horizon = length + (3 * model.conf.nodeTimeout + 5000) * 1_000_000
             let scenario = faults.scenario("disturbance", action, horizon: horizon)
-            guard let outcomes = effort.outcomes(model, scenario, count: perLength) else { return nil }
-            promoted += outcomes.count(where: \.promoted)
+            let outcomes =
+                open[number].isEmpty ? [] : effort.map(model, scenario, numbers: open[number]) { $0.replicate($1) }
+            guard let outcomes else { return nil }
+            promoted += perLength - outcomes.count { !$0.promoted }
+            open[number] = zip(open[number], outcomes).filter { !(0..<length).contains($1[.promoted]) }.map(\.0)
         }
         return Share(promoted, of: lengths * perLength)
     }

@@ -94,12 +94,12 @@ package struct InterventionSearch {
     private var uncordon: Candidate? {
         var drained: [String] = []
         for step in scenario.timeline {
-            if case .drain(let target) = step.action { drained += target.machines }
+            drained += step.action.drainedMachines
             if case .uncordon(let target) = step.action { drained.removeAll(where: target.machines.contains) }
         }
         guard !drained.isEmpty else { return nil }
         return Candidate(
-            title: "Let \(EndStateReader.list(drained)) take pods again",
+            title: "Uncordon \(EndStateReader.list(drained))",
             actions: [.uncordon(.union(drained.map { .node($0) }))],
             commands: ["kubectl uncordon \(drained.map(Phrase.shellQuoted).joined(separator: " "))"], risk: nil,
             setting: "scenario.uncordon")
@@ -115,9 +115,9 @@ package struct InterventionSearch {
         let first = faults.name(of: 0)
         let address = "\"$(\(shell.kubectl("get pod", "\(Phrase.shellQuoted(first)) -o jsonpath='{.status.podIP}'")))\""
         return Candidate(
-            title: "Let the servers meet at their new addresses",
+            title: "Run CLUSTER MEET with the new addresses",
             actions: [.meet(.union(others.map { .process($0) }), with: .process(0))],
-            commands: others.map { shell.redis($0, "CLUSTER MEET \(address) \(model.conf.port)") }, risk: nil)
+            commands: others.map { shell.redis($0, "CLUSTER MEET \(address) \(model.clientPort)") }, risk: nil)
     }
 
     /// Machines that don't come back.
@@ -140,8 +140,8 @@ package struct InterventionSearch {
             actions: lost.map { .deletePod(.node($0), graceSeconds: 0) },
             commands: [shell.kubectl("delete pod", "\(names) --force --grace-period=0")],
             risk:
-                "Only once \(places) \(lost.count == 1 ? "is" : "are") off for sure: else two servers write to the "
-                + "same files.",
+                "Risk: be sure that \(places) \(lost.count == 1 ? "is" : "are") really off, or two servers "
+                + "write to the same files.",
             setting: "scenario.force")
     }
 
@@ -162,6 +162,6 @@ package struct InterventionSearch {
             commands: (model.roles.source == .assumed
                 ? ["# roles are assumed: see CLUSTER NODES first, each must have followed a master that is lost"] : [])
                 + successors.map { shell.redis($0, "CLUSTER FAILOVER TAKEOVER") },
-            risk: "Only once the old masters are off for sure: else both take writes for the same slots.")
+            risk: "Risk: be sure that the old masters are really off, or two masters take writes for the same slots.")
     }
 }

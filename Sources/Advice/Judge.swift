@@ -14,6 +14,8 @@ package struct JudgedProposal: Sendable {
     package var problems: [String] = []
     /// Its turn among those that hold when they are done one after the other, from 1; nil where others do its work.
     package var step: Int?
+    /// All answers of the changed model, where all were asked.
+    var figures: CaseFigures?
 
     package enum Verdict: String, Sendable {
         case helps
@@ -43,7 +45,8 @@ package struct JudgedProposal: Sendable {
     package var prices: [Measure] {
         let worse = measures.filter { $0.effect == .worse }
         // What does not happen any more weighs more than what takes longer.
-        return worse.filter(\.isVital) + worse.filter { !$0.isVital && $0.unit == .share }
+        return Measure.drains(hanging: worse) + worse.filter(\.isVital)
+            + worse.filter { !$0.isVital && $0.unit == .share }
             + worse.filter { !$0.isVital && $0.unit != .share }
     }
 }
@@ -68,6 +71,8 @@ struct Judge {
     let before: CaseFigures
     let effort: Effort
     var reader: ChangeReader?
+    /// Measured elsewhere, and weighed with the rest.
+    var known: [Measure] = []
 
     private var model: SystemModel { before.model }
 
@@ -78,7 +83,7 @@ struct Judge {
     func judgeAll(_ proposal: Proposal) -> JudgedProposal? {
         guard let after = CaseFigures(proposal.model, asking: before.questions, effort) else { return nil }
         var judged = judged(proposal, after, [])
-        if !proposal.files.isEmpty { judged.problems = reader?(proposal.files)?.problems ?? [] }
+        if !proposal.files.isEmpty { judged.problems = reader?(proposal.files)?.problems() ?? [] }
         return judged
     }
 
@@ -99,14 +104,15 @@ struct Judge {
         // It must harm nothing that it is not meant for.
         guard after.ask(before.questions, effort) else { return nil }
         judged = self.judged(proposal, after, special)
-        if !proposal.files.isEmpty { judged.problems = reader?(proposal.files)?.problems ?? [] }
+        judged.figures = after
+        if !proposal.files.isEmpty { judged.problems = reader?(proposal.files)?.problems() ?? [] }
         return (judged, after)
     }
 
     private func judged(_ proposal: Proposal, _ after: CaseFigures, _ special: [Measure]) -> JudgedProposal {
         let losses = after.losses ?? before.losses
         return JudgedProposal(
-            proposal: proposal, measures: Comparison(before: before, after: after).measures + special,
+            proposal: proposal, measures: Comparison(before: before, after: after).measures + special + known,
             losses: losses ?? MachineLosses(SafetyTable(proposal.model), []))
     }
 

@@ -11,13 +11,13 @@ package final class LastLooks: Sendable {
     private let reader: EndStateReader
     private let scenario: Scenario
     private let machines: Int
-    private let notes = Mutex(Notes())
+    private let observations = Mutex(Observations())
 
     /// So many first replications are noted.
     private static let most = 200
 
     /// By replication.
-    private struct Notes {
+    private struct Observations {
         var ends: [Int: End] = [:]
         /// What is wrong at the end of the first ones that end with something wrong.
         var remains: [Int: String?] = [:]
@@ -45,19 +45,19 @@ package final class LastLooks: Sendable {
             let end = End(
                 seen: Endings.Seen(simulation, machines: machines),
                 unserved: ExampleCase.unserved(simulation, outcome), restartsEnded: simulation.restartsEnded)
-            notes.withLock { $0.ends[index] = end }
+            observations.withLock { $0.ends[index] = end }
         }
         guard !outcome.recovered || !outcome.missing.isEmpty else { return }
         // Later ones may be noted already: of the first ones none is left out for that.
-        let before = notes.withLock { $0.remains.keys.count { $0 < index } }
+        let before = observations.withLock { $0.remains.keys.count { $0 < index } }
         guard before < EndState.looks else { return }
         let sentence = reader.sentence(simulation, outcome)
-        notes.withLock { $0.remains[index] = sentence }
+        observations.withLock { $0.remains[index] = sentence }
     }
 
     /// Nil where nothing is wrong at the end.
     package var remains: EndState? {
-        let found = notes.withLock { $0.remains }
+        let found = observations.withLock { $0.remains }
         return EndState(found.sorted { $0.key < $1.key }.prefix(EndState.looks).map(\.value))
     }
 
@@ -68,8 +68,8 @@ package final class LastLooks: Sendable {
 
     /// Nil where it was not noted.
     package func unserved(in replication: Int) -> [Range<Int64>]? {
-        notes.withLock { $0.ends[replication]?.unserved }
+        observations.withLock { $0.ends[replication]?.unserved }
     }
 
-    private var ends: [End] { notes.withLock { $0.ends }.sorted { $0.key < $1.key }.map(\.value) }
+    private var ends: [End] { observations.withLock { $0.ends }.sorted { $0.key < $1.key }.map(\.value) }
 }

@@ -190,7 +190,7 @@ package struct MaintenanceStudy: Sendable {
         let reader = EndStateReader(model, scenario)
         return effort.map(model, scenario, numbers: numbers) { simulation, index in
             simulation.recorder.keepsServing = true
-            var watch = WorkWatch(goal)
+            var watch = WorkWatch(goal, settling: model)
             let outcome = simulation.replicate(index, observedBy: &watch, from: -1)
             let changes = simulation.recorder.servingChanges
             var caused = [Double](repeating: 0, count: simulation.processCount)
@@ -200,7 +200,8 @@ package struct MaintenanceStudy: Sendable {
             return Course(
                 outcome: outcome, byPod: charges(changes, pods: simulation.processCount, until: horizon),
                 caused: caused, isDone: goal.isReached(outcome, simulation), doneAt: watch.doneAt,
-                isOver: watch.doneAt.map { $0 + settling <= horizon } ?? (horizon - watch.changedAt >= patience),
+                isOver: watch.doneAt.map { watch.hasSeenEnough || $0 + settling <= horizon }
+                    ?? (horizon - watch.changedAt >= patience),
                 remains: index < EndState.looks ? reader.sentence(simulation, outcome) : nil)
         }
     }

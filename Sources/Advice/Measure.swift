@@ -1,4 +1,5 @@
 package import Statistics
+import Wording
 
 /// One figure before and after a change.
 package struct Measure: Sendable {
@@ -55,6 +56,24 @@ package struct Measure: Sendable {
     }
 
     package enum Effect: String, Sendable { case better, worse, none }
+}
+
+extension Measure {
+    static func drainEnds(_ work: String) -> String { "a \(work) is ever done" }
+
+    /// One price for all drains that would hang, where there are several: a headline has room for one.
+    static func drains(hanging worse: [Measure]) -> [Measure] {
+        let (start, end) = ("a drain of ", " is ever done")
+        let drains = worse.filter { $0.name.hasPrefix(start) && $0.name.hasSuffix(end) }
+        guard drains.count > 1, let worst = drains.min(by: { $0.after.value < $1.after.value }) else { return [] }
+        let workers = drains.map { String($0.name.dropFirst(start.count).dropLast(end.count)) }
+        let which = workers.count > 4 ? "any of \(workers.count) workers" : Phrase.list(workers, "or")
+        return [
+            Measure(
+                name: drainEnds("drain of \(which)"), unit: .share, isBetterWhenSmaller: false, isVital: true,
+                before: worst.before, after: worst.after)
+        ]
+    }
 }
 
 extension Estimate {

@@ -47,7 +47,7 @@ struct PodTurn: Sendable {
             let tries = Double(probe.successThreshold) * Double(probe.periodSeconds)
             time += (Double(probe.initialDelaySeconds) + tries) * second
         }
-        if deployment.version != .v117 { time += Double(set.minReadySeconds) * second }
+        if deployment.knowsMinReadySeconds { time += Double(set.minReadySeconds) * second }
         return bounded(time)
     }
 }

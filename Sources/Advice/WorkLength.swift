@@ -9,15 +9,15 @@ package struct WorkLength: Sendable {
     /// worker is empty; ns.
     package let length: Durations
 
-    /// Replications that are looked at: lengths hardly differ.
-    private static let looks = 40
+    /// A tenth of the replications is simulated again for it, within these bounds.
+    private static let looks = 12...40
 
     /// Nil where a scenario has no such work, or somebody stopped it.
     ///
-    /// - Parameter most: replications at most.
+    /// - Parameter most: the forecast's replications.
     package init?(_ model: SystemModel, _ scenario: Scenario, most: Int, _ effort: Effort) {
         guard let (goal, start) = WorkLength.goal(model, scenario), !goal.isNobodyReplaced else { return nil }
-        let count = max(1, min(most, WorkLength.looks))
+        let count = min(most, max(Self.looks.lowerBound, min(most / 10, Self.looks.upperBound)))
         let found = effort.map(model, scenario, count: count) { simulation, index -> Double in
             var watch = WorkWatch(goal)
             _ = simulation.replicate(index, observedBy: &watch, from: start - 1)

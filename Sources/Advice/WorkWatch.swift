@@ -1,4 +1,5 @@
 import ClusterModel
+import SystemModel
 
 /// When a rolling restart or a drain is over, as somebody sees who looks at the pods once a second.
 struct WorkWatch: WorldObserver {
@@ -15,6 +16,11 @@ struct WorkWatch: WorldObserver {
     /// When a pod or its server was last seen to be otherwise than before, ns.
     private(set) var changedAt: Int64 = 0
 
+    private(set) var hasSeenEnough = false
+    /// How long all must be well and unchanged after the work, ns; nil stops at its end.
+    private let calm: Int64?
+    private var healthySince: Int64?
+
     private struct Sight: Equatable {
         var life: UInt32
         var machine: Int
@@ -22,7 +28,13 @@ struct WorkWatch: WorldObserver {
         var removals: Int32
     }
 
-    init(_ goal: MaintenanceGoal) { self.goal = goal }
+    /// Watches until the work is done.
+    init(_ goal: MaintenanceGoal) { (self.goal, calm) = (goal, nil) }
+
+    /// Watches until the cluster has been healthy after the work for longer than any FAIL flag or election lasts.
+    init(_ goal: MaintenanceGoal, settling model: SystemModel) {
+        (self.goal, calm) = (goal, StandardFaults(model).horizon / 2)
+    }
 
     mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64? {
         var sights = (0..<world.processCount).map { p in
@@ -39,6 +51,7 @@ struct WorkWatch: WorldObserver {
         if sights != seen {
             seen = sights
             changedAt = time
+            healthySince = nil
         }
         // kubectl drain returns when the evicted pods are gone with their objects (kubectl/pkg/drain, waitForDelete); a
         // restart is over when whoever was replaced is Ready again.
@@ -47,9 +60,10 @@ struct WorkWatch: WorldObserver {
                 ? sights[pod].removals != before[pod].removals
                 : sights[pod].life != before[pod].life && sights[pod].isReady
         }
-        guard !isDone else {
-            doneAt = time
-            return nil
+        if isDone, doneAt == nil { doneAt = time }
+        if doneAt != nil {
+            healthySince = sights.allSatisfy(\.isReady) && world.isHealthy ? healthySince ?? time : nil
+            hasSeenEnough = calm.map { calm in healthySince.map { time - $0 >= calm } ?? false } ?? true
         }
         return time + WorkWatch.glance
     }

@@ -58,7 +58,7 @@ package final class ClusterSimulation {
     /// The last history that was given out: the first ones are those of the processes, from 1 on.
     var lastHistory: UInt32 = 0
 
-    // Telling
+    // Trace
     var availability = Availability()
     package var recorder = Recorder()
     package internal(set) var watch = Watch()

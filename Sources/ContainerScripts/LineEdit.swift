@@ -3,7 +3,7 @@ import Glibc
 /// A command of sed that looks at one line after the other: `s/PATTERN/TEXT/`, `d` or `c TEXT`, for all lines or for
 /// those behind `/PATTERN/`.
 package struct LineEdit: Equatable {
-    fileprivate enum Action: Equatable {
+    fileprivate enum Command: Equatable {
         case substitute(LinePattern, by: [Piece], isKnown: Bool, everywhere: Bool)
         case change(WrittenFile.Line)
         case delete
@@ -17,7 +17,7 @@ package struct LineEdit: Equatable {
     }
 
     fileprivate var address: LinePattern?
-    fileprivate var action: Action
+    fileprivate var action: Command
 
     /// Bytes that one command may add to a text.
     private static let longestGain = 1 << 20
@@ -163,7 +163,7 @@ struct LineEditReader {
 
     private var endsHere: Bool { rest.first.map { " \t;\n".unicodeScalars.contains($0) } ?? true }
 
-    private mutating func substitution() -> LineEdit.Action? {
+    private mutating func substitution() -> LineEdit.Command? {
         guard let delimiter = rest.popFirst(), let old = part(to: delimiter), let new = part(to: delimiter),
             var pattern = LinePattern(old, isExtended: isExtended), let pieces = Self.pieces(of: new)
         else { return nil }

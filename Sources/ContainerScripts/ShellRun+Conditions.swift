@@ -6,13 +6,13 @@ extension ShellRun {
     mutating func branch(
         _ arms: [(condition: [ShellScript.Statement], body: [ShellScript.Statement])],
         _ otherwise: [ShellScript.Statement]
-    ) -> Outcome {
+    ) -> ExitStatus {
         var ways = Ways(process)
         for arm in arms {
             asksForReplica = false
-            let outcome = ways.areOpen ? conditionally { $0.run(arm.condition) } : inside { $0.run(arm.condition) }
-            guard goesOn() else { return outcome }
-            switch outcome {
+            let exitStatus = ways.areOpen ? conditionally { $0.run(arm.condition) } : inside { $0.run(arm.condition) }
+            guard goesOn() else { return exitStatus }
+            switch exitStatus {
             case .failure: continue
             case .success:
                 guard ways.areOpen else { return inside { $0.run(arm.body) } }
@@ -68,7 +68,7 @@ extension ShellRun {
 
     mutating func choice(
         _ subject: ShellScript.Word, _ arms: [(patterns: [ShellScript.Word], body: [ShellScript.Statement])]
-    ) -> Outcome {
+    ) -> ExitStatus {
         let subject = value(of: subject.text)
         var ways = Ways(process)
         for arm in arms {
@@ -105,14 +105,14 @@ extension ShellRun {
 
     mutating func loop(
         _ condition: [ShellScript.Statement], _ isUntil: Bool, _ body: [ShellScript.Statement]
-    ) -> Outcome {
+    ) -> ExitStatus {
         if let names = Self.namesRead(by: condition) { return lines(names, body) }
         let mayLeave = ShellScript.leaves(body)
         for _ in 0..<Self.mostRounds {
             let commandsBefore = commands.count
-            let outcome = inside { $0.run(condition) }
+            let exitStatus = inside { $0.run(condition) }
             guard goesOn() else { return .other }
-            let goesOn = isUntil ? outcome.inverted : outcome
+            let goesOn = isUntil ? exitStatus.inverted : exitStatus
             if goesOn == .failure { return .success }
             // Only variables bring a loop to an end that can be told.
             guard goesOn == .success, !mayLeave, ShellScript.hasVariables(condition) else {
@@ -127,7 +127,7 @@ extension ShellRun {
 
     mutating func list(
         _ name: String, _ words: [ShellScript.Word]?, _ body: [ShellScript.Statement]
-    ) -> Outcome {
+    ) -> ExitStatus {
         let values = words.map { words in words.flatMap { fields(of: $0) } } ?? process.arguments
         let mayLeave = ShellScript.leaves(body)
         for value in values.prefix(Self.mostRounds) {
@@ -138,7 +138,7 @@ extension ShellRun {
         return .success
     }
 
-    mutating func count(_ header: String, _ body: [ShellScript.Statement]) -> Outcome {
+    mutating func count(_ header: String, _ body: [ShellScript.Statement]) -> ExitStatus {
         let parts = header.split(separator: ";", omittingEmptySubsequences: false).map(String.init)
         guard parts.count == 3 else { return .other }
         _ = number(parts[0])
@@ -162,7 +162,7 @@ extension ShellRun {
         return words.dropFirst().filter(ShellScript.isName)
     }
 
-    mutating func lines(_ names: [String], _ body: [ShellScript.Statement]) -> Outcome {
+    mutating func lines(_ names: [String], _ body: [ShellScript.Statement]) -> ExitStatus {
         let before = context.input
         defer { context.input = before }
         context.input = nil

@@ -18,7 +18,7 @@ extension ShellRun {
 
     // MARK: Commands
 
-    mutating func run(_ command: ShellScript.Command) -> Outcome {
+    mutating func run(_ command: ShellScript.Command) -> ExitStatus {
         var call = Call(words: [], isLast: !context.isInner && command.number == process.last)
         var isOfShell = false
         for word in command.words {
@@ -83,7 +83,7 @@ extension ShellRun {
     }
 
     /// Runs a command, whatever it is.
-    mutating func call(_ call: Call) -> Outcome {
+    mutating func call(_ call: Call) -> ExitStatus {
         depth += 1
         defer { depth -= 1 }
         guard depth < 60, goesOn() else { return .other }
@@ -95,27 +95,27 @@ extension ShellRun {
                 process.exported.insert(name)
             }
             call.variables = []
-            let outcome = self.call(call)
+            let exitStatus = self.call(call)
             (process.variables, process.exported) = before
-            return outcome
+            return exitStatus
         }
         guard let first = call.words.first else { return .success }
         if let function = process.functions[first] { return run(function, call) }
-        if let outcome = control(first, call) ?? state(first, call) { return outcome }
+        if let exitStatus = control(first, call) ?? state(first, call) { return exitStatus }
         if let rest = ShellRunners.rest(of: call.words) {
             call.words = rest.words
             call.variables = rest.variables
             call.isExec = call.isExec || first == "exec"
-            let outcome = call.words.isEmpty ? Outcome.success : self.call(call)
+            let exitStatus = call.words.isEmpty ? ExitStatus.success : self.call(call)
             if first == "exec", !call.words.isEmpty { leave(.process) }
-            return outcome
+            return exitStatus
         }
         return lead(first, call) ?? finish(call)
     }
 
     mutating func run(
         _ function: (body: ShellScript.Statement, documents: [ShellScript.HereDocument]), _ call: Call
-    ) -> Outcome {
+    ) -> ExitStatus {
         guard goesOn(20) else { return .other }
         let before = (context, process.arguments, process.documents)
         context = inner(context)
@@ -124,9 +124,9 @@ extension ShellRun {
         process.arguments = Array(call.arguments)
         process.documents = function.documents
         defer { (context, process.arguments, process.documents) = before }
-        let outcome = run(function.body)
+        let exitStatus = run(function.body)
         if exit == .function { exit = nil }
-        return outcome
+        return exitStatus
     }
 
     /// What a call's own redirections mean for all that it runs.
@@ -158,7 +158,7 @@ extension ShellRun {
         }
     }
 
-    mutating func control(_ name: String, _ call: Call) -> Outcome? {
+    mutating func control(_ name: String, _ call: Call) -> ExitStatus? {
         switch name {
         case "exit": leave(.process)
         case "return": leave(.function)
@@ -173,7 +173,7 @@ extension ShellRun {
 
     static let declarations = ["export", "declare", "typeset", "local", "readonly"]
 
-    mutating func state(_ name: String, _ call: Call) -> Outcome? {
+    mutating func state(_ name: String, _ call: Call) -> ExitStatus? {
         switch name {
         case _ where Self.declarations.contains(name):
             for word in call.arguments where !word.hasPrefix("-") {
@@ -210,7 +210,7 @@ extension ShellRun {
     }
 
     /// In the same shell.
-    mutating func nested(_ text: String) -> Outcome {
+    mutating func nested(_ text: String) -> ExitStatus {
         guard goesOn(20 + text.utf8.count / 100) else { return .other }
         let script = ShellScript(text)
         let before = (context, process.documents)
@@ -242,7 +242,7 @@ extension ShellRun {
         return context.input
     }
 
-    mutating func finish(_ call: Call) -> Outcome {
+    mutating func finish(_ call: Call) -> ExitStatus {
         emit(call)
         show(call)
         let name = Self.name(of: call.words.first ?? "")
@@ -250,7 +250,7 @@ extension ShellRun {
         switch name {
         case "true", ":": return .success
         case "false": return .failure
-        case "test", "[", "[[": return ShellTest { [self] in isEmpty($0) }.outcome(Array(call.words))
+        case "test", "[", "[[": return ShellTest { [self] in isEmpty($0) }.exitStatus(Array(call.words))
         case "redis-cli", "valkey-cli", "redis-trib.rb":
             return ClientCall(call.words, input: nil).changesCluster ? .done : .question
         default: return ShellPrograms.does(name) ? .done : ShellPrograms.asks(name) ? .question : .other

@@ -1,7 +1,7 @@
 /// Programs that run others: `exec`, `env`, `kubectl exec`, `xargs` and their like.
 extension ShellRun {
     /// Nil for a program that runs no other.
-    mutating func lead(_ first: String, _ call: Call) -> Outcome? {
+    mutating func lead(_ first: String, _ call: Call) -> ExitStatus? {
         if !context.isConditional, process.pod == nil, let denial = denial(of: first) {
             self.denial = self.denial ?? denial
             return .failure
@@ -57,7 +57,7 @@ extension ShellRun {
 
     mutating func start(
         _ text: String, _ shell: Shell, _ arguments: [String], _ call: Call, isFile: Bool
-    ) -> Outcome {
+    ) -> ExitStatus {
         let keeper = keeper(of: call)
         guard depth < 30 else {
             circle = (keeper, true)
@@ -82,14 +82,14 @@ extension ShellRun {
         context.isInner = false
         context.doubts = (false, false, false)
         redirectAll(call)
-        let outcome = run(script.statements)
+        let exitStatus = run(script.statements)
         (process, context) = outer
         exit = nil
-        return outcome
+        return exitStatus
     }
 
     /// `kubectl exec POD -- COMMAND`
-    mutating func runInPod(_ call: Call) -> Outcome? {
+    mutating func runInPod(_ call: Call) -> ExitStatus? {
         guard let order = call.words.firstIndex(of: "exec") else { return nil }
         let withValue = ["-n", "--namespace", "-c", "--container", "--context", "--kubeconfig"]
         var rest = call.words[(order + 1)...]
@@ -111,7 +111,7 @@ extension ShellRun {
     }
 
     /// `xargs COMMAND`, with what it reads behind.
-    mutating func runWithInput(_ call: Call) -> Outcome? {
+    mutating func runWithInput(_ call: Call) -> ExitStatus? {
         var rest = call.arguments
         var place: String?
         var count = Int.max

@@ -54,7 +54,7 @@ package struct ShellRun {
     }
 
     /// How a command ends.
-    enum Outcome {
+    enum ExitStatus {
         case success, failure
         /// It does something, and seldom fails.
         case done
@@ -199,16 +199,16 @@ package struct ShellRun {
 
     // MARK: Statements
 
-    mutating func run(_ statements: [ShellScript.Statement]) -> Outcome {
-        var outcome = Outcome.success
+    mutating func run(_ statements: [ShellScript.Statement]) -> ExitStatus {
+        var exitStatus = ExitStatus.success
         for statement in statements {
             guard goesOn() else { break }
-            outcome = run(statement)
+            exitStatus = run(statement)
         }
-        return outcome
+        return exitStatus
     }
 
-    mutating func run(_ statement: ShellScript.Statement) -> Outcome {
+    mutating func run(_ statement: ShellScript.Statement) -> ExitStatus {
         depth += 1
         defer { depth -= 1 }
         guard depth <= Self.deepest else { return .other }
@@ -245,7 +245,7 @@ package struct ShellRun {
         return inner
     }
 
-    mutating func inside(_ body: (inout Self) -> Outcome) -> Outcome {
+    mutating func inside(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
         let before = context
         context = inner(context)
         defer { context = before }
@@ -253,7 +253,7 @@ package struct ShellRun {
     }
 
     /// In a process of its own, which leaves nothing behind.
-    mutating func apart(_ body: (inout Self) -> Outcome) -> Outcome {
+    mutating func apart(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
         let before = (process, context)
         context = inner(context)
         context.doubts.process = false
@@ -264,7 +264,7 @@ package struct ShellRun {
         return body(&self)
     }
 
-    mutating func conditionally(_ body: (inout Self) -> Outcome) -> Outcome {
+    mutating func conditionally(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
         let before = context
         context.isConditional = true
         context.doubts = (true, true, true)
@@ -274,25 +274,27 @@ package struct ShellRun {
 
     mutating func chain(
         _ first: ShellScript.Statement, _ rest: [(onSuccess: Bool, statement: ShellScript.Statement)]
-    ) -> Outcome {
-        var outcome = run(first)
+    ) -> ExitStatus {
+        var exitStatus = run(first)
         for (onSuccess, statement) in rest {
             guard goesOn() else { break }
             // `redis-cli ... && break` is there because it may fail.
-            if onSuccess, outcome == .done || outcome == .other, ShellScript.isWayOut(statement) { outcome = .question }
-            switch (outcome, onSuccess) {
-            case (.success, true), (.done, true), (.other, true), (.failure, false): outcome = run(statement)
+            if onSuccess, exitStatus == .done || exitStatus == .other, ShellScript.isWayOut(statement) {
+                exitStatus = .question
+            }
+            switch (exitStatus, onSuccess) {
+            case (.success, true), (.done, true), (.other, true), (.failure, false): exitStatus = run(statement)
             case (.success, false), (.done, false), (.failure, true): continue
             case (.question, _), (.other, false):
                 _ = conditionally { $0.run(statement) }
-                outcome = .question
+                exitStatus = .question
             }
         }
-        return outcome
+        return exitStatus
     }
 
     /// Each command reads what the one before it prints.
-    mutating func pipe(_ parts: [ShellScript.Statement]) -> Outcome {
+    mutating func pipe(_ parts: [ShellScript.Statement]) -> ExitStatus {
         let before = context
         defer { context = before }
         for part in parts.dropLast() {
@@ -307,7 +309,7 @@ package struct ShellRun {
         return parts.last.map { last in inside { $0.run(last) } } ?? .success
     }
 
-    mutating func captured(_ body: (inout Self) -> Outcome) -> Output {
+    mutating func captured(_ body: (inout Self) -> ExitStatus) -> Output {
         let before = (output, context.output, context.isSilent)
         (output, context.output, context.isSilent) = (Output(), nil, false)
         defer { (output, context.output, context.isSilent) = before }
@@ -318,7 +320,7 @@ package struct ShellRun {
     /// `{ echo a; echo b; } >> FILE`
     mutating func redirect(
         _ statement: ShellScript.Statement, _ redirections: [ShellScript.Redirection]
-    ) -> Outcome {
+    ) -> ExitStatus {
         let before = context
         defer { context = before }
         for redirection in redirections.map({ expanded($0) }) {
@@ -337,8 +339,8 @@ package struct ShellRun {
     }
 }
 
-extension ShellRun.Outcome {
-    var inverted: ShellRun.Outcome {
+extension ShellRun.ExitStatus {
+    var inverted: ShellRun.ExitStatus {
         switch self {
         case .success: .failure
         case .failure: .success

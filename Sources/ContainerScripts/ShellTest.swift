@@ -4,7 +4,7 @@ struct ShellTest {
     let isEmpty: (String) -> Bool?
 
     /// - Parameter words: with the program's own name.
-    func outcome(_ words: [String]) -> ShellRun.Outcome {
+    func exitStatus(_ words: [String]) -> ShellRun.ExitStatus {
         var words = words[...]
         let isExtended = words.first == "[["
         if words.popFirst() != "test", words.last == "]" || words.last == "]]" { words = words.dropLast() }

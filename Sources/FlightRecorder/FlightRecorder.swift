@@ -5,7 +5,7 @@ import RedisCluster
 ///
 /// A value without I/O. What a recorder saw goes in, with its times; what shall be written comes out.
 package struct FlightRecorder: Sendable {
-    package enum Action: Sendable, Equatable {
+    package enum Write: Sendable, Equatable {
         /// A recording that starts at `start`, µs on the recorder's clock, with what was kept in mind.
         case begin(start: Int64, sign: String, [Recording.Entry])
         case append([Recording.Entry])
@@ -53,7 +53,7 @@ package struct FlightRecorder: Sendable {
         hasBegun = true
     }
 
-    package mutating func take(_ entries: [Recording.Entry]) -> [Action] {
+    package mutating func take(_ entries: [Recording.Entry]) -> [Write] {
         var sign: (words: String, time: Int64)?
         for entry in entries {
             // Until everybody was seen once, everything is new.
@@ -85,11 +85,11 @@ package struct FlightRecorder: Sendable {
     }
 
     /// Somebody wants to have what is in mind, or an incident that was cut short goes on.
-    package mutating func save(_ words: String) -> [Action] {
+    package mutating func save(_ words: String) -> [Write] {
         incident == nil ? [begin(words, at: history.now)] : []
     }
 
-    private mutating func begin(_ words: String, at time: Int64) -> Action {
+    private mutating func begin(_ words: String, at time: Int64) -> Write {
         let (start, entries) = memory.since(time, lead: limits.lead) ?? (time, [])
         doubt = nil
         incident = Incident(began: time, lastChange: time, start: start)
@@ -97,7 +97,7 @@ package struct FlightRecorder: Sendable {
     }
 
     /// Whether an incident is over.
-    package mutating func look(at now: Int64) -> [Action] {
+    package mutating func look(at now: Int64) -> [Write] {
         guard let incident else {
             guard let doubt, now - doubt.time >= ClusterHistory.shortest else { return [] }
             return [begin(doubt.words, at: doubt.time)]
@@ -109,7 +109,7 @@ package struct FlightRecorder: Sendable {
     }
 
     /// The recording that grows, if any, is complete.
-    package mutating func finish() -> [Action] {
+    package mutating func finish() -> [Write] {
         guard incident != nil else { return [] }
         incident = nil
         return [.end]

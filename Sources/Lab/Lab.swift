@@ -142,7 +142,7 @@ package struct Lab: Sendable {
                 try await application?.follow(cluster)
                 try await recorder.note(
                     action.spoken, action: action.action.rawValue, targets: action.names + action.partnerNames,
-                    at: action.moment.monotonic)
+                    mode: action.mode == .plain ? nil : action.mode.rawValue, at: action.moment.monotonic)
             }
             let outcome = try await trial.run()
             try await recorder.stop()

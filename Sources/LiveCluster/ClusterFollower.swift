@@ -10,14 +10,14 @@ import RedisCluster
 struct ClusterFollower {
     typealias PlaceID = Int
 
-    enum Action: Equatable {
+    enum Request: Equatable {
         case start(PlaceID, ServerAddress)
         case stop(PlaceID)
     }
 
     struct Output: Equatable {
         var entries: [Recording.Entry] = []
-        var actions: [Action] = []
+        var actions: [Request] = []
         /// The view or role of the one who answered has changed: its other facts may have as well.
         var isNews = false
         /// Something happens to the cluster.

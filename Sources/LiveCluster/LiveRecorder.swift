@@ -142,11 +142,11 @@ package final class LiveRecorder: Sendable {
     ///   - action: where a machine did it, the step's name (`kill`, `freeze`, ...), and `targets` whom it hit.
     ///   - instant: when, of CLOCK_MONOTONIC in ns; now if not given.
     package func note(
-        _ text: String, action: String? = nil, targets: [NodeName] = [], at instant: UInt64? = nil
+        _ text: String, action: String? = nil, targets: [NodeName] = [], mode: String? = nil, at instant: UInt64? = nil
     ) async throws {
         let core = core
         try await core.queue.run {
-            core.value.note(Note(at: 0, text: text, action: action, targets: targets), at: instant)
+            core.value.note(Note(at: 0, text: text, action: action, targets: targets, mode: mode), at: instant)
         }
     }
 

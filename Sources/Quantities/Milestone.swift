@@ -22,16 +22,16 @@ package enum Milestone: Int, CaseIterable, Sendable {
     /// As tables have it, after "After the fault".
     package var words: String {
         switch self {
-        case .firstSuspected: "the first survivor suspects it"
-        case .lastSuspected: "the last survivor suspects it"
-        case .failed: "a majority agrees that it failed"
-        case .stateDown: "cluster_state is fail somewhere"
+        case .firstSuspected: "first server suspects it (PFAIL)"
+        case .lastSuspected: "last server suspects it"
+        case .failed: "a majority marks it as FAIL"
+        case .stateDown: "first cluster_state:fail"
         case .electionScheduled: "a replica schedules its election"
-        case .electionStarted: "it asks for votes"
-        case .promoted: "it has won and is master"
-        case .healed: "cluster_state is ok on all"
+        case .electionStarted: "the replica asks for votes"
+        case .promoted: "the replica is promoted"
+        case .healed: "cluster_state:ok on all servers"
         case .demoted: "the old master is a replica"
-        case .resynchronised: "what came back is in sync"
+        case .resynchronised: "restarted servers are in sync"
         }
     }
 

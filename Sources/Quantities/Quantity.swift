@@ -93,11 +93,11 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
     package var title: String {
         switch self {
         case .promoted: "A replica is promoted"
-        case .recovered: "All is well again at the end"
+        case .recovered: "The cluster has recovered at the end"
         case .withoutReplica: "Some master has no replica at the end"
         case .withoutPod: "Some pod is missing at the end"
         case .anySlotUnserved: "Some slot takes no writes"
-        case .worstSlotUnserved: "The slots that fare worst take no writes"
+        case .worstSlotUnserved: "The worst shard takes no writes"
         case .milestone(let milestone): "Time until \(milestone.words)"
         case .figure(let figure): figure.words
         }
@@ -107,7 +107,7 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
     package func sentence(_ value: String, _ cases: String) -> String {
         switch self {
         case .promoted, .withoutReplica, .withoutPod: "\(title) in \(value) of the cases"
-        case .recovered: "All is well again by the end in \(value) of the cases"
+        case .recovered: "The cluster has recovered by the end in \(value) of the cases"
         case .anySlotUnserved, .worstSlotUnserved: "\(title) for \(value) \(cases)"
         case .milestone, .figure: "\(title) \(cases): \(value)"
         }
@@ -117,7 +117,7 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
     package var sentenceForNone: String {
         switch self {
         case .promoted: "No replica is promoted"
-        case .recovered: "It is never well again by the end"
+        case .recovered: "The cluster never recovers by the end"
         case .withoutReplica: "No master is without a replica at the end"
         case .withoutPod: "No pod is missing at the end"
         case .anySlotUnserved: "Every slot takes writes all the time"

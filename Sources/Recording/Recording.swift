@@ -179,11 +179,14 @@ package struct Note: Sendable, Equatable {
     /// What was done, where a machine wrote the note, by a word of `RecordedAction`; and whom it hit.
     package var action: String?
     package var targets: [NodeName]
+    /// The option of CLUSTER FAILOVER, `force` or `takeover`; nil where it had none.
+    package var mode: String?
 
-    package init(at: Int64, text: String, action: String? = nil, targets: [NodeName] = []) {
+    package init(at: Int64, text: String, action: String? = nil, targets: [NodeName] = [], mode: String? = nil) {
         self.at = at
         self.text = text
         self.action = action
         self.targets = targets
+        self.mode = mode
     }
 }

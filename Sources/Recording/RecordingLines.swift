@@ -49,6 +49,7 @@ extension Recording.Entry {
             json.put("text", note.text)
             if let action = note.action { json.put("action", action) }
             if !note.targets.isEmpty { json.put("targets", note.targets.map(\.text)) }
+            if let mode = note.mode { json.put("mode", mode) }
         }
         json.close()
         return json.text + "\n"

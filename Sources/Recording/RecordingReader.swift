@@ -197,7 +197,8 @@ extension Recording.Entry {
             self = .note(
                 Note(
                     at: try fields.time("at"), text: try fields.text("text"),
-                    action: fields.has("action") ? try fields.text("action") : nil, targets: try fields.ids("targets")))
+                    action: fields.has("action") ? try fields.text("action") : nil, targets: try fields.ids("targets"),
+                    mode: fields.has("mode") ? try fields.text("mode") : nil))
         default:
             throw RecordingLineFault(
                 "kind \(kind): one of server, view, change, status, silence and note is expected")

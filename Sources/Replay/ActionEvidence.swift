@@ -35,29 +35,3 @@ struct ActionEvidence {
         contradiction = first
     }
 }
-
-extension Action {
-    /// A signal to a process, which then is no more.
-    var endsProcess: Bool {
-        switch self {
-        case .kill, .terminate: true
-        default: false
-        }
-    }
-
-    /// Its targets run on, and nobody hears of them.
-    var silencesServers: Bool {
-        switch self {
-        case .freeze, .partition: true
-        default: false
-        }
-    }
-
-    /// A process is started again where the others don't look for it.
-    var changesAddress: Bool {
-        switch self {
-        case .kill(_, _, newAddress: true), .terminate(_, _, newAddress: true): true
-        default: false
-        }
-    }
-}

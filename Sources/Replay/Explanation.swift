@@ -127,7 +127,7 @@ package struct Explanation: Sendable {
                     }
                 })
         }
-        if actions.contains(where: \.silencesServers) {
+        if actions.contains(where: { $0.impact == .silent }) {
             changes.append(
                 Change(clause: "a process had been killed rather than frozen or cut off") { rehearsal in
                     rehearsal.scenario = rehearsal.scenario.replacing { action in

@@ -60,7 +60,7 @@ struct NotedActions {
             let duration = healed.map { nanoseconds(from: note.at, to: $0.at) }
             add(.partition([.servers(targets), .servers(others)], duration: duration), targets, note)
         case .failover:
-            for target in targets { add(.failover(.process(target), NotedActions.mode(note.text)), [target], note) }
+            for target in targets { add(.failover(.process(target), NotedActions.mode(note)), [target], note) }
         // Last the master that they follow; first who is forgotten, then by whom.
         case .replicate where targets.count > 1:
             let replicas = Array(targets.dropLast())
@@ -104,8 +104,10 @@ struct NotedActions {
         max(0, end.microsecondsLater(than: start)) * 1000
     }
 
-    private static func mode(_ text: String) -> FailoverMode {
-        let words = text.lowercased()
+    /// Notes without a `mode` may have it in their text.
+    private static func mode(_ note: Note) -> FailoverMode {
+        if let mode = note.mode.flatMap(FailoverMode.init) { return mode }
+        let words = note.text.lowercased()
         return words.contains("takeover") ? .takeover : words.contains("force") ? .force : .plain
     }
 }

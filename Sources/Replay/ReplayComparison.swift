@@ -33,7 +33,7 @@ extension RecordingReplay {
             }.joined(separator: ", ")
             let lasting = step.action.duration.map { duration in
                 ", for \(Phrase.duration(Double(duration)))"
-                    + (step.action.changesAddress ? ", back on a new address" : "")
+                    + (step.action.impact == .ends(atNewAddress: true) ? ", back on a new address" : "")
             }
             return "\(Digits.fixed(Double(step.middle) / 1e6, 3)) s: \(whom) \(step.action.spoken)\(lasting ?? "")"
         }

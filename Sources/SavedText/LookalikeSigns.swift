@@ -4,7 +4,7 @@ import RedisCluster
 /// that don't break, marks of no width, round quotes, long dashes, letters of double width.
 package struct LookalikeSigns {
     /// A sign in a script or a command that a shell or redis-server would take for a letter.
-    package struct Finding {
+    package struct Replacement {
         package var what: String
         package var instead: String
         var line: Int
@@ -15,7 +15,7 @@ package struct LookalikeSigns {
     }
 
     /// The first of each kind.
-    package private(set) var findings: [Finding] = []
+    package private(set) var replacements: [Replacement] = []
 
     package init() {}
 
@@ -40,8 +40,8 @@ package struct LookalikeSigns {
         let written = edited.signs
         func find(_ what: String, _ instead: String, at index: Int) {
             let what = "\(Self.code(written[index])), \(what)"
-            guard comment == nil, !findings.contains(where: { $0.what == what }) else { return }
-            findings.append(Finding(what: what, instead: instead, line: number, column: index + 1))
+            guard comment == nil, !replacements.contains(where: { $0.what == what }) else { return }
+            replacements.append(Replacement(what: what, instead: instead, line: number, column: index + 1))
         }
         // A text in quotes has its lines within one.
         let holdsText = isText || line.contains("\\n")

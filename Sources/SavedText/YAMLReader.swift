@@ -21,7 +21,7 @@ package enum YAMLReader {
     package static func documents(
         of file: SourceFile, counting nodes: inout Int, leavingOut unread: Unread
     ) throws(Diagnostic) -> [YAMLNode] {
-        let (text, findings) = YAMLText.of(file)
+        let (text, replacements) = YAMLText.of(file)
         var documents: [YAMLNode]
         do throws(Diagnostic) {
             documents = try Self.documents(of: text, counting: &nodes, leavingOut: unread)
@@ -30,7 +30,7 @@ package enum YAMLReader {
             guard let read else { throw error }
             documents = read
         }
-        for finding in findings { Self.remark(finding, in: text, &documents) }
+        for replacement in replacements { Self.remark(replacement, in: text, &documents) }
         return documents
     }
 
@@ -51,13 +51,13 @@ package enum YAMLReader {
 
     /// Tells the object in which something stands that only looks like what it should be.
     private static func remark(
-        _ finding: LookalikeSigns.Finding, in text: EditedText, _ documents: inout [YAMLNode]
+        _ replacement: LookalikeSigns.Replacement, in text: EditedText, _ documents: inout [YAMLNode]
     ) {
         let remark = Diagnostic(
-            at: .file(text.path, line: finding.line, column: finding.column), finding.what,
-            LookalikeSigns.Finding.why, instead: "\(finding.instead) in what is applied to the cluster")
+            at: .file(text.path, line: replacement.line, column: replacement.column), replacement.what,
+            LookalikeSigns.Replacement.why, instead: "\(replacement.instead) in what is applied to the cluster")
         func isAbove(_ node: YAMLNode) -> Bool {
-            if case .file(_, let line, _) = node.place { line <= finding.line } else { false }
+            if case .file(_, let line, _) = node.place { line <= replacement.line } else { false }
         }
         guard let document = documents.lastIndex(where: isAbove) else { return }
         guard var entries = documents[document].entries, let list = entries.firstIndex(where: { $0.key == "items" }),

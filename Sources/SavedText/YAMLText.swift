@@ -2,7 +2,7 @@ import YAML
 
 /// The text of a YAML or JSON file in the signs that the parser knows, as the person means it who saved or pasted it.
 enum YAMLText {
-    static func of(_ file: SourceFile) -> (text: EditedText, findings: [LookalikeSigns.Finding]) {
+    static func of(_ file: SourceFile) -> (text: EditedText, replacements: [LookalikeSigns.Replacement]) {
         var text = EditedText(file)
         let pasted = PastedLines(file.lines)
         if !pasted.replacements.isEmpty { text.edit(pasted.edit) }
@@ -23,7 +23,7 @@ enum YAMLText {
                 scalars.holds(line, indentation: line.indentation) ? nil : SurrogatePairs.edit(line)
             }
         }
-        return (text, signs.findings)
+        return (text, signs.replacements)
     }
 
     /// The readings of a text that is indented by tabs, for each width that a tab may have in an editor; none where no

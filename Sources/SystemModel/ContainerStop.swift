@@ -1,7 +1,7 @@
 /// What stands between the kubelet's decision to stop a container and the end of its server.
 package struct ContainerStop: Sendable, Equatable {
     /// One thing that a preStop hook does.
-    package enum Action: Sendable, Equatable {
+    package enum HookStep: Sendable, Equatable {
         /// CLUSTER FAILOVER, sent to a replica of the pod's master.
         case failover(FailoverMode)
         /// CLUSTER FAILOVER, sent to the pod's own server: a master refuses it, and a replica takes its master's role
@@ -14,21 +14,21 @@ package struct ContainerStop: Sendable, Equatable {
     }
 
     /// The preStop hook. SIGTERM follows its end.
-    package var hook: [Action]
+    package var hook: [HookStep]
     /// False where SIGTERM ends with a shell: it is the container's first process, has no handler, and the kernel
     /// spares the first process of a namespace the default action (signal.c, sig_task_ignored).
     package var signalReachesServer: Bool
     /// False where something else keeps the container alive: of a server that ends by itself the kubelet hears nothing.
     package var endsWithServer: Bool
 
-    package init(hook: [Action] = [], signalReachesServer: Bool = true, endsWithServer: Bool = true) {
+    package init(hook: [HookStep] = [], signalReachesServer: Bool = true, endsWithServer: Bool = true) {
         self.hook = hook
         self.signalReachesServer = signalReachesServer
         self.endsWithServer = endsWithServer
     }
 
     /// A hook that sends CLUSTER FAILOVER to a replica in sync and waits for it.
-    package static let handover: [Action] = [.failover(.plain), .awaitTakeover]
+    package static let handover: [HookStep] = [.failover(.plain), .awaitTakeover]
 
     /// How long the hook sleeps at most, ns.
     package var longestSleep: Int64 {

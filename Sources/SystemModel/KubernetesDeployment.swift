@@ -19,8 +19,9 @@ package struct KubernetesDeployment: Sendable {
     package var ports: [Int]?
     /// Before a server starts, its script writes the others' new addresses into nodes.conf.
     package var refreshesPeers = false
-    /// The containers' variable that holds the servers' password, where one does.
-    package var passwordVariable: String?
+    package var login = ServerLogin()
+    /// Nil where neither the nodes nor the environment say it.
+    package var release: KubernetesRelease?
     /// True where the data volume of the pods is an NFS mount.
     package var dataOnNFS: Bool
     /// The node that is also the NFS server of the volumes, where one of the nodes is.
@@ -51,6 +52,9 @@ package struct KubernetesDeployment: Sendable {
         self.placement = placement
         listSets()
     }
+
+    /// Whether StatefulSets wait for `minReadySeconds`.
+    package var knowsMinReadySeconds: Bool { release?.hasMinReadySecondsInSets ?? (version != .v117) }
 
     package func container(of pod: Int) -> Container { containers[roster.seats[pod].set] }
 

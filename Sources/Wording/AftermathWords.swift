@@ -8,14 +8,14 @@ package enum AftermathWords {
     package static func nextLoss(_ machines: [String]) -> String? {
         guard !machines.isEmpty else { return nil }
         let names = machines.count > 4 ? "any of \(machines.count) machines" : machines.joined(separator: " or ")
-        return "After that, slots would have no server left if \(names) were lost too."
+        return "After that, losing \(names) too would leave slots without a server."
     }
 
     /// The same where it is another machine in each case; nil where that is seldom so.
     package static func someLoss(_ share: Double) -> String? {
         guard share >= 0.05 else { return nil }
-        return "After that there is a machine, in \(Phrase.percent(share)) of the cases, whose loss would leave slots "
-            + "without a server."
+        return "After that, in \(Phrase.percent(share)) of the cases, losing one more machine can leave "
+            + "slots without a server."
     }
 }
 

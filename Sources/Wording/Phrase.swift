@@ -1,6 +1,12 @@
 /// Quantities as a person reads them: a unit that fits, and no more digits than mean something. The terminal and the
 /// reports say them with the same words.
 package enum Phrase {
+    /// `a`, `a and b`, `a, b and c`
+    package static func list(_ parts: [String], _ word: String = "and") -> String {
+        guard parts.count > 1, let last = parts.last else { return parts.first ?? "" }
+        return "\(parts.dropLast().joined(separator: ", ")) \(word) \(last)"
+    }
+
     // MARK: Time
 
     /// A duration in ns; infinite is "no end".

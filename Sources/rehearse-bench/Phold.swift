@@ -19,7 +19,7 @@ struct Phold {
 
     /// What a run leaves behind. The checksum sums, over all events, the time since the process's last one times the
     /// process's count of events so far: it differs as soon as two events change places.
-    struct Outcome {
+    struct Timing {
         var checksum: UInt64
         var cpuSeconds: Double
     }
@@ -47,7 +47,7 @@ struct Phold {
     }
 
     /// Runs `events` events with `pending` ones waiting, timing the loop only.
-    static func run(pending: Int, events: Int) -> Outcome {
+    static func run(pending: Int, events: Int) -> Timing {
         increments.withUnsafeBufferPointer { table in
             guard let table = table.baseAddress else { preconditionFailure("the table of increments is never empty") }
             let states = UnsafeMutablePointer<Process>.allocate(capacity: processes)
@@ -61,7 +61,7 @@ struct Phold {
             }
             let start = threadCPUSeconds()
             let checksum = hold(&list, draws, states, table, events)
-            return Outcome(checksum: checksum, cpuSeconds: threadCPUSeconds() - start)
+            return Timing(checksum: checksum, cpuSeconds: threadCPUSeconds() - start)
         }
     }
 

@@ -37,8 +37,8 @@ struct PholdBenchmark {
             for (index, engine) in Rivals.Engine.allCases.enumerated() {
                 guard let rivals else { break }
                 let events = engine == .simpy ? Self.simpyEvents : Self.events
-                let outcome = try rivals.run(engine, pending: pending, events: events)
-                note(&theirs[index], outcome, events, engine == .simpy ? expectedShort : expected)
+                let timing = try rivals.run(engine, pending: pending, events: events)
+                note(&theirs[index], timing, events, engine == .simpy ? expectedShort : expected)
             }
         }
         rates[pending] = ours.median
@@ -53,11 +53,11 @@ struct PholdBenchmark {
         }
     }
 
-    private mutating func note(_ series: inout Series, _ outcome: Phold.Outcome, _ events: Int, _ expected: UInt64) {
-        series.rates.append(Double(events) / outcome.cpuSeconds)
-        if outcome.checksum != expected {
+    private mutating func note(_ series: inout Series, _ timing: Phold.Timing, _ events: Int, _ expected: UInt64) {
+        series.rates.append(Double(events) / timing.cpuSeconds)
+        if timing.checksum != expected {
             agreed = false
-            print("  \(series.name): checksum \(outcome.checksum) is not \(expected): other events, no comparison")
+            print("  \(series.name): checksum \(timing.checksum) is not \(expected): other events, no comparison")
         }
     }
 }

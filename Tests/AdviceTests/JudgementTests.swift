@@ -288,7 +288,7 @@ struct JudgementTests {
             deployment.placement = [1, 2, 3, 6, 4, 5].map { "w\($0)" }
         }
         let proposals = AdvicePlan(model).proposals.filter { $0.kind == .anotherWorker }
-        #expect(proposals.map { $0.title.prefix(48) } == ["2 workers more, node1 and node2, in a third zone"])
+        #expect(proposals.map { $0.title.prefix(48) } == ["Two more workers, node1 and node2, in a third zone"])
         #expect(proposals.first?.apply.contains { $0.hasPrefix("kubectl cordon") && $0.contains("node2") } == true)
     }
 

@@ -40,7 +40,7 @@ struct PodsOfSeveralSetsTests {
         let story = simulation.tell(0)
         let pods = try #require(simulation.pods).pods
         #expect(pods.map(\.incarnation) == [0, 1, 0, 0, 0, 1] && pods.allSatisfy(\.ready))
-        #expect([pods[1].grace, pods[5].grace] == [40, 20])
+        #expect([pods[1].stop.grace, pods[5].stop.grace] == [40, 20])
         #expect(story.outcome.recovered)
     }
 

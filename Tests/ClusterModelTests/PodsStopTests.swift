@@ -41,7 +41,7 @@ struct PodsStopTests {
         ContainerStop.handover, [.failover(.plain), .sleep(5_000_000_000, afterFailover: false)],
         [.failover(.force), .sleep(5_000_000_000, afterFailover: true)],
     ])
-    func handingOver(hook: [ContainerStop.Action]) throws {
+    func handingOver(hook: [ContainerStop.HookStep]) throws {
         let end = try end(of: 0, ContainerStop(hook: hook))
         let elected = try #require(end.story.times("wins the election", of: 3).first)
         #expect(elected < (end.term ?? 0))
@@ -50,7 +50,7 @@ struct PodsStopTests {
 
     /// Replicas have nobody to ask: only a hook that sleeps anyway keeps them.
     @Test func replicasNeedNoTakeover() throws {
-        let hook: [ContainerStop.Action] = [
+        let hook: [ContainerStop.HookStep] = [
             .failover(.plain), .sleep(5_000_000_000, afterFailover: true), .awaitTakeover,
         ]
         let end = try end(of: 3, ContainerStop(hook: hook))
@@ -60,7 +60,7 @@ struct PodsStopTests {
 
     /// A hook that means itself: the replica takes its master's role, and is gone.
     @Test func misdirectedFailover() throws {
-        let hook: [ContainerStop.Action] = [.failoverOfItself(.plain), .sleep(5_000_000_000, afterFailover: false)]
+        let hook: [ContainerStop.HookStep] = [.failoverOfItself(.plain), .sleep(5_000_000_000, afterFailover: false)]
         #expect(try end(of: 3, ContainerStop(hook: hook)).story.times("wins the election", of: 3).count == 1)
         #expect(try end(of: 0, ContainerStop(hook: hook)).story.times("sent to itself", of: 0).isEmpty)
     }

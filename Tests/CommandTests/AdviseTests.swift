@@ -13,7 +13,7 @@ struct AdviseTests {
     @Test("Where the scheduler decides, the answer is over all placements")
     func placements() throws {
         let text = try advise("models/incidents/operator-pods", "--replications", "2")
-        #expect(text.contains("Likelier than not there is a machine whose loss is fatal: in 66.7 % of the placements"))
+        #expect(text.contains("The loss of some machine is fatal in 66.7 % of the placements"))
         #expect(text.contains("shown is one of 36 placements that are about as likely"))
         #expect(
             text.contains("2 replicas for each master: it helps Then some machine is fatal in 27.8 % of the placements")
@@ -74,8 +74,8 @@ struct AdviseTests {
         let file = try scratch.write("cluster.yaml", Self.alone)
         let folder = scratch.url.appending(path: "fix").path
         let text = try advise(file, "--replications", "4", "--patch", folder)
-        #expect(text.contains("A replica more for each master: it helps"))
-        #expect(text.contains("That holds if the scheduler puts no new pod beside its master"))
+        #expect(text.contains("One more replica for each master: it helps"))
+        #expect(text.contains("This holds only if the scheduler puts no new pod on its master's worker"))
         let script = try String(contentsOfFile: "\(folder)/commands.sh", encoding: .utf8)
         #expect(script.contains("kubectl rollout status statefulset/r\n"))
         #expect(script.contains("add-node $(kubectl get pod r-3 -o jsonpath='{.status.podIP}'):6379"))

@@ -23,7 +23,7 @@ struct FlightRecorderTests {
 
         mutating func take(_ entries: [Recording.Entry]) { perform(recorder.take(entries)) }
 
-        mutating func perform(_ actions: [FlightRecorder.Action]) {
+        mutating func perform(_ actions: [FlightRecorder.Write]) {
             for action in actions {
                 switch action {
                 case .begin(_, _, let entries):

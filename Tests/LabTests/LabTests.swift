@@ -124,7 +124,16 @@ struct LabTests {
             lab("    - at: 0s\n      failover: {role: replica}", in: scratch), in: scratch)
         #expect(outcome.milestones.promotions == 1 && outcome.victims.isEmpty)
         #expect(recording.notes.map(\.action) == ["failover"])
+        #expect(recording.notes.map(\.mode) == [nil])
         #expect(try #require(outcome.milestones[.promoted]) < 2_000_000)
+    }
+
+    @Test("The recording of a takeover says that it was one")
+    func takeover() async throws {
+        let scratch = try Scratch()
+        let (_, recording) = try await hold(
+            lab("    - at: 0s\n      failover: {role: replica, mode: takeover}", in: scratch), in: scratch)
+        #expect(recording.notes.map(\.action) == ["failover"] && recording.notes.map(\.mode) == ["takeover"])
     }
 
     @Test("Operators' commands reach the servers that are meant")

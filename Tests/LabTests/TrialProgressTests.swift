@@ -98,9 +98,9 @@ struct TrialProgressTests {
         milestones[.firstSuspected] = 5_000_000
         milestones[.promoted] = 6_832_400
         milestones.promotions = 1
-        let kill = InflictedAction(
+        let kill = TrialEvent(
             action: .kill, moment: Moment(wall: Self.fault, monotonic: 5), processes: [2], names: [Self.victim])
-        let start = InflictedAction(
+        let start = TrialEvent(
             action: .start, moment: Moment(wall: Self.fault + 3_000_012, monotonic: 6), processes: [2],
             names: [Self.victim])
         let line = TrialLine(

@@ -35,8 +35,8 @@ struct PreStopTests {
                 [.failover(.force), .awaitTakeover, .sleep(500_000_000, afterFailover: true)]
             ),
             ("{exec: {command: [/bin/redis-cli, cluster, failover]}}", [.failoverOfItself(.plain)]),
-        ] as [(String, [ContainerStop.Action])])
-    func modelledHooks(lifecycle: String, actions: [ContainerStop.Action]) throws {
+        ] as [(String, [ContainerStop.HookStep])])
+    func modelledHooks(lifecycle: String, actions: [ContainerStop.HookStep]) throws {
         let (stop, findings) = try read(lifecycle)
         #expect(stop.hook == actions)
         #expect(!findings.contains { $0.hasPrefix("its preStop hook does") || $0.hasPrefix("no preStop hook") })
@@ -62,7 +62,7 @@ struct PreStopTests {
     /// What a script in a ConfigMap comes to, and what is said of it.
     private func hook(
         _ script: String, server: String = "", variables: String = "", conf: String = "", image: String = "redis:7.2"
-    ) throws -> (hook: [ContainerStop.Action], problem: String?) {
+    ) throws -> (hook: [ContainerStop.HookStep], problem: String?) {
         let container = """
             command: [redis-server, /s/redis.conf\(server)], env: [\(variables)],
             lifecycle: {preStop: {exec: {command: [sh, /s/stop.sh]}}},
@@ -94,7 +94,7 @@ struct PreStopTests {
         #expect(try hook(script).hook == [.sleep(2_000_000_000, afterFailover: false)])
     }
 
-    private static let handover: [ContainerStop.Action] = [
+    private static let handover: [ContainerStop.HookStep] = [
         .failover(.plain), .sleep(3_000_000_000, afterFailover: true),
     ]
 

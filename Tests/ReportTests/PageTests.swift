@@ -13,7 +13,7 @@ struct PageTests {
             "rehearse run small", "00ff", "What is assumed", "One number behind this is a guess",
             "environment.nfs.commit", "environment.nfs.lease", "What is not modelled", "Memory.",
             "How far this was validated", "Not validated against your cluster.", "How it ends",
-            "Write downtime: some slot takes no writes for", "a pod is stuck", "What happens when",
+            "Write downtime: at least one slot refuses writes for", "a pod is stuck", "What happens when",
             "Where the servers are", "What the answer depends on",
         ]
         var rest = page[...]
@@ -153,7 +153,7 @@ struct PageTests {
         // A terminal that is not asked for more names what is true of most clusters.
         let brief = ReportBuilder.report(of: result.root, in: .narrow).sections.flatMap(\.blocks)
         #expect(
-            brief.contains(.paragraph("Also true here, as of most clusters: w. --verbose says what follows.")),
+            brief.contains(.paragraph("Also true here, as in most clusters: w. --verbose explains them.")),
             "\(brief)")
     }
 
@@ -298,7 +298,7 @@ struct TruthfulPageTests {
             ),
             (
                 "milestones.failed p50", "ms",
-                "Time until a majority agrees that it failed in half of the cases: 2.0 ms in every case."
+                "Time until a majority marks it as FAIL in half of the cases: 2.0 ms in every case."
             ),
             ("P(elections > 1)", "count", "P(elections > 1) is 2 in every case."),
         ])

@@ -106,9 +106,9 @@ struct RunPictureTests {
         #expect(
             closing == [
                 .line(
-                    "1 number behind this is a guess: rehearse check FILE --verbose (FILE is what was piped in, once "
-                        + "it is saved)"),
-                .line("One case as a story: rehearse timeline FILE --scenario kill --seed 1"),
+                    "1 number behind this is a guess: rehearse check FILE --verbose (FILE stands for the "
+                        + "piped input: save it as a file)"),
+                .line("One case, step by step: rehearse timeline FILE --scenario kill --seed 1"),
             ])
     }
 }

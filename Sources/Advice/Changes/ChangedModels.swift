@@ -57,10 +57,10 @@ extension SystemModel {
     package func withAnotherWorker(named name: String, alone label: String? = nil) -> SystemModel {
         scheduled { kubernetes in
             let usable = kubernetes.usableWorkers
-            let nodes = kubernetes.objects.nodes
-            let workers = nodes.filter { usable.contains($0.name) }
-            let fewest = (workers.filter { !$0.isControlPlane } + workers.filter(\.isControlPlane)).min { one, other in
-                nodes.count { $0.zone == one.zone } < nodes.count { $0.zone == other.zone }
+            let workers = kubernetes.objects.nodes.filter { usable.contains($0.name) }
+            let ordinary = workers.filter { !$0.isControlPlane }
+            let fewest = (ordinary.isEmpty ? workers : ordinary).min { one, other in
+                workers.count { $0.zone == one.zone } < workers.count { $0.zone == other.zone }
             }
             guard var node = fewest else { return }
             node.name = name

@@ -17,19 +17,19 @@ extension Proposals {
         let join = join(name, place)
         // Pods that run stay where they are: only those that are deleted get there.
         if table.situations.isKnown {
-            let one = relocation(to: name, "A worker more, \(name)\(place),", in: grown, [join])
+            let one = relocation(to: name, "One more worker, \(name)\(place),", in: grown, [join])
             guard let one, let zone, one.model.strandsPods else { return [one].compactMap(\.self) }
             // Where pods are to be spread evenly a place of its own needs room for its share of them.
             let second = newWorker(besides: [name])
             let larger = grown.withAnotherWorker(named: second, alone: zone.key)
             let two = relocation(
-                to: name, "2 workers more, \(name) and \(second)\(place),", in: larger,
+                to: name, "Two more workers, \(name) and \(second)\(place),", in: larger,
                 [join, self.join(second, place)])
             return [two ?? one]
         }
         var proposals = [
             Proposal(
-                kind: .anotherWorker, title: "A worker more, \(name)\(place), before the pods are created",
+                kind: .anotherWorker, title: "One more worker, \(name)\(place), before the pods are created",
                 model: grown, commands: [join])
         ]
         let settled = Situations(grown).likeliest
@@ -38,7 +38,7 @@ extension Proposals {
             proposals.append(
                 Proposal(
                     kind: .anotherWorkerThenReplicas,
-                    title: "A worker more, \(name)\(place), and then replicas that follow masters of another machine",
+                    title: "One more worker, \(name)\(place), and then replicas that follow masters of another machine",
                     model: grown.placed(apart.result),
                     commands: [join, "# then create the pods; where \(placementText(settled)):"]
                         + shell.replicate(apart.moves),
@@ -61,7 +61,7 @@ extension Proposals {
 
     private func join(_ worker: String, _ place: String) -> String {
         "kubeadm token create --print-join-command    # and run what it prints on \(worker)\(place)"
-            + (place.isEmpty ? "" : " (a cloud labels it so; else kubectl label node)")
+            + (place.isEmpty ? "" : " (a cloud sets the zone label; elsewhere use kubectl label node)")
     }
 
     /// A cordoned worker without any of the pods.
@@ -107,7 +107,7 @@ extension Proposals {
         var commands = join + ["kubectl cordon \(others)    # so that pods that are deleted now come back on \(worker)"]
         commands += deletions + ["kubectl uncordon \(others)"] + shell.replicate(plan.pairs)
         if !plan.promoted.isEmpty {
-            commands += ["# when all are in sync with their masters"] + plan.promoted.map(shell.failover)
+            commands += ["# wait until all replicas are in sync with their masters"] + plan.promoted.map(shell.failover)
         }
         let named = pods.count > 4 ? "\(pods.count) of the replicas" : pods.joined(separator: " and ")
         return Proposal(
@@ -154,7 +154,10 @@ extension Proposals {
         }
         return Proposal(
             kind: .spareWorker, title: "A spare worker\(place)", model: changed,
-            commands: ["# a worker like \(worker)\(place): its pods come there, and their volumes can follow"])
+            commands: [
+                "# a worker like \(worker)\(place): add one, so that the pods and their volumes have "
+                    + "somewhere to go"
+            ])
     }
 }
 

@@ -15,7 +15,7 @@ extension Proposals {
 
     /// The next pod of a rolling update waits until the last one has its data again; nil where it does so.
     var dataBeforeNext: Proposal? {
-        guard let deployment = faults.deployment, deployment.version != .v117, model.shape.isReplicated else {
+        guard let deployment = faults.deployment, deployment.knowsMinReadySeconds, model.shape.isReplicated else {
             return nil
         }
         // A copy begins after repl-diskless-sync-delay and a second's reconnect; ten cover both.
@@ -31,7 +31,7 @@ extension Proposals {
             }
             model.deployment = .kubernetes(deployment)
         }
-        let title = "minReadySeconds \(seconds), so that each replica has its data before the next pod goes"
+        let title = "minReadySeconds \(seconds), so that each replica has its data before the next pod stops"
         return Proposal(
             kind: .dataBeforeNext, title: hook.isEmpty ? title : "\(title), and a \(HandOverHook.inWords)",
             model: model(with: files, or: hook.isEmpty ? changed : changed.handingOver), files: files)
@@ -47,7 +47,7 @@ extension Proposals {
         ]
         let files = FileChange([.object(object)])
         return Proposal(
-            kind: .disruptionBudget, title: "A PodDisruptionBudget of maxUnavailable 1",
+            kind: .disruptionBudget, title: "A PodDisruptionBudget with maxUnavailable 1",
             model: model(with: files, or: model.budgeted(deployment.objects.podDisruptionBudgets + [budget])),
             files: files)
     }
@@ -56,7 +56,7 @@ extension Proposals {
 extension KubernetesDeployment {
     /// API servers know `policy/v1` from 1.21 on, and `policy/v1beta1` before 1.25.
     var budgetVersion: String {
-        let release = KubernetesVersion.release(of: objects.nodes)
+        let release = release ?? KubernetesVersion.release(of: objects.nodes)
         let isOld = release.map { $0 < KubernetesRelease(major: 1, minor: 21) } ?? (version == .v117)
         return isOld ? "policy/v1beta1" : "policy/v1"
     }

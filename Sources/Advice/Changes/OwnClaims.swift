@@ -41,10 +41,55 @@ struct OwnClaims {
         return ["data", "redis-data"].first { !taken.contains($0) } ?? "nodes-conf"
     }
 
-    var proposal: Proposal {
+    func proposal(_ reader: ChangeReader?) -> Proposal {
         Proposal(
-            kind: .ownClaims, title: "A claim of its own for each pod, for the files that say who its server is",
-            model: changed, commands: apply)
+            kind: .ownClaims, title: "A PersistentVolumeClaim for each pod, so that nodes.conf survives a restart",
+            model: reader?(files)?.model ?? changed, files: files, commands: commands, apply: apply)
+    }
+
+    // MARK: The files with it
+
+    private var files: FileChange {
+        FileChange(
+            needs.flatMap { need in
+                let set = deployment.roster.sets[need.set]
+                let mount: Fragment = ["name": .string(need.volume), "mountPath": .string(need.home.directory)]
+                let room: FileChange.Edit =
+                    need.home.volume.map { .withoutVolume($0) } ?? .containerItem("volumeMounts", mount)
+                return ([room] + edits(claiming: need.volume, of: set)).map { FileChange.Edit.only(set.name, $0) }
+            })
+    }
+
+    private func edits(claiming volume: String, of set: StatefulSet) -> [FileChange.Edit] {
+        let storage = storageClass
+        let spec = Fragment.map(
+            (storage.isDefault ? [] : [.init("storageClassName", .string(storage.name))]) + [
+                .init("accessModes", ["ReadWriteOnce"]), .init("resources", ["requests": ["storage": "1Gi"]]),
+            ])
+        guard set.controller == .deployment else {
+            return [.workloadItem("volumeClaimTemplates", ["metadata": ["name": .string(volume)], "spec": spec])]
+        }
+        let name = Fragment.string(set.name)
+        return [
+            .workload([.init("strategy", ["type": "Recreate", "rollingUpdate": .plain("null")])]),
+            .podItem("volumes", ["name": .string(volume), "persistentVolumeClaim": ["claimName": name]]),
+            .object([
+                "apiVersion": "v1", "kind": "PersistentVolumeClaim",
+                "metadata": ["name": name, "namespace": .string(set.namespace)], "spec": spec,
+            ]),
+        ]
+    }
+
+    /// What is typed besides, once the files are changed.
+    private var commands: [String] {
+        let sets = needs.map { deployment.roster.sets[$0.set] }
+        let deletions = sets.filter { $0.controller != .deployment }.map { set in
+            ServerShell(model).kubectl("delete statefulset", "\(set.name) --cascade=orphan")
+        }
+        let replacement =
+            ["# kubectl apply refuses to add claims to a StatefulSet that exists: it is deleted now, and its pods stay"]
+            + deletions + ["# apply the changed manifests"]
+        return (deletions.isEmpty ? [] : replacement) + joining(sets[0])
     }
 
     // MARK: The model with it
@@ -128,7 +173,7 @@ struct OwnClaims {
             "apiVersion: v1", "kind: PersistentVolumeClaim",
             "metadata: {name: \(set.name), namespace: \(set.namespace)}",
         ] + claimSpec + [
-            "---", "# in Deployment \(set.name); Recreate, for no two pods may open one directory", "spec:",
+            "---", "# in Deployment \(set.name); Recreate, because two pods must not open the same directory", "spec:",
             "  strategy: {type: Recreate, rollingUpdate: null}", "  template:", "    spec:",
         ] + mount(home, volume, of: set) + [
             "      volumes:", "        - name: \(volume)", "          persistentVolumeClaim: {claimName: \(set.name)}",
@@ -138,17 +183,11 @@ struct OwnClaims {
     /// Claims begin empty: each server is a stranger once more, and has to be made a member. A StatefulSet's controller
     /// tries to give pods that run the claims they lack, fails, and does not look at later ones (processReplica).
     private func joining(_ set: StatefulSet) -> [String] {
-        let (port, shell) = (model.conf.port, ServerShell(model))
-        let turns =
-            set.controller == .deployment
-            ? ["# where the cluster is to live on: apply one Deployment after another, which replaces its pod;"]
-            : [
-                "# where the cluster is to live on: delete one pod after another, from ordinal 0 up: the controller",
-                "# waits at the first without a claim;",
-            ]
-        return turns + [
-            "# masters once a replica has taken over (CLUSTER FAILOVER). Each comes back as a stranger for the last",
-            "# time: add it as a replica, let it catch up, forget its old id",
+        let (port, shell) = (model.clientPort, ServerShell(model))
+        let replace = set.controller == .deployment ? "apply its Deployment" : "delete it, from ordinal 0 up"
+        return [
+            "# on a running cluster, replace one pod at a time. For a master, first CLUSTER FAILOVER on its replica",
+            "# then \(replace). It comes back with a new id: add it as a replica, wait for its sync, forget its old id",
             // Where the servers have a password, redis-cli has it in their container.
             shell.redis(
                 0, "--cluster add-node ADDRESS-OF-THE-NEW-POD:\(port) ADDRESS-OF-ANOTHER:\(port) --cluster-slave"),

@@ -65,8 +65,8 @@ extension Proposals {
             kind: .setPerShard, title: "A StatefulSet for each shard, with required anti-affinity within it",
             model: model.placed(situation),
             commands: [
-                "# where the cluster is made anew: \(model.shape.masters) StatefulSets like \(name) in its place,",
-                "# N being 0 to \(model.shape.masters - 1), each with this changed or added",
+                "# for a new cluster: \(model.shape.masters) StatefulSets like \(name) in its place,",
+                "# with N from 0 to \(model.shape.masters - 1), each with this changed or added",
             ] + set.yaml(), names: namesByShard(name))
     }
 

@@ -24,6 +24,8 @@ package struct Proposal: Sendable {
     package var names: [String]?
     /// What its good end hangs on, in a sentence; nil where it is certain.
     package let condition: String?
+    /// What applying its files does to a running cluster; nil where that restarts no pod.
+    package let caution: String?
 
     /// - Parameter apply: where that is not the files' pieces and then the commands.
     init(
@@ -38,19 +40,30 @@ package struct Proposal: Sendable {
         self.files = files
         self.commands = commands
         let lines = apply ?? files.lines(template: model.podTemplate) + commands
-        self.apply = PasswordHint.lines(for: lines, model) + lines
+        caution = files.restartsPods && kind != .ownClaims ? model.rolloutCaution : nil
+        self.apply = [caution.map { "# \($0)" }].compactMap(\.self) + PasswordHint.lines(for: lines, model) + lines
         self.insteadOf = insteadOf
         self.names = names
+    }
+}
+
+extension SystemModel {
+    fileprivate var rolloutCaution: String {
+        let files = StandardFaults(self).deployment?.files ?? []
+        return files.contains { $0.identity < .worker }
+            ? "WARNING: applying this restarts every pod, and these pods lose their files then: add claims first"
+            : "applying this restarts every pod once, and masters may change: run rehearse advise again afterwards"
     }
 }
 
 /// What a model's files say with a change in them.
 package struct ChangedReading: Sendable {
     package let model: SystemModel
-    /// What `check` calls a problem now, and did not before.
-    package let problems: [String]
+    /// What `check` calls a problem now, and did not before. Finding them may take seconds, and most changes are
+    /// dismissed earlier.
+    package let problems: @Sendable () -> [String]
 
-    package init(model: SystemModel, problems: [String]) {
+    package init(model: SystemModel, problems: @escaping @Sendable () -> [String]) {
         self.model = model
         self.problems = problems
     }

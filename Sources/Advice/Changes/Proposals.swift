@@ -29,7 +29,7 @@ struct Proposals {
         let repair = Repair(model)?.proposal
         // Servers that are no cluster are helped by nothing else.
         if let repair, model.defect?.separatesServers == true { return [repair] }
-        return [repair, OwnClaims(model, homes)?.proposal].compactMap(\.self) + ofRoles
+        return [repair, OwnClaims(model, homes)?.proposal(reader)].compactMap(\.self) + ofRoles
             + [zoneSpread, setPerShard, requiredAntiAffinity].compactMap(\.self) + anotherWorker
             + [anotherReplica, handOver, dataBeforeNext, disruptionBudget, spareWorker].compactMap(\.self)
             + [lazyFlush, minReplicas, processor?.proposal].compactMap(\.self)

@@ -19,7 +19,7 @@ extension Defect {
         case .noStart: "Run the start script by a shell"
         case .daemon: "Keep the server in the foreground"
         case .oneAddress, .unreachableAddress: "Let each server announce the address of its own pod"
-        case .oneDirectory: "Give each pod a claim of its own"
+        case .oneDirectory: "Give each pod its own PersistentVolumeClaim"
         case .loopback: "Let the servers listen to other pods"
         case .protectedMode: "Let the servers answer other pods"
         case .refusedReplicas: "Tell replicas the password of their masters"

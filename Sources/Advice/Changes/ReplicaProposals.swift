@@ -38,16 +38,16 @@ extension Proposals {
         }
         if first?.mayMeetTheirMasters == true {
             commands.append(
-                "# kubectl get pods -o wide: if a new pod is beside its master, ask again who shall follow whom")
+                "# kubectl get pods -o wide: if a new pod shares a worker with its master, run rehearse advise again")
         }
         commands += shell.replicate(apart?.moves.filter { !news.contains($0.replica) } ?? [])
         let counts = Set((0..<count).map { model.shape.replicas(of: $0).count })
-        let title = counts.count > 1 || replicas == 0 ? "A replica more" : "\(replicas + 1) replicas"
+        let title = counts.count > 1 || replicas == 0 ? "One more replica" : "\(replicas + 1) replicas"
         let place =
             switch workers.count {
             case 0: ""
-            case 1: ", on a worker more"
-            default: ", on \(workers.count) workers more"
+            case 1: ", on one more worker"
+            default: ", on \(workers.count) more workers"
             }
         return Proposal(
             kind: .anotherReplica, title: "\(title) for each master\(place)", model: changed, commands: commands,
@@ -56,7 +56,7 @@ extension Proposals {
                 return chosen.cast(in: settled.shape).map { $0.map(faults.name(of:)) ?? "" }
             },
             condition: first?.mayMeetTheirMasters == true
-                ? "That holds if the scheduler puts no new pod beside its master"
+                ? "This holds only if the scheduler puts no new pod on its master's worker"
                     + (faults.domains.isEmpty ? "." : ", or in its zone.") : nil)
     }
 
@@ -84,11 +84,11 @@ extension Proposals {
         guard let roster, let grown = StandardFaults(changed).deployment else { return [] }
         let larger = grown.roster
         let isByHand = !grown.objects.persistentVolumes.isEmpty && !grown.makesVolumes
-        let volumes = isByHand ? ["# \(model.shape.masters) PersistentVolumes more, like those there are"] : []
+        let volumes = isByHand ? ["# \(model.shape.masters) more PersistentVolumes, like the existing ones"] : []
         return volumes
             + zip(larger.sets, roster.sets).filter { $0.replicas != $1.replicas }.map { set, _ in
                 shell.kubectl("scale", "statefulset/\(set.name) --replicas=\(set.replicas)")
             }
-            + ["# write the same replicas in the manifest: the next kubectl apply would take them away again"]
+            + ["# set the same replicas in the manifest, or the next kubectl apply removes the new pods"]
     }
 }

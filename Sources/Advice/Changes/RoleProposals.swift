@@ -33,7 +33,7 @@ extension Proposals {
             kind: .replicasElsewhere,
             title: "Let replicas follow masters of another \(place(table.situations.likeliest)), and then move masters",
             model: model.placed(moved.result),
-            commands: shell.replicate(apart.moves) + ["# when all are in sync with their masters"]
+            commands: shell.replicate(apart.moves) + ["# wait until all replicas are in sync with their masters"]
                 + moved.replicas.map(shell.failover), names: names(in: moved.result))
     }
 

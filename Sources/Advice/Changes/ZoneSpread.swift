@@ -33,7 +33,7 @@ extension Proposals {
             title: "Spread the pods evenly over the \(first.kind)s"
                 + (apart == nil ? "" : ", and then let replicas follow masters of another \(first.kind)"),
             model: changed.placed(apart?.result ?? settled), files: files,
-            commands: apart.map { ["# then, where the pods land so:"] + shell.replicate($0.moves) } ?? [],
+            commands: apart.map { ["# then, if the pods land as expected:"] + shell.replicate($0.moves) } ?? [],
             names: table.situations.isKnown ? nil : anyPods)
     }
 

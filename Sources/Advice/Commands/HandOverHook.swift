@@ -5,7 +5,7 @@ package import SystemModel
 /// A preStop hook that does what rehearsals call "CLUSTER FAILOVER first": a master hands its slots to a replica in
 /// sync before it is told to stop.
 package enum HandOverHook {
-    static let inWords = "preStop hook that has a replica take over first (CLUSTER FAILOVER)"
+    static let inWords = "preStop hook that hands over to a replica first (CLUSTER FAILOVER)"
 
     /// YAML, for the container in the StatefulSet's template, and what it needs.
     package static func lines(for model: SystemModel) -> [String] {
@@ -18,22 +18,20 @@ package enum HandOverHook {
         return FileChange([.container([.init("lifecycle", ["preStop": ["exec": ["command": command]]])])])
     }
 
-    /// Whoever waits for a takeover that doesn't come is stopped all the same: the loop ends before the grace period.
+    /// The hook ends before the grace period does, also where the replica hangs or never takes over.
     private static func script(for model: SystemModel) -> [String] {
-        let client = model.conf.port == 6379 ? "redis-cli" : "redis-cli -p \(model.conf.port)"
-        var (login, grace): (String?, Int) = (nil, 30)
-        if case .kubernetes(let deployment) = model.deployment {
-            login = deployment.login
-            grace = deployment.roster.sets.map(\.template.spec.terminationGraceSeconds).min() ?? grace
-        }
+        let client = "redis-cli \(model.clientOptions)"
+        let peer = (["timeout 2 redis-cli"] + model.login.tlsOptions).joined(separator: " ")
+        let sets = StandardFaults(model).deployment?.roster.sets ?? []
+        let grace = sets.map(\.template.spec.terminationGraceSeconds).min() ?? 30
         // A turn takes a tenth of a second and what redis-cli needs.
         let turns = min(100, max(5, (grace - 5) * 7))
-        return [login].compactMap(\.self) + [
-            "master() { \(client) ROLE | head -n 1 | grep -q master; }",
+        return [model.login.export].compactMap(\.self) + [
+            "master() { \(client)ROLE | head -n 1 | grep -q master; }",
             "master || exit 0",
-            "replica=$(\(client) INFO replication | tr -d '\\r' |",
+            "replica=$(\(client)INFO replication | tr -d '\\r' |",
             "  sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)",
-            "[ -n \"$replica\" ] && redis-cli $replica CLUSTER FAILOVER || exit 0",
+            "[ -n \"$replica\" ] && \(peer) $replica CLUSTER FAILOVER || exit 0",
             "for turn in $(seq \(turns)); do master || exit 0; sleep 0.1; done",
         ]
     }

@@ -1,4 +1,5 @@
 import Kubernetes
+import RedisCluster
 import SystemModel
 
 /// To a server with a password redis-cli says NOAUTH and ends with status 0, as if all were done. Whether there is one
@@ -11,18 +12,35 @@ enum PasswordHint {
             return ["# if the servers have a password: redis-cli reads it from the variable REDISCLI_AUTH"]
         }
         let isSet = deployment.containers.allSatisfy { $0.variables.contains { $0.name == "REDISCLI_AUTH" } }
-        return isSet || deployment.passwordVariable != nil
+        return isSet || deployment.login.password != nil
             ? []
             : [
-                "# if the servers have a password: set REDISCLI_AUTH in the container's env, from the Secret;",
-                "# redis-cli reads it, and gets nothing but NOAUTH without",
+                "# if the servers have a password: set REDISCLI_AUTH in the container's env, or redis-cli gets NOAUTH"
             ]
     }
 }
 
-extension KubernetesDeployment {
-    /// For a shell in the servers' container: tells redis-cli the password that a variable holds there.
-    var login: String? {
-        passwordVariable.flatMap { $0 == "REDISCLI_AUTH" ? nil : "export REDISCLI_AUTH=\"$\($0)\"" }
+extension ServerLogin {
+    /// For a shell in the servers' container: gives redis-cli the password. It has no single quotes.
+    var export: String? {
+        switch password {
+        case nil, .variable("REDISCLI_AUTH"): nil
+        case .variable(let name): "export REDISCLI_AUTH=\"$\(name)\""
+        // xargs takes the quotes off.
+        case .configuration(let path):
+            "export REDISCLI_AUTH=\"$(sed -n \"s/^ *requirepass  *//p\" \(path) | tail -n 1 | xargs printf %s)\""
+        }
+    }
+}
+
+extension SystemModel {
+    var login: ServerLogin { StandardFaults(self).deployment?.login ?? ServerLogin() }
+
+    /// The port that clients connect to.
+    var clientPort: Int { login.tlsPort ?? conf.port }
+
+    /// What redis-cli needs for any of the servers, each word followed by a blank.
+    var clientOptions: String {
+        (login.tlsOptions + (clientPort == 6379 ? [] : ["-p", "\(clientPort)"])).map { "\($0) " }.joined()
     }
 }

@@ -18,12 +18,12 @@ package struct ServerShell: Sendable {
 
     /// redis-cli with these words, on a server by its number.
     package func redis(_ server: Int, _ words: String) -> String {
-        let port = model.conf.port == 6379 ? "" : "-p \(model.conf.port) "
+        let options = model.clientOptions
         guard let roster else {
             let name = faults.name(of: server)
             // CLUSTER NODES tells addresses, with their ports.
             guard let colon = name.lastIndex(of: ":") else {
-                return "redis-cli -h ADDRESS-OF-PROCESS-\(server) \(port)\(words)"
+                return "redis-cli -h ADDRESS-OF-PROCESS-\(server) \(options)\(words)"
             }
             return "redis-cli -h \(name[..<colon]) -p \(name[name.index(after: colon)...]) \(words)"
         }
@@ -31,8 +31,8 @@ package struct ServerShell: Sendable {
         let pod = (isDeployment ? "deploy/" : "") + Phrase.shellQuoted(roster.name(of: server))
         // What the words ask another server stands in the user's own shell.
         let typed =
-            faults.deployment?.login.map { "sh -c '\($0); redis-cli \(port)\"$@\"' sh \(words)" }
-            ?? "redis-cli \(port)\(words)"
+            model.login.export.map { "sh -c '\($0); redis-cli \(options)\"$@\"' sh \(words)" }
+            ?? "redis-cli \(options)\(words)"
         return kubectl("exec", "\(pod)\(container(of: server)) -- \(typed)")
     }
 
@@ -44,7 +44,7 @@ package struct ServerShell: Sendable {
         return name.isEmpty || first?.name == name ? "" : " -c \(Phrase.shellQuoted(name))"
     }
 
-    /// Where a server runs, a line each: namespace, pod, container, port, and the variable that holds its password.
+    /// Where a server runs, a line each: namespace, pod, container, redis-cli's options, and the line that logs in.
     /// Empty for bare processes.
     package var firstServer: [String] {
         guard let deployment = faults.deployment, let roster else { return [] }
@@ -53,7 +53,7 @@ package struct ServerShell: Sendable {
         let server = (0..<model.shape.nodes).first { !deployment.down.contains($0) } ?? 0
         return [
             roster.namespace, (isDeployment ? "deploy/" : "") + roster.name(of: server),
-            deployment.container(of: server).name, "\(model.conf.port)", deployment.passwordVariable ?? "",
+            deployment.container(of: server).name, model.clientOptions, model.login.export ?? "",
         ]
     }
 
@@ -73,7 +73,7 @@ package struct ServerShell: Sendable {
     func replicate(_ moves: [Rearrangement.Move]) -> [String] {
         guard !moves.isEmpty else { return [] }
         return [
-            "# first see that the roles are still these (redis-cli ROLE): masters with slots refuse CLUSTER REPLICATE"
+            "# first check that the roles are unchanged (redis-cli ROLE): masters with slots refuse CLUSTER REPLICATE"
         ] + moves.map(replicate)
     }
 
@@ -88,7 +88,7 @@ package struct ServerShell: Sendable {
         // CLUSTER NODES tells addresses, with their ports.
         if name.contains(":") { return name }
         let pod = faults.deployment?.objects.pods.first { $0.name == name && $0.namespace == roster?.namespace }
-        if let ip = pod?.podIP, !ip.isEmpty { return "\(ip):\(model.conf.port)" }
-        return "ADDRESS-OF-\(name.split(separator: " ").joined(separator: "-")):\(model.conf.port)"
+        if let ip = pod?.podIP, !ip.isEmpty { return "\(ip):\(model.clientPort)" }
+        return "ADDRESS-OF-\(name.split(separator: " ").joined(separator: "-")):\(model.clientPort)"
     }
 }

@@ -49,10 +49,16 @@ struct EventTrials {
 
     // MARK: One for all that are alike
 
-    /// Machines with a server on them; all where the scheduler places the pods.
+    /// Machines with a server on them. Where the scheduler places the pods, the one whose loss is likeliest fatal.
     private var used: [String] {
         let situations = Situations(model)
-        guard situations.isKnown else { return Array(faults.machines.prefix(1)) }
+        guard situations.isKnown else {
+            let survivals = faults.machines.map { name in
+                (name: name, share: situations.probability { $0.losing(machine: name).recovers })
+            }
+            // Sums of exact probabilities differ in their last digits.
+            return survivals.min { $0.share + 1e-9 < $1.share }.map { [$0.name] } ?? []
+        }
         return faults.occupied.filter(situations.likeliest.machines.contains)
     }
 
@@ -77,7 +83,7 @@ struct EventTrials {
                 switch group.count {
                 case tried.count where tried.count > 1: "any \(noun) \(verb)"
                 // The worst ones come first, and all of them are meant.
-                case _ where group.first?.isDown == false && !open.isEmpty:
+                case _ where !open.isEmpty && !worst.isDown && !worst.hangs:
                     "\(group.count == 1 ? "the" : "any") other \(noun) \(verb)"
                 case 1: worst.words
                 case 2: "\(subjects.joined(separator: " or ")) \(verb)"
@@ -161,14 +167,15 @@ struct EventTrials {
             : InterventionSearch(model, scenario).best(
                 insteadOf: aftermath.recovered.value, most: ChangeSearch.least, effort)
         let isOfPlace = kind == .loseMachine || kind == .loseZone
-        // Without replicas everything turns out otherwise.
+        let mayBeBetter = isOfPlace && doubt?.isNone == false && !(kind == .loseMachine && doubt?.isOneFatal == true)
+        // Without replicas everything turns out worse.
         let isOpen = doubt?.mayLackReplicas == true || isOfPlace && doubt?.isNone == false
         return OverviewEvent(
             kind: kind, words: words, subject: subject, subjects: [subject].compactMap(\.self), alike: 1, of: 1,
             recovered: aftermath.recovered,
             downtime: downtime, withoutReplica: aftermath.withoutReplica, withoutPod: aftermath.withoutPod,
             withoutKeys: aftermath.withoutKeys,
-            hangs: hangs, rescue: rescue, dependsOnRoles: isOpen)
+            hangs: hangs, rescue: rescue, dependsOnRoles: isOpen, mayBeBetterWithOtherRoles: mayBeBetter)
     }
 }
 
@@ -179,6 +186,6 @@ extension OverviewEvent {
             recovered: recovered, downtime: downtime,
             withoutReplica: withoutReplica, withoutPod: withoutPod, withoutKeys: withoutKeys, hangs: hangs,
             rescue: rescue,
-            dependsOnRoles: dependsOnRoles)
+            dependsOnRoles: dependsOnRoles, mayBeBetterWithOtherRoles: mayBeBetterWithOtherRoles)
     }
 }

@@ -56,6 +56,8 @@ package struct OverviewEvent: Sendable {
     package let rescue: Intervention?
     /// It may turn out otherwise with other roles than those that are assumed.
     package let dependsOnRoles: Bool
+    /// Only then is a bad result in doubt too.
+    package let mayBeBetterWithOtherRoles: Bool
     /// With the changes that are advised: the first of them with which it is as good as it gets.
     package internal(set) var fix: Fix?
 
@@ -69,6 +71,9 @@ package struct OverviewEvent: Sendable {
     /// Writes don't come back by themselves. They may where the cluster is not whole again: then a server is missing.
     package var isDown: Bool { !downtime.p50.value.isFinite }
 
+    /// The share of cases in which writes don't come back by themselves.
+    package var endless: Double { Double(downtime.unended) / Double(downtime.count) }
+
     /// What is away may come back, and writes with it; else somebody has to act.
     package var lasts: Bool { [.loseZone, .loseMachine, .freeze].contains(kind) }
 
@@ -80,7 +85,7 @@ package struct OverviewEvent: Sendable {
     package func status(nodeTimeout: Int64) -> Status {
         let limit = limit(nodeTimeout: nodeTimeout)
         if isDown { return .down }
-        if hangs || recovered.value < 0.99 { return .warn }
+        if hangs || recovered.value < 0.99 || endless > 0 { return .warn }
         let late = downtime.p99.value
         // A server that hangs for good is missing by definition.
         let isMissing = kind != .freeze && (withoutReplica.value > 0.5 || withoutPod.value > 0.5)

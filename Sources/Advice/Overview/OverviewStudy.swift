@@ -39,7 +39,7 @@ package struct OverviewStudy: Sendable {
         prices = advice.steps.prices
         for (index, step) in steps.enumerated() {
             let changed = EventTrials(step.model)
-            for place in events.indices where events[place].isOpen {
+            for place in events.indices where events[place].isOpen || events[place].fix != nil {
                 guard let after = changed.repeated(events[place], brief) else { return }
                 guard let after else { continue }
                 events[place].improve(by: after, step: index + 1)
@@ -84,9 +84,16 @@ extension OverviewEvent {
     fileprivate mutating func improve(by after: OverviewEvent, step: Int) {
         let (share, time) =
             fix.map { ($0.recovered.value, $0.downtime.p50.value) } ?? (recovered.value, downtime.p50.value)
-        let isBetter =
+        func isBetter(than share: Double, _ time: Double) -> Bool {
             after.recovered.value > share + 0.25
-            || after.recovered.value >= share && after.downtime.p50.value < 0.7 * time
-        if isBetter { fix = Fix(step: step, recovered: after.recovered, downtime: after.downtime) }
+                || after.recovered.value >= share && after.downtime.p50.value < 0.7 * time
+        }
+        // A later step may take back what an earlier one gained: the figures are always those after the last step.
+        let credited = isBetter(than: share, time) && isOpen ? step : fix?.step
+        guard let credited, !after.hangs, isBetter(than: recovered.value, downtime.p50.value) else {
+            fix = nil
+            return
+        }
+        fix = Fix(step: credited, recovered: after.recovered, downtime: after.downtime)
     }
 }

@@ -33,6 +33,8 @@ package struct PodFit: Sendable, Equatable {
         // Its Node stays, and with it its zone, over which pods may have to be spread.
         for index in objects.nodes.indices where objects.nodes[index].name == lost {
             objects.nodes[index].unschedulable = true
+            // Pods may tolerate a cordon.
+            objects.nodes[index].allocatablePods = 0
         }
         var roster = deployment.roster
         // Beyond what the nodes admit nothing fits, whatever the scheduler thinks.

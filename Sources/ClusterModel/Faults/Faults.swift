@@ -82,6 +82,9 @@ struct Faults {
         if wasMaster { hasMaster = true }
     }
 
+    /// Masters will be hit in their turn: the failure of a replica that comes first is no stage of a failover.
+    mutating func expectMasters() { hasMaster = true }
+
     /// Whether the stages of a failover are about it: where a master is among the victims, no replica's failure counts.
     func isAccused(_ p: Int) -> Bool { victims[p] && (wereMasters[p] || !hasMaster) }
 

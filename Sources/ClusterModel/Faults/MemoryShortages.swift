@@ -39,7 +39,7 @@ extension ClusterSimulation {
 
     func killForMemory(_ p: Int) {
         guard processes[p].isAlive else { return }
-        faults.setVictim(p)
+        faults.setVictim(p, wasMaster: nodes[p].isMaster)
         note(p, "is killed for want of memory (OOMKilled)")
         let delay = faults.shortages.restartDelay(of: p)
         die(p, goodbye: true)

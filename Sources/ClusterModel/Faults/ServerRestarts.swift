@@ -86,7 +86,8 @@ extension ClusterSimulation {
         let isFree = !faults.restarts.turns.contains(.handingOver)
         let free = isFree ? atOnce - (0..<count).count { faults.restarts.isUnderWay($0) } : 0
         for p in next(free) {
-            faults.setVictim(p)
+            faults.expectMasters()
+            faults.setVictim(p, wasMaster: nodes[p].isMaster)
             faults.restarts.since[p] = events.now
             if handsOver, nodes[p].isMaster {
                 if askForTakeover(of: p, .plain) {

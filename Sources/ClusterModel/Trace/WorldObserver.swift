@@ -6,11 +6,18 @@ package protocol WorldObserver {
     /// Looks at the world `time` ns after the fault (before it where negative) and says when to look next, later than
     /// `time`; nil is never again.
     mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64?
+
+    /// The replication may end with the last look: nothing that matters can happen any more.
+    var hasSeenEnough: Bool { get }
+}
+
+extension WorldObserver {
+    package var hasSeenEnough: Bool { false }
 }
 
 extension ClusterSimulation {
     /// Runs one replication to the scenario's horizon with somebody looking on from `start` ns after the fault. The
-    /// outcome is the same as without.
+    /// outcome is the same as without, unless the observer ends it early.
     package func replicate(_ index: Int, observedBy observer: inout some WorldObserver, from start: Int64) -> Outcome {
         prepare(index)
         horizon = faultTime + (scenario?.horizon ?? 0)
@@ -18,11 +25,15 @@ extension ClusterSimulation {
         while let time = next, faultTime + time <= horizon {
             run(until: faultTime + time)
             next = observer.look(at: time, self).map { max($0, time + 1) }
+            if observer.hasSeenEnough { (horizon, next) = (faultTime + time, nil) }
         }
         runToHorizon()
         finish(at: horizon)
         return outcome
     }
+
+    /// Every server runs and says cluster_state:ok, every replica is in sync, and every slot takes writes.
+    package var isHealthy: Bool { !availability.any.isDown && (0..<count).allSatisfy(servesAgain) }
 }
 
 /// What a client's connect meets.

@@ -66,6 +66,9 @@ package struct KubernetesRelease: Sendable, Hashable, Comparable, CustomStringCo
     /// seconds whether its containers were cleaned up (kubernetes/kubernetes#115331).
     package var removesPodsPromptly: Bool { self >= Self(major: 1, minor: 27) }
 
+    /// StatefulSets have `minReadySeconds` by default since 1.23 (KEP-2599); older API servers drop the field.
+    package var hasMinReadySecondsInSets: Bool { self >= Self(major: 1, minor: 23) }
+
     /// A StatefulSet's `maxUnavailable` counts by default: it did from 1.35.0 to 1.35.3, broke the updates of sets
     /// under Parallel, and does again from 1.37 on (kubernetes/kubernetes#137926, #139466).
     package var updatesSeveralPods: Bool {

@@ -10,7 +10,7 @@ package actor Trial {
     private let scenario: Scenario
     private var dice: RandomStream
     /// Called with everything that is done to the cluster, right after it was done.
-    private let onAction: @Sendable (InflictedAction) async throws -> Void
+    private let onAction: @Sendable (TrialEvent) async throws -> Void
     private var agenda: Agenda
     private var progress: TrialProgress
     private var tails: [LogTail] = []
@@ -22,7 +22,7 @@ package actor Trial {
     private var struckSlots: [[ClosedRange<Int>]] = []
     /// Servers that were asked to end and are started again this many ns after they have.
     private var returning: [(process: Int, delay: Int64, newAddress: Bool)] = []
-    private var actions: [InflictedAction] = []
+    private var actions: [TrialEvent] = []
     private var start = ContinuousClock.now
     private var fault: Int64 = 0
 
@@ -33,7 +33,7 @@ package actor Trial {
 
     package init(
         _ scenario: Scenario, on cluster: LabCluster, dice: RandomStream,
-        onAction: @escaping @Sendable (InflictedAction) async throws -> Void = { _ in }
+        onAction: @escaping @Sendable (TrialEvent) async throws -> Void = { _ in }
     ) {
         self.cluster = cluster
         self.scenario = scenario
@@ -81,7 +81,7 @@ package actor Trial {
     /// ns after the fault; 0 before it.
     private var elapsed: Int64 { fault == 0 ? 0 : (ContinuousClock.now - start).nanoseconds }
 
-    private func checkPunctuality(of actions: ArraySlice<InflictedAction>, _ due: Int64) throws(LabError) {
+    private func checkPunctuality(of actions: ArraySlice<TrialEvent>, _ due: Int64) throws(LabError) {
         guard let action = actions.first, let first = self.actions.first else { return }
         let late = Int64(clamping: action.moment.monotonic - first.moment.monotonic) - due
         guard late > Trial.tolerance else { return }
@@ -166,7 +166,7 @@ package actor Trial {
         case .failover(_, let mode):
             let time = await cluster.failOver(targets, mode)
             align(time)
-            try await tell(.failover, targets, time)
+            try await tell(.failover, targets, time, mode: mode)
         case .cutNode(_, let duration), .partition(_, let duration):
             if case .cutNode = step.action { await hit(targets) }
             try await cluster.setLink(isCut: true)
@@ -248,13 +248,14 @@ package actor Trial {
     }
 
     private func tell(
-        _ action: RecordedAction, _ processes: [Int], _ time: Moment, with partners: [Int] = []
+        _ action: RecordedAction, _ processes: [Int], _ time: Moment, with partners: [Int] = [],
+        mode: FailoverMode = .plain
     ) async throws {
-        let inflicted = InflictedAction(
+        let event = TrialEvent(
             action: action, moment: time, processes: processes, names: await names(processes),
-            partnerNames: await names(partners))
-        actions.append(inflicted)
-        try await onAction(inflicted)
+            partnerNames: await names(partners), mode: mode)
+        actions.append(event)
+        try await onAction(event)
     }
 
     private func names(_ processes: [Int]) async -> [NodeName] {

@@ -65,7 +65,7 @@ package struct TrialLine: Sendable {
     private static let suspicions: Set = [Milestone.firstSuspected, .lastSuspected]
 
     /// `kill 2 at 0.000`
-    private func step(_ action: InflictedAction) -> String {
+    private func step(_ action: TrialEvent) -> String {
         let processes = action.processes.map(String.init).joined(separator: " ")
         let after = action.moment.wall - outcome.fault
         let digits = String(after % 1000)

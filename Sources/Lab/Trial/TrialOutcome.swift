@@ -1,9 +1,10 @@
 import Glibc
 package import Recording
 package import RedisCluster
+package import SystemModel
 
 /// What was done to the cluster, when and to whom.
-package struct InflictedAction: Sendable, Equatable {
+package struct TrialEvent: Sendable, Equatable {
     package var action: RecordedAction
     /// Right before the system call.
     package var moment: Moment
@@ -11,12 +12,14 @@ package struct InflictedAction: Sendable, Equatable {
     package var names: [NodeName]
     /// Who else had a part in it: the master to follow, or who forgets.
     package var partnerNames: [NodeName] = []
+    /// How a failover was ordered.
+    package var mode = FailoverMode.plain
 
     /// `kill process 2`
     package var spoken: String {
         guard !processes.isEmpty else { return action.rawValue }
         return "\(action.rawValue) process\(processes.count == 1 ? "" : "es") "
-            + processes.map(String.init).joined(separator: ", ")
+            + processes.map(String.init).joined(separator: ", ") + (mode == .plain ? "" : " (\(mode.rawValue))")
     }
 }
 
@@ -53,7 +56,7 @@ package struct TrialOutcome: Sendable, Equatable {
     package var victimNames: [NodeName]
     /// `master` or `replica` before the fault, by process.
     package var roles: [String]
-    package var actions: [InflictedAction]
+    package var actions: [TrialEvent]
     /// What each process is before the fault and at the end, in words.
     package var before: [String] = []
     package var after: [String] = []

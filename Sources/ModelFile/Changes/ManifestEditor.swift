@@ -41,12 +41,39 @@ struct ManifestEditor {
             patch.insert(", \(item.json)", at: end)
             return true
         }
-        let line = patch.lines[position.line - 1]
-        guard let dash = line.prefix(position.column - 1).lastIndex(of: "-") else { return false }
-        let indent = line.distance(from: line.startIndex, to: dash)
-        let end = patch.end(ofKeyAt: .init(line: position.line, column: indent + 2))
+        guard let (indent, end) = extent(ofItemAt: position) else { return false }
         patch.insert(lines: Fragment.list([item]).yaml(indent: indent), before: end)
         return true
+    }
+
+    /// Takes the item with this `name` out of a list.
+    mutating func remove(named name: String, from key: String, in node: YAMLNode) -> Bool {
+        guard let list = node[key], let items = list.elements, let start = list.place.textPosition,
+            let index = items.firstIndex(where: { $0["name"]?.text == name })
+        else { return false }
+        guard items.count > 1 else { return set([.init(key, .list([]))], in: node) }
+        let positions = items.compactMap(\.place.textPosition)
+        // An alias stands somewhere else.
+        guard positions.count == items.count, positions.allSatisfy({ $0 >= start }) else { return false }
+        if patch.sign(at: start) != "[" {
+            guard let (_, end) = extent(ofItemAt: positions[index]) else { return false }
+            patch.replace(.init(line: positions[index].line, column: 1), .init(line: end, column: 1), by: "")
+        } else if index + 1 < items.count {
+            patch.replace(positions[index], positions[index + 1], by: "")
+        } else {
+            guard let from = patch.end(ofFlowAt: positions[index - 1]), let to = patch.end(ofFlowAt: positions[index])
+            else { return false }
+            patch.replace(from, to, by: "")
+        }
+        return true
+    }
+
+    /// The indentation of a list item's dash, and the line after the item.
+    private func extent(ofItemAt position: TextPatch.Position) -> (indent: Int, end: Int)? {
+        let line = patch.lines[position.line - 1]
+        guard let dash = line.prefix(position.column - 1).lastIndex(of: "-") else { return nil }
+        let indent = line.distance(from: line.startIndex, to: dash)
+        return (indent, patch.end(ofKeyAt: .init(line: position.line, column: indent + 2)))
     }
 
     /// One more document at the end.

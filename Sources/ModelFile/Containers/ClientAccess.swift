@@ -15,6 +15,7 @@ struct ClientAccess {
     var variable: String?
     /// Its one port takes encrypted connections only.
     var isEncrypted = false
+    var login = ServerLogin()
 
     func refusal(of call: ClientCall, hasPassword: Bool) -> Refusal? {
         if isEncrypted, !call.usesTLS, !call.hasUnknownOptions { return .tls }
@@ -62,6 +63,33 @@ extension ClientAccess {
         isEncrypted =
             pods.conf.conf.port == 0
             && directives.contains { $0[0] == "tls-port" && $0.last != "0" }
+        let last = Dictionary(directives.map { ($0[0], $0.last ?? "") }) { $1 }
+        if let variable {
+            login.password = .variable(variable)
+        } else if asksForPassword, last["requirepass"] != nil, !options.contains(where: { $0.first == "requirepass" }),
+            let file = pods.start.file, Self.isPlainPath(file)
+        {
+            login.password = .configuration(file)
+        }
+        if isEncrypted { (login.tlsPort, login.tlsOptions) = (last["tls-port"].flatMap { Int($0) }, Self.tls(last)) }
+    }
+
+    /// The server's own certificate serves a client too: its peers present the same one on the cluster bus.
+    private static func tls(_ directives: [String: String]) -> [String] {
+        func option(_ name: String, _ files: String...) -> [String] {
+            files.lazy.compactMap { directives[$0] }.first(where: isPlainPath).map { [name, $0] } ?? []
+        }
+        let authority = option("--cacert", "tls-ca-cert-file") + option("--cacertdir", "tls-ca-cert-dir")
+        let identity =
+            option("--cert", "tls-client-cert-file", "tls-cert-file")
+            + option("--key", "tls-client-key-file", "tls-key-file")
+        let isIdentityNeeded = directives["tls-auth-clients"]?.lowercased() ?? "yes" == "yes"
+        return ["--tls"] + (authority.isEmpty ? ["--insecure"] : authority) + (isIdentityNeeded ? identity : [])
+    }
+
+    /// Commands print it without quotes, so it must mean nothing to a shell.
+    private static func isPlainPath(_ path: String) -> Bool {
+        path.hasPrefix("/") && path.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "/._-".contains($0)) }
     }
 
     private mutating func take(_ value: String, _ variables: ContainerVariables) {

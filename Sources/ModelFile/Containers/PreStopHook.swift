@@ -5,7 +5,7 @@ import SystemModel
 
 /// What a container's preStop hook does, as far as it can be simulated: sleep, and CLUSTER FAILOVER.
 struct PreStopHook {
-    private(set) var actions: [ContainerStop.Action] = []
+    private(set) var actions: [ContainerStop.HookStep] = []
     /// The first thing that it does besides; nil where there is none.
     private(set) var unmodelled: String?
     /// Why nothing comes of its CLUSTER FAILOVER.
@@ -94,7 +94,7 @@ struct PreStopHook {
         }
         let mode: FailoverMode =
             failover.contains("takeover") ? .takeover : failover.contains("force") ? .force : .plain
-        let action: ContainerStop.Action =
+        let action: ContainerStop.HookStep =
             isSentToItself(call, command) ? .failoverOfItself(mode) : .failover(mode)
         // A loop asks again until it is heard.
         if isFirst || command.loops == 0 || !actions.contains(action) { actions.append(action) }
@@ -134,7 +134,7 @@ struct PreStopHook {
     }
 }
 
-extension ContainerStop.Action {
+extension ContainerStop.HookStep {
     var isFailover: Bool {
         switch self {
         case .failover, .failoverOfItself: true

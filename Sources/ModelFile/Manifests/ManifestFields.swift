@@ -4,10 +4,8 @@ package import SavedText
 /// What reading manifests leaves behind besides the objects.
 final class ManifestNotes {
     let log: DiagnosticLog
-    /// Fields that mean nothing to the model, by kind and path, each with how often and where first.
-    private(set) var ignored: [IgnoredField] = []
-    /// Fields that look like one that the model would have read.
-    private(set) var misspelt: [Diagnostic] = []
+    /// Fields that the model ignores, and warnings about those that look like a misspelling.
+    private(set) var all = Notes()
     private var positions: [String: Int] = [:]
     /// Said once.
     var hasDeploymentConfig = false
@@ -16,30 +14,30 @@ final class ManifestNotes {
 
     /// What stands in a text of the object and only looks like what it should be.
     func remark(on node: YAMLNode) {
-        for remark in node.remarks where !misspelt.contains(remark) { misspelt.append(remark) }
+        for remark in node.remarks where !all.warnings.contains(remark) { all.warnings.append(remark) }
     }
 
-    func warn(_ warning: Diagnostic) { misspelt.append(warning) }
+    func warn(_ warning: Diagnostic) { all.warnings.append(warning) }
 
     /// Returns whether it is the first at that path.
     @discardableResult
     func ignore(_ path: String, at place: Place) -> Bool {
         if let position = positions[path] {
-            ignored[position].count += 1
+            all.ignored[position].count += 1
             return false
         }
         suspectKind(path, at: place)
-        positions[path] = ignored.count
-        ignored.append(IgnoredField(path: path, count: 1, first: place))
+        positions[path] = all.ignored.count
+        all.ignored.append(IgnoredField(path: path, count: 1, first: place))
         return true
     }
 
     /// Said once for each path, however many objects share the slip.
     func suspect(_ path: String, of meant: String, at place: Place) {
-        guard positions[path].map({ ignored[$0].count }) == 1 else { return }
+        guard positions[path].map({ all.ignored[$0].count }) == 1 else { return }
         let written = path.split(separator: ".").last.map(String.init) ?? path
         let isSameWord = written.count == meant.count && written.lowercased() == meant.lowercased()
-        misspelt.append(
+        all.warnings.append(
             Diagnostic(
                 at: place, "an unknown field \(YAMLNode.shortened(path))",
                 isSameWord
@@ -62,7 +60,7 @@ final class ManifestNotes {
             let meant = Self.kinds.first(where: { Spelling.plain($0) == Spelling.plain(kind) })
                 ?? Suggestion.slip(kind, of: Self.kinds)
         else { return }
-        misspelt.append(
+        all.warnings.append(
             Diagnostic(
                 at: place, "an object of kind \(YAMLNode.shortened(kind))",
                 "Kubernetes has no such kind, and minds the letter case: the object is ignored",

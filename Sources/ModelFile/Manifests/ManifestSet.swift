@@ -18,8 +18,7 @@ struct ManifestSet {
 
     init(notes: ManifestNotes) { self.notes = notes }
 
-    var ignored: [IgnoredField] { notes.ignored }
-    var misspelt: [Diagnostic] { notes.misspelt }
+    var remarks: Notes { notes.all }
 
     func source(_ kind: String, _ namespace: String, _ name: String) -> Source? {
         sources.first { $0.kind == kind && $0.namespace == namespace && $0.name == name }

@@ -24,8 +24,8 @@ package enum ObjectsFile {
                 "node \(node.name) has no status.allocatable", "without cpu and memory no pod fits on it",
                 instead: "add status: {allocatable: {cpu: \"2\", memory: 4Gi, pods: \"110\"}}")
         }
-        if !log.errors.isEmpty { manifests.misspelt.forEach(log.add) }
+        if !log.errors.isEmpty { manifests.remarks.warnings.forEach(log.add) }
         try log.throwIfFailed()
-        return (manifests.objects, manifests.misspelt)
+        return (manifests.objects, manifests.remarks.warnings)
     }
 }

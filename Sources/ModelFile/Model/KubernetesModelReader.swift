@@ -85,7 +85,8 @@ struct KubernetesModelReader {
         if let release { deployment.rhythm = KubeletRhythm(of: release) }
         takeDown(&deployment)
         deployment.refreshesPeers = pods.contains(where: refreshesPeers)
-        deployment.passwordVariable = pods.lazy.compactMap { ClientAccess($0).variable }.first
+        deployment.release = release
+        deployment.login = pods.lazy.map { ClientAccess($0).login }.first { $0 != ServerLogin() } ?? ServerLogin()
         notes.findings += deployment.sharedAddresses
         notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings
         let rollouts = DeploymentRollouts(deployment, manifests, &notes)

@@ -111,7 +111,7 @@ package enum ModelReader {
         var reader = KubernetesModelReader(directory, file, overrides, log: log)
         guard let (deployment, shape) = reader.read() else {
             // A slip may be why the rest makes no sense.
-            reader.manifests.misspelt.forEach(log.add)
+            reader.manifests.remarks.warnings.forEach(log.add)
             return nil
         }
         var model = SystemModel(
@@ -120,7 +120,7 @@ package enum ModelReader {
             standing: file.standing(
                 shape, nodes: deployment.objects.nodes.map(\.name), observed: reader.standing), defect: reader.defect)
         model.roles = reader.roles
-        var notes = Notes(ignored: reader.manifests.ignored, warnings: reader.manifests.misspelt)
+        var notes = reader.manifests.remarks
         if directory.environment == nil {
             notes.assume(
                 "environment.yaml", "there is none; rehearse check \(directory.path) --starter prints one to begin with"

@@ -83,13 +83,13 @@ struct RedisConfReader {
 
     /// The line with the signs that it seems to have; each kind of those that it has instead is told once.
     private mutating func plain(_ line: RedisConfText.Line, _ signs: inout LookalikeSigns) -> RedisConfText.Line {
-        let known = signs.findings.count
+        let known = signs.replacements.count
         var plain = line
         plain.text = signs.plain(line.text)
-        for finding in signs.findings[known...] {
+        for replacement in signs.replacements[known...] {
             remark(
-                at: line.place(column: finding.column - 1), finding.what, LookalikeSigns.Finding.why,
-                instead: finding.instead)
+                at: line.place(column: replacement.column - 1), replacement.what, LookalikeSigns.Replacement.why,
+                instead: replacement.instead)
         }
         return plain
     }

@@ -25,10 +25,21 @@ extension BuiltInScenarios {
             isHalf ? "lose-half-\(kind)" : "lose-\(kind)",
             "\(what) loses power. Which slots survive, and what comes back?\(taken)",
             parameters: [
-                "\(kind): {type: \(kind), default: \(StarterEnvironment.quoted(places[0].name)), "
+                "\(kind): {type: \(kind), default: \(StarterEnvironment.quoted(riskiest(of: places).name)), "
                     + "description: \(isHalf ? "which one loses half of its machines" : "the \(kind)")}",
                 "for: {type: duration, default: forever, description: how long it is away}",
             ], steps: ["crash: {\(kind): $\(kind), \(isHalf ? "share: 50%, " : "")for: $for}"])
+    }
+
+    /// One whose loss is fatal, if there is one; else one that holds servers.
+    private func riskiest(of places: [SystemNames.TopologyDomain]) -> SystemNames.TopologyDomain {
+        guard case .kubernetes(let deployment) = model.deployment else { return places[0] }
+        let fatal = deployment.situation(model.shape).flatMap { situation in
+            places.first { place in
+                !situation.losing { situation.machines[$0].map(place.nodes.contains) ?? false }.recovers
+            }
+        }
+        return fatal ?? places.first { place in machine.map(place.nodes.contains) ?? false } ?? places[0]
     }
 
     /// One server in twenty at once, so that a thousand take no longer than some dozens.

@@ -19,7 +19,7 @@ struct BuiltInScenarios {
     let names: SystemNames
     let model: SystemModel
     /// One whose loss is fatal, if there is one; else where a master runs, so that the question is not an idle one.
-    private let machine: String?
+    let machine: String?
 
     init(_ model: SystemModel) {
         self.model = model
@@ -31,8 +31,14 @@ struct BuiltInScenarios {
         switch model.deployment {
         case .processes(let deployment): deployment.placement.first.map { deployment.hosts[$0] }
         case .kubernetes(let deployment):
-            fatal(deployment, model.shape) ?? deployment.placement?.first ?? deployment.objects.nodes.first?.name
+            fatal(deployment, model.shape) ?? deployment.placement?.compactMap(\.self).first
+                ?? worker(of: deployment)
         }
+    }
+
+    /// Where the scheduler places the pods: the loss of a node that takes none of them would always be survived.
+    private static func worker(of deployment: KubernetesDeployment) -> String? {
+        deployment.usableWorkers.first ?? deployment.objects.nodes.first?.name
     }
 
     private static func fatal(_ deployment: KubernetesDeployment, _ shape: ClusterShape) -> String? {

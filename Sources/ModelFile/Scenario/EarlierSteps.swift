@@ -15,7 +15,5 @@ struct EarlierSteps {
     }
 
     /// Machines that are named by a drain among them.
-    var drained: [String] {
-        actions.flatMap { action in if case .drain(let target) = action { target.machines } else { [String]() } }
-    }
+    var drained: [String] { actions.flatMap { $0?.drainedMachines ?? [] } }
 }

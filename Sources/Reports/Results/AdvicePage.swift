@@ -85,12 +85,12 @@ struct AdvicePage {
         let servers = server == "pod" ? "pods" : "processes"
         let text =
             isPlaced
-            ? "Where the \(servers) are is known. By the rules of the protocol:"
-            : "The scheduler places the pods anew each time; shown is \(shown), "
+            ? "With the \(servers) where they are now, by the rules of the protocol:"
+            : "The scheduler decides where the pods go. This is \(shown), "
                 + "\(Phrase.percent(root[path: "placement.probability"]?.number ?? 0)) likely"
                 + (root[path: "placement.trials"]?.scalar.map { " (of \($0) drawn)" } ?? "") + ":"
         return Report.Section(
-            "A machine is lost for good", [.paragraph(text), .table(places("machines", "machine lost"))])
+            "A machine is lost permanently", [.paragraph(text), .table(places("machines", "machine lost"))])
     }
 
     /// One of many that are as likely says little.
@@ -104,7 +104,7 @@ struct AdvicePage {
         let kind = root["zones"]?.elements.first?["kind"]?.text ?? "zone"
         let article = kind.first.map("aeiou".contains) == true ? "An" : "A"
         return Report.Section(
-            "\(article) \(kind) is lost for good, with all its machines", [.table(places("zones", "lost"))])
+            "\(article) \(kind) is lost permanently, with all its machines", [.table(places("zones", "lost"))])
     }
 
     private func places(_ list: String, _ noun: String) -> Report.Table {
@@ -122,7 +122,7 @@ struct AdvicePage {
     private var servers: Report.Section {
         let rows = root.list("servers").map(safety)
         return Report.Section(
-            "A \(server) is lost for good", [.table(AdvicePage.safety(server), rows, left: Set(0..<5))])
+            "A \(server) is lost permanently", [.table(AdvicePage.safety(server), rows, left: Set(0..<5))])
     }
 
     private static func safety(_ noun: String) -> [String] {
@@ -134,7 +134,7 @@ struct AdvicePage {
         return [
             row["name"]?.text ?? "?", names(row["mastersLost"]),
             "\(left) left, \(quorum) needed: \(left >= quorum ? "yes" : "no")", names(row["shardsWithoutCopy"]),
-            row["recovers"]?.boolean == true ? "yes" : "never by itself",
+            row["recovers"]?.boolean == true ? "yes" : "only by hand",
         ]
     }
 
@@ -167,7 +167,7 @@ struct AdvicePage {
         }
         let table = Report.Table(
             header: [
-                "fault", "recovered", "write downtime, p50", "p99", "if not, mostly because of", "but then",
+                "fault", "recovered", "write downtime, p50", "p99", "usual cause if not", "still missing",
             ], rows: rows, left: [0, 4, 5]
         ).withoutEmptyLastColumn
         return Report.Section("The same faults, simulated", [figure(table).map(Report.Block.figure) ?? .table(table)])
@@ -194,10 +194,10 @@ struct AdvicePage {
             + (endless.isEmpty ? [] : [.boxes(endless, .alert, faint: true, name: "it does not end by itself")])
             + (bars.isEmpty ? [] : [.horizontalBars(bars, .first, name: nil)])
         return Report.Picture(
-            title: "How long some slot takes no writes after each fault",
-            description: "Simulated. The numbers say how often all is well again, and why not.",
+            title: "Write downtime after each fault",
+            description: "Simulated. The table says how often the cluster recovers, and why it does not.",
             chart: .rows(
-                rows.map(\.name), x: Chart.Axis("outage of some slot, s", low: 0, high: longest), marks: marks),
+                rows.map(\.name), x: Chart.Axis("write downtime, s", low: 0, high: longest), marks: marks),
             numbers: numbers, standIn: [.table(numbers)])
     }
 
@@ -208,12 +208,14 @@ struct AdvicePage {
 
     // MARK: Proposals
 
-    private func proposal(_ proposal: ResultValue, number: Int) -> Report.Section {
+    private func proposal(_ alone: ResultValue, number: Int) -> Report.Section {
+        // People follow the list from the top, so a later step shows the commands and figures that hold by then.
+        let proposal = alone["afterEarlierSteps"] ?? alone
         // What stays as it was is in the result.
         let changed = measures(proposal).filter { $0["effect"]?.text != "none" }
         let rows = (changed.isEmpty ? measures(proposal) : changed).map { measure in
             [
-                measure["name"]?.text ?? "?", figure(measure, "before"), figure(measure, "after"),
+                name(measure), figure(measure, "before"), figure(measure, "after"),
                 measure["effect"]?.text.flatMap { $0 == "none" ? nil : $0 } ?? "",
             ]
         }
@@ -222,7 +224,11 @@ struct AdvicePage {
         return Report.Section(
             heading(proposal, number),
             text.map { .paragraph($0) }
-                + [.table(["simulated", "before", "after", ""], rows, left: [0, 3])]
+                + [
+                    .table(
+                        ["simulated", alone["afterEarlierSteps"] == nil ? "now" : "before this step", "after", ""],
+                        rows, left: [0, 3])
+                ]
                 + (apply.isEmpty ? [] : [.code(apply)]))
     }
 
@@ -235,19 +241,22 @@ struct AdvicePage {
     private func dismissed(_ proposals: [ResultValue]) -> Report.Section {
         let rows = proposals.map { proposal in
             let worse = measures(proposal).filter { $0["effect"]?.text == "worse" }.map { measure in
-                "\(measure["name"]?.text ?? "?"): \(figure(measure, "before")) before, "
+                "\(name(measure)): \(figure(measure, "before")) before, "
                     + "\(figure(measure, "after")) after"
             }
             return [title(proposal), verdict(proposal), worse.joined(separator: "; ")]
         }
         return Report.Section(
-            "Simulated too, and not advised",
+            "Tried, but not advised",
             proposals.compactMap { $0["reservation"]?.text }.map { .paragraph($0) }
-                + [.table(["proposal", "it", "because of"], rows, left: [0, 1, 2])])
+                + [.table(["change", "verdict", "what gets worse"], rows, left: [0, 1, 2])])
     }
 
+    private func name(_ measure: ResultValue) -> String { MeasureWords.of(measure["name"]?.text ?? "?") }
     private func title(_ proposal: ResultValue) -> String { proposal["title"]?.text ?? "A proposal" }
-    private func verdict(_ proposal: ResultValue) -> String { proposal["verdict"]?.text ?? "is not judged" }
+    private func verdict(_ proposal: ResultValue) -> String {
+        (proposal["verdict"]?.text ?? "is not judged").replacing("no difference shown", with: "no visible difference")
+    }
     private func measures(_ proposal: ResultValue) -> [ResultValue] { proposal.list("measures") }
 
     private func figure(_ measure: ResultValue, _ side: String) -> String {

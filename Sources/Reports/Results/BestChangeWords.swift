@@ -21,7 +21,8 @@ struct BestChangeWords {
         let command = change?["command"]?.text
         let condition = change?["onlyIf"]?.text.map { " if \($0)" } ?? ""
         sentence =
-            "What helps most\(condition), tried: \(title). \(measure.capitalizedFirst): \(figure("before")) before, "
+            "What helps most\(condition): \(title). "
+            + "\(MeasureWords.of(measure).capitalizedFirst): \(figure("before")) before, "
             + "\(figure("after")) after." + (command.map { " More: \($0)" } ?? "")
         let code = command == nil ? change?["apply"]?.texts ?? [] : []
         blocks = [.paragraph(sentence)] + (code.isEmpty ? [] : [.code(code)])

@@ -22,7 +22,7 @@ package struct CapacityPage {
         report.opening = [Report.Section(report.title, [.paragraph(verdict), .paragraph(demand)])]
         guard room != .narrow else {
             report.sections = [LaterSection(root: root).section, reached].filter { !$0.isEmpty }
-            report.closing = [.paragraph("What each server, file and wire has, and what it rests on: -o wide")]
+            report.closing = [.paragraph("Details of each server, its files and its traffic: -o wide")]
             return report
         }
         report.sections = [
@@ -55,7 +55,7 @@ package struct CapacityPage {
             let factor = hard["factor"]?.number, let consequence = hard["consequence"]?.text
         else { return [] }
         return [
-            "The first limit that something enforces: \(hard["subject"]?.text ?? "?"), at \(Phrase.factor(factor)) "
+            "The first hard limit: \(hard["subject"]?.text ?? "?"), at \(Phrase.factor(factor)) "
                 + "times today's demand; then \(consequence)."
         ]
     }
@@ -74,9 +74,9 @@ package struct CapacityPage {
             + "largest (\(needed["state"]?.text ?? "?"))."
         if isBare { return [use] }
         return [
-            "\(use) Requesting that keeps room on the worker and the pod from being evicted first; it prevents no OOM "
-                + "kill. A limit brings one about: the kernel kills a server that needs more, so set none, or "
-                + "\(Phrase.bytes(limit)), which holds even if a child's writes copy every page. The manifest "
+            "\(use) Request that much: it reserves room on the worker and protects the pod from eviction. A "
+                + "limit causes an OOM kill when the server needs more, so set no limit, or "
+                + "\(Phrase.bytes(limit)), which is enough even if a fork copies every page. The manifest "
                 + "\(has.joined(separator: " and "))."
         ]
     }
@@ -121,9 +121,9 @@ package struct CapacityPage {
         let meaning =
             "x load multiplies keys, reads and writes"
             + (room == .narrow
-                ? "." : "; the answers' only reads and writes, found by simulation, with its 95 % interval.")
+                ? "." : ". For response times it multiplies only reads and writes, and is simulated (95 % interval).")
         return Report.Section(
-            "What is reached, in this order",
+            "Limits, the nearest first",
             [
                 CapacityFigures(root: root).headroom(numbers: numbers).map { .figure($0) } ?? .table(numbers),
                 .paragraph(meaning + (isAgreed ? " * Nothing enforces it." : "")),
@@ -209,7 +209,7 @@ package struct CapacityPage {
         }
         let name = server["name"]?.text ?? "?"
         return Report.Section(
-            "What the largest is made of: \(name), \(state["state"]?.text ?? "?")",
+            "Peak memory in parts: \(name), \(state["state"]?.text ?? "?")",
             [
                 .table(["part", "bytes", "share"], rows),
                 .paragraph(
@@ -228,7 +228,7 @@ package struct CapacityPage {
         }
         let names = isBare ? ["host", "hosts", "processes (masters)"] : ["worker", "workers", "pods (masters)"]
         let header =
-            names + ["at rest", "all at their largest"] + (isBare ? [] : ["lost one's pods too"])
+            names + ["at rest", "all at their largest"] + (isBare ? [] : ["with the lost worker's pods"])
             + ["memory", "threads", "cores", "sent"]
         return Report.Section(isBare ? "Hosts" : "Workers", [.table(header, rows, left: [0, 1])])
     }
@@ -305,7 +305,7 @@ package struct CapacityPage {
                     + "100 ms; then both stand still until the next.")
         }
         return Report.Section(
-            "Answers of the busiest master, at its socket",
+            "Response times of the busiest master, at its socket",
             [
                 .table(
                     ["situation"] + names.map { $0 == "p999" ? "p99.9" : $0 }
@@ -344,10 +344,10 @@ package struct CapacityPage {
             guard let lost = fit["lost"]?.text, let reason = fit[path: "asTheyAre.reason"]?.text,
                 most(fit) < min(servers.count, pods.first.map(most) ?? 0)
             else { return nil }
-            return "Without \(lost) the first that has no place stays pending: \(reason)"
+            return "Without \(lost) the first pod that does not fit stays Pending: \(reason)"
         }
         return Report.Section(
-            "How many pods of this shape the workers take, by the scheduler",
+            "How many such pods the scheduler can place",
             [.table(["workers", "pods", "with volumes for all"], rows)] + (next + without).map { .paragraph($0) })
     }
 

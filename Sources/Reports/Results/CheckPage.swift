@@ -53,7 +53,7 @@ struct CheckPage {
         }
         let common = isBrief ? root.list("findings").filter(isCommon).compactMap { $0["headline"]?.text } : []
         let others =
-            "Also true here, as of most clusters: \(common.joined(separator: "; ")). --verbose says what follows."
+            "Also true here, as in most clusters: \(common.joined(separator: "; ")). --verbose explains them."
         return (remarks.isEmpty ? [] : [.remarks(remarks)]) + (common.isEmpty ? [] : [.paragraph(others)])
     }
 

@@ -94,7 +94,7 @@ struct ClientsPage {
                 + (rows.contains { $0[0].hasSuffix(" *") } ? [.paragraph(ClientsPage.untriedWords)] : []))
     }
 
-    private static let untriedWords = "* From the library's source alone: not held against the real one."
+    private static let untriedWords = "* Modelled from the library's source code, and not measured."
 
     /// Presets whose library was not run; a result of before does not say.
     private var untried: Set<String> {
@@ -125,7 +125,7 @@ struct ClientsPage {
             "The clients",
             [
                 .table(
-                    ["client", "what it does", "held against the real one (kill)"]
+                    ["client", "what it does", "measured with the real library (kill)"]
                         + (room == .narrow ? [] : ["source"]), rows,
                     left: [0, 1, 2, 3])
             ])

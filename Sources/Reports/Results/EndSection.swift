@@ -22,7 +22,7 @@ struct EndSection {
         let shown = machines.count <= most + 1 ? machines : sorted.prefix(most).map(\.element)
         // Of a single machine it is no news that all is lost with it.
         guard max(machines.count, root[path: "end.of"]?.integer ?? 0) > 1 else {
-            return EndSection.plain("Who is where at the end", masters)
+            return EndSection.plain("Placement at the end", masters)
         }
         let others = machines.count - shown.count
         let least = shown.map(isFatal).min() ?? 0
@@ -40,10 +40,10 @@ struct EndSection {
             ]
         }
         return EndSection.plain(
-            "Who is where at the end, on average",
+            "Placement at the end, on average",
             [
                 .table(
-                    ["At the end, on average", "masters", "replicas", "then fatal if lost"],
+                    ["At the end, on average", "masters", "replicas", "its loss is fatal"],
                     others > 0 ? rows + [["\(others) others, \(comparison)", "", "", ""]] : rows)
             ] + masters + [nextLoss].compactMap { $0.map { .line($0) } })
     }
@@ -59,6 +59,6 @@ struct EndSection {
                 master["machine"]?.text ?? "-", master[path: "share.value"]?.number.map(Phrase.percent) ?? "-",
             ]
         }
-        return [.table(["Slots at the end", "master", "on", "in"], rows, left: [0, 1, 2])]
+        return [.table(["Slots at the end", "master", "machine", "cases"], rows, left: [0, 1, 2])]
     }
 }

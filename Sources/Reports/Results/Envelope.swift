@@ -25,7 +25,7 @@ struct Envelope {
         // Some answers say nothing else.
         let isAnswer = roles["survivedOnlyIf"]?.text.map { root["answer"]?.text?.contains($0) ?? false } ?? false
         let condition = isAnswer ? "" : roles["survivedOnlyIf"]?.text.map { " \($0)" } ?? ""
-        return [.paragraph("\(notice)\(condition) With your roles:"), .code([command])]
+        return [.paragraph("\(notice)\(condition) To use the real roles:"), .code([command])]
     }
 
     /// How many numbers nobody has measured, and where they are listed; nil where there are none.

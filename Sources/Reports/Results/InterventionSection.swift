@@ -16,7 +16,9 @@ struct InterventionSection {
         return Report.Section(
             heading,
             [
-                .paragraph("\(title). Tried a minute later: all slots take writes again\(often)\(outage).\(risk)"),
+                .paragraph(
+                    "\(title). If you do that one minute after the fault, all slots take writes "
+                        + "again\(often)\(outage).\(risk)"),
                 .code(found["commands"]?.texts ?? []),
             ])
     }

@@ -47,6 +47,7 @@ struct LaterSection {
         let count = worker?["count"]?.integer ?? 1
         let memory = worker?["memory"]?.number.map(Phrase.bytes) ?? "?"
         let size = "\(memory) and \(worker?["cores"]?.number.map { Digits.shortest($0, 1) } ?? "?") cores for them"
-        return count == 1 ? "1 with \(size)" : "\(count) with \(size) each, so that the others carry a lost one's"
+        return count == 1
+            ? "1 with \(size)" : "\(count) with \(size) each, so that the others can take a lost one's pods"
     }
 }

@@ -11,8 +11,8 @@ struct MaintenancePage {
         StudyFrame(root: root).report(
             "maintenance",
             question:
-                "For how long does a rolling restart or a drain keep slots from being written to, and what shortens "
-                + "that?", subject: "Maintenance of", sections: [totals, remains, pods] + hook)
+                "How much write downtime does a rolling restart or a drain cause, and what shortens "
+                + "it?", subject: "Maintenance of", sections: [totals, remains, pods] + hook)
     }
 
     /// What became of a work that was not done: what it has cost so far says nothing. Results of before do not say it.
@@ -37,7 +37,9 @@ struct MaintenancePage {
         }
         let table = Report.Table(
             header: [
-                "work", "some slot, p50", "p99", "worst shard, p50", "p99", "duration, p50", "done, all slots served",
+                "operation", "any slot, p50", "p99", "worst shard, p50", "p99", "duration, p50",
+                "done, all "
+                    + "slots served",
                 "but then",
             ], rows: rows, left: [0, 7]
         ).withoutEmptyLastColumn
@@ -60,17 +62,18 @@ struct MaintenancePage {
         guard !bars.isEmpty else { return .table(numbers) }
         return .figure(
             Report.Picture(
-                title: "How long some slot is without a master that takes writes",
-                description: "Summed over the whole work: the median of each way to do it, with its 95 % interval."
+                title: "Write downtime of each operation",
+                description: "Summed over the whole operation: the median of each variant, with its 95 % interval."
                     + (works.contains { MaintenancePage.failure($0) == "hangs" }
                         ? " What hangs has a bar without end." : ""),
-                chart: .horizontal(Array(bars.reversed()), axis: Chart.Axis("time with some slot unserved, s", low: 0)),
+                chart: .horizontal(Array(bars.reversed()), axis: Chart.Axis("write downtime, s", low: 0)),
                 numbers: numbers, standIn: [.table(numbers)]))
     }
 
     private var remains: Report.Section {
         let rows = works.compactMap { work in work["remains"]?.text.map { [name(work), $0] } }
-        return Report.Section("What is still wrong at the end", [.table(["work", "most often"], rows, left: [0, 1])])
+        return Report.Section(
+            "What is still wrong at the end", [.table(["operation", "most often"], rows, left: [0, 1])])
     }
 
     /// Results of before do not say it.
@@ -84,9 +87,9 @@ struct MaintenancePage {
             "Write downtime that each pod causes, mean",
             [
                 .paragraph(
-                    "Each moment of downtime counts for the pod that had served the slots that wait longest, though "
-                        + "other masters may refuse writes too until all slots are served."),
-                .table(["work"] + names, rows),
+                    "Downtime is counted for the pod whose slots are down longest. Other masters may refuse "
+                        + "writes during that time too."),
+                .table(["operation"] + names, rows),
             ])
     }
 
@@ -101,8 +104,8 @@ struct MaintenancePage {
                 "CLUSTER FAILOVER first: the preStop hook",
                 [
                     .paragraph(
-                        "A worker to be upgraded is drained, upgraded and uncordoned; when all replicas are in sync "
-                            + "again (master_link_status:up), the next one follows."), .code(lines),
+                        "To upgrade workers: drain one, upgrade it, uncordon it, and wait until all "
+                            + "replicas are in sync (master_link_status:up) before the next one."), .code(lines),
                 ])
         ]
     }

@@ -11,7 +11,7 @@ struct ModelComparisonPage {
     var report: Report {
         let names = names.joined(separator: " and ")
         var report = Report(
-            title: names, question: "What do the two models have otherwise, and what does that do?",
+            title: names, question: "How do the two models differ, and what is the effect?",
             answer: scenarios.isEmpty ? [ModelComparisonPage.nothing] : scenarios.map(answer))
         Envelope(root: root).fill(&report)
         report.opening = []
@@ -80,7 +80,7 @@ struct ModelComparisonPage {
             [
                 .paragraph(scenario["question"]?.text ?? ""),
                 .line("\(replications), seed \(root["seed"]?.scalar ?? "?")"),
-            ] + differences(scenario) + [.table([""] + names + ["the second beside the first"], rows, left: [0, 3])]
+            ] + differences(scenario) + [.table([""] + names + ["difference"], rows, left: [0, 3])]
                 + precisions)
     }
 }

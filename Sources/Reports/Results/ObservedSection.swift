@@ -12,14 +12,14 @@ struct ObservedSection {
         guard !values.isEmpty else { return Report.Section("", []) }
         let source = root[path: "observed.source"]?.text.map { " (\($0))" } ?? ""
         let table = Report.Table(
-            header: ["", "observed", "range", "p5", "p50", "p95", "middle 98 %", "could be one of these"],
+            header: ["", "observed", "range", "p5", "p50", "p95", "middle 98 %", "fits the forecast"],
             rows: values.map(cells), left: [0, 7])
         let notes = values.compactMap { value in
             value["note"]?.text.flatMap { $0.isEmpty ? nil : Report.Block.paragraph("\(name(of: value)): \($0)") }
         }
         let changed = Report.Block.line("It was seen under the files' own settings, which --set has changed here.")
         return Report.Section(
-            "What was seen of a real case",
+            "Observed in a real incident",
             [.line("Observed\(source), beside the forecast"), .table(table)] + (room == .narrow ? [] : notes)
                 + (root["set"]?.elements.isEmpty == false ? [changed] : []), isPlain: true)
     }

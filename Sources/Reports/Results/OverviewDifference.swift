@@ -24,10 +24,16 @@ package struct OverviewDifference {
     /// Clusters that only one of the two has.
     package let gone: [String]
     package let new: [String]
+    /// The command that reads the roles, where one side assumes them; else nil.
+    package let rolesCommand: String?
 
     package init(from old: ResultValue, to new: ResultValue) {
         let (old, new) = (old.list("clusters"), new.list("clusters"))
         func name(_ cluster: ResultValue) -> String { cluster["name"]?.text ?? "?" }
+        // It ends with the question that is asked again, which is another one here.
+        rolesCommand = (new + old).lazy.compactMap { $0[path: "roles.command"]?.text }.first.map { command in
+            String(command[..<(command.firstRange(of: "CLUSTER NODES")?.upperBound ?? command.endIndex)])
+        }
         // One on each side is the same cluster, whatever its folder is called.
         let isOne = old.count == 1 && new.count == 1
         clusters = new.compactMap { after in

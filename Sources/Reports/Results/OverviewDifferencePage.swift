@@ -33,10 +33,8 @@ package struct OverviewDifferencePage {
     package var markdown: [String] {
         clusters.flatMap { cluster -> [String] in
             let name = (cluster["name"]?.text ?? "?").filter { !"<>".contains($0) }
-            let head = [
-                "<!-- rehearse \(name) -->",
-                "**\(MarkdownText.escaped(cluster["headline"]?.text ?? ""))** \(cluster["rest"]?.text ?? "")",
-            ]
+            let headline = "**\(MarkdownText.escaped(cluster["headline"]?.text ?? ""))** \(cluster["rest"]?.text ?? "")"
+            let head = ["<!-- rehearse \(name) -->"] + notice + [headline]
             let rows = rows(cluster)
             guard !rows.isEmpty else { return head + [""] }
             let table =
@@ -45,9 +43,16 @@ package struct OverviewDifferencePage {
                     (row[0] == "WORSE" ? ["**WORSE**"] : [row[0]]) + row.dropFirst().map(MarkdownText.escaped)
                 }
             let isOpen = rows.contains { $0[1].hasSuffix(" *") }
-            let note = "\\* Who is master is assumed: add what `redis-cli CLUSTER NODES` prints to both sides."
+            let note = "\\* Other roles could change this line."
             return head + [""] + table.map { "| \($0.joined(separator: " | ")) |" } + [""] + (isOpen ? [note, ""] : [])
         } + single("gone", "only in the old files") + single("added", "only in the new files")
+    }
+
+    private var notice: [String] {
+        guard let notice = root[path: "roles.notice"]?.text, let command = root[path: "roles.command"]?.text else {
+            return []
+        }
+        return [MarkdownText.escaped(notice), "", "    \(command.filter { !$0.isNewline })", ""]
     }
 
     private func single(_ name: String, _ words: String) -> [String] {

@@ -11,13 +11,14 @@ struct OverviewPage {
         let names = clusters.compactMap { $0["name"]?.text }
         var report = Report(
             title: names.count == 1 ? names[0] : "\(names.count) clusters",
-            question: "What happens if something happens, and what helps?",
+            question: "Which failures stop writes, for how long, and what helps?",
             answer: clusters.map { "\($0["name"]?.text ?? "?"): \($0["headline"]?.text ?? "")." })
         Envelope(root: root).fill(&report)
         report.notice = clusters.flatMap { cluster -> [Report.Block] in
             guard let notice = cluster[path: "roles.notice"]?.text, let command = cluster[path: "roles.command"]?.text
             else { return [] }
-            return [.paragraph("\(notice) With your roles:"), .code([command])]
+            let condition = cluster[path: "roles.survivedOnlyIf"]?.text.map { " \($0)" } ?? ""
+            return [.paragraph("\(notice)\(condition) To use the real roles:"), .code([command])]
         }
         report.sections = clusters.flatMap(sections).filter { !$0.isEmpty }
         return report
@@ -30,7 +31,7 @@ struct OverviewPage {
         let rows = (events.filter { $0["status"]?.text != "ok" } + events.filter { $0["status"]?.text == "ok" }).map {
             event -> [String] in
             let isAlone = event["ends"]?.text == "alone"
-            let isOpen = event["dependsOnRoles"]?.boolean == true && cluster[path: "roles.notice"] != nil
+            let isOpen = !screen.star(event).isEmpty
             return [
                 (event["status"]?.text?.uppercased() ?? "") + (isOpen ? " *" : ""), event["words"]?.text ?? "?",
                 isAlone ? OverviewScreen.time(event[path: "downtime.p50"]?.number) : "does not end by itself",

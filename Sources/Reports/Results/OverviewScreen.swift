@@ -16,6 +16,8 @@ package struct OverviewScreen {
         self.runs = runs
     }
 
+    private static let eventWidth = 31
+
     private var isWide: Bool { width >= 98 }
     private var events: [ResultValue] { cluster.list("events") }
     private func status(_ event: ResultValue) -> String { event["status"]?.text ?? "" }
@@ -85,13 +87,19 @@ package struct OverviewScreen {
             return isLeft ? text + blanks : blanks + text
         }
         let times = pad(p50, 14, isLeft: false) + pad(" \(p99)", 7, isLeft: false)
-        let text = "\(pad(word, 6))\(pad(Phrase.shortened(event, to: 31), 32))\(times)  \(pad(fix, 11))\(then)"
+        let text =
+            pad(word, 6) + pad(Phrase.shortened(event, to: Self.eventWidth), Self.eventWidth + 1)
+            + "\(times)  \(pad(fix, 11))\(then)"
         return String(text.reversed().drop { $0 == " " }.reversed())
     }
 
+    /// Marks a verdict that other roles could change.
+    func star(_ event: ResultValue) -> String {
+        event["dependsOnRoles"]?.boolean == true && cluster[path: "roles.notice"] != nil ? "*" : ""
+    }
+
     private func lines(_ event: ResultValue) -> [String] {
-        let star = event["dependsOnRoles"]?.boolean == true && cluster[path: "roles.notice"] != nil ? "*" : ""
-        let word = status(event).uppercased() + star
+        let word = status(event).uppercased() + star(event)
         let (p50, p99) = Self.downtime(event)
         let fix = Self.fix(event)
         let then = consequence(event)
@@ -107,9 +115,10 @@ package struct OverviewScreen {
     /// The names of those whose loss doesn't end by itself, where the words only count them.
     private func which(_ event: ResultValue) -> [String] {
         let names = event["subjects"]?.texts ?? []
-        guard names.count > 2, names.count < event["of"]?.integer ?? 0, event["ends"]?.text != "alone" else {
-            return []
-        }
+        let isShortened = (event["words"]?.text?.count ?? 0) > Self.eventWidth
+        guard names.count > 2 || isShortened, (1..<max(1, event["of"]?.integer ?? 0)).contains(names.count),
+            event["ends"]?.text != "alone"
+        else { return [] }
         return wrapped("      these: \(names.joined(separator: ", "))", indent: 6).map { line in
             line.hasPrefix(" ") ? line : "      \(line)"
         }
@@ -118,7 +127,7 @@ package struct OverviewScreen {
     /// After which step, and what is left then; nil where writes don't come back with it either.
     static func fix(_ event: ResultValue) -> String? {
         guard let fix = event["fix"], let left = fix[path: "downtime.p50"]?.number else { return nil }
-        return "[\(fix["step"]?.scalar ?? "?")] \(time(left))"
+        return "[\(fix["step"]?.scalar ?? "?")] \(time(left))\(risk(fix["downtime"]) == nil ? "" : "?")"
     }
 
     /// Never "never": writes that don't come back alone wait for somebody, or for what is away.
@@ -135,7 +144,16 @@ package struct OverviewScreen {
         }
     }
 
+    /// How often writes stay down although the median ends; nil for never.
+    private static func risk(_ downtime: ResultValue?) -> String? {
+        guard let endless = downtime?["unended"]?.number, endless > 0, let count = downtime?["count"]?.number else {
+            return nil
+        }
+        return "no end in \(Phrase.percent(endless / count)) of the cases"
+    }
+
     func consequence(_ event: ResultValue) -> String {
+        if event["ends"]?.text == "alone", let risk = Self.risk(event["downtime"]) { return risk }
         guard status(event) != "ok", event["id"]?.text != "freeze-master" else { return "" }
         if let title = event[path: "then.title"]?.text { return title.prefix(1).lowercased() + title.dropFirst() }
         func isLikely(_ name: String) -> Bool { event[path: "\(name).value"]?.number ?? 0 > 0.5 }
@@ -143,23 +161,26 @@ package struct OverviewScreen {
         if event["ends"]?.text == "never" { return "a PodDisruptionBudget or a pod that is not Ready blocks it" }
         // What starts without its nodes.conf is a stranger, and writes are back though.
         if event["ends"]?.text == "alone", event[path: "survived.value"]?.number ?? 1 < 0.5, !isLikely("withoutPod") {
-            return "a server comes back as a stranger, and is missing"
+            return "a server comes back with a new id, and does not rejoin"
         }
-        if isLikely("withoutReplica") { return "a replica less until it is back" }
-        return isLikely("withoutPod") ? "a pod waits for a node" : ""
+        if isLikely("withoutReplica") { return "a shard has no replica until it is back" }
+        return isLikely("withoutPod") ? "a pod stays Pending" : ""
     }
 
     /// What needs no line of its own.
     private var fine: [String] {
-        let texts = events.filter { status($0) == "ok" }.map { event in
-            "\(event["words"]?.text ?? "?"): \(Self.time(event[path: "downtime.p50"]?.number))"
+        ["", "*"].flatMap { mark -> [String] in
+            let texts = events.filter { status($0) == "ok" && star($0) == mark }.map { event in
+                "\(event["words"]?.text ?? "?"): \(Self.time(event[path: "downtime.p50"]?.number))"
+            }
+            let line = "OK\(mark) \(texts.joined(separator: "; "))"
+            return texts.isEmpty ? [] : wrapped(line, indent: 6).map(Self.aligned)
         }
-        return texts.isEmpty ? [] : wrapped("OK    \(texts.joined(separator: "; "))", indent: 6).map(Self.aligned)
     }
 
     /// Words are joined by one blank: the first column has its width back.
     private static func aligned(_ line: String) -> String {
-        for word in ["OK ", "WARN ", "? ", "APP ", "DO "] where line.hasPrefix(word) {
+        for word in ["OK ", "OK* ", "WARN ", "? ", "APP ", "DO "] where line.hasPrefix(word) {
             let column = word == "DO " ? 3 : 6
             return word + String(repeating: " ", count: column - word.count) + line.dropFirst(word.count)
         }
@@ -168,7 +189,7 @@ package struct OverviewScreen {
 
     var growth: [String] {
         guard let growth = cluster["growth"], let what = growth["what"]?.text else {
-            return [Self.aligned("? memory or disk fills up: tell how many keys there are, --set demand.keys=2M")]
+            return [Self.aligned("? memory or disk fills up: unknown without the number of keys: --set demand.keys=2M")]
         }
         let factor = growth["factor"]?.number ?? 1
         let months = growth["months"]?.number
@@ -216,6 +237,7 @@ package struct OverviewScreen {
         let helped = events.compactMap { event -> String? in
             guard let fix = event["fix"], fix[path: "downtime.p50"]?.number != nil else { return nil }
             return "\(event["words"]?.text ?? "?"): \(Self.time(fix[path: "downtime.p50"]?.number))"
+                + (Self.risk(fix["downtime"]).map { ", but \($0)" } ?? "")
         }
         guard !helped.isEmpty else { return [] }
         let lead = count == 1 ? "After it" : count == 2 ? "After both" : "After all"

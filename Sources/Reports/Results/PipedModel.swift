@@ -7,6 +7,7 @@ package enum PipedModel {
 
     /// Behind the first of them; empty for models that are files.
     static func explanation(of path: String) -> String {
-        path.split(separator: " ").contains { $0 == file } ? " (\(file) is what was piped in, once it is saved)" : ""
+        path.split(separator: " ").contains { $0 == file }
+            ? " (\(file) stands for the piped input: save it as a file)" : ""
     }
 }

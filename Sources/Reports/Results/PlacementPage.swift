@@ -9,7 +9,7 @@ struct PlacementPage {
         var report = Report(
             title: "\(root["model"]?.text ?? "A model"): placement",
             question:
-                "Does a master share a worker with its own replica now, and would it if the pods were created anew?",
+                "Does a master share a worker with its own replica now, and would it if the pods were recreated?",
             answer: [root["answer"]?.text ?? "The result names no answer."])
         Envelope(root: root).fill(&report)
         report.opening = [heading]
@@ -17,7 +17,7 @@ struct PlacementPage {
         report.sections = [
             Report.Section("Where the pods are now", [today].compact, isInDrawing: true),
             Report.Section(
-                "If the pods are created anew",
+                "If the pods are recreated",
                 [.table([], (root["probabilities"]?.members ?? []).map(claim), left: [0, 3])], isPlain: true),
             Report.Section("Placements of \(span), the likeliest first", listing),
         ].filter { !$0.isEmpty }
@@ -43,7 +43,7 @@ struct PlacementPage {
                 .line(
                     lead: "\(root["model"]?.text ?? "A model"), \(sets)",
                     ": \(Phrase.count(pods.count, "pod")), scheduler of Kubernetes \(root["kubernetes"]?.text ?? "?")"),
-                .line(trials ?? "Exact: all coin flips of the scheduler and the volume binder walked"),
+                .line(trials ?? "Exact: every random choice of the scheduler and the volume binder was followed"),
                 .paragraph(root["answer"]?.text ?? ""),
             ])
     }

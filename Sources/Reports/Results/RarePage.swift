@@ -19,7 +19,7 @@ struct RarePage {
         }
         report.sections = [
             Report.Section(
-                "Delays of which the event takes unusual ones",
+                "Delays that are unusual when the event happens",
                 [.table(["delay", "", "in an event"], rows, left: [0, 1])])
         ].filter { !$0.isEmpty }
         report.closing = [.line(ratios), .line(unseen)]
@@ -30,7 +30,7 @@ struct RarePage {
 
     private var probability: String {
         guard hits > 0, let value = root["probability"]?.number, value > 0 else {
-            return "never met, also with delays drawn from their tails."
+            return "never happened, not even with extreme delays."
         }
         let ends = root["interval"]?.interval
         let interval = ends?.high.map { "\(RarePage.share(ends?.low ?? 0)) to \(RarePage.share($0))" } ?? "unknown"
@@ -56,7 +56,7 @@ struct RarePage {
     }
 
     private var unseen: String {
-        "Unseen, because no unusual delay is needed for it, could be at most "
+        "Cases that need no unusual delay may have been missed. Their probability is at most "
             + "\(RarePage.share(root["unseenAtMost"]?.number ?? 1)) (95 %)."
     }
 

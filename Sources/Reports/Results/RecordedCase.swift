@@ -12,7 +12,7 @@ struct RecordedCase {
         }
         let done =
             actions.isEmpty
-            ? "Nothing was done to it." : recording["noted"]?.boolean == true ? "As noted:" : "As its nodes tell:"
+            ? "Nothing was done to it." : recording["noted"]?.boolean == true ? "As noted:" : "Inferred from the nodes:"
         let notes =
             (recording["caveats"]?.texts ?? []).map { "Note: \($0)." } + [beginning, acceptance].compactMap(\.self)
         let story = [servers, done] + (actions + typed).map { "  \($0)" } + notes
@@ -50,16 +50,16 @@ struct RecordedCase {
     }
 
     private var acceptance: String? {
-        guard isRepeatable else { return "So there is nothing to hold it against." }
+        guard isRepeatable else { return "So there is nothing to compare." }
         if let violation = recording["violation"] {
             return "Not accepted: \(violation["seen"]?.text ?? "?"). Expected: \(violation["expected"]?.text ?? "?")."
         }
         if let strange = recording["unpredicted"] {
-            return "No replication has: \(strange["seen"]?.text ?? "?"), at "
+            return "Never seen in the simulation: \(strange["seen"]?.text ?? "?"), at "
                 + "\(Amounts.duration(strange["time"]?.number ?? 0))."
         }
         let count = recording.list("transitions").count
-        return count > 0 ? "Each of the \(Phrase.count(count, "transition")) is one that replications have too." : nil
+        return count > 0 ? "Each of the \(Phrase.count(count, "transition")) also occurs in the simulation." : nil
     }
 
     // MARK: Stages
@@ -91,7 +91,7 @@ struct RecordedCase {
         let stages = recording.list("stages").map(stage)
         guard !stages.isEmpty else { return [] }
         let numbers = Report.Table(
-            header: ["after the fault", "observed", "p5", "p50", "p95", "falls at", "happens in"],
+            header: ["after the fault", "observed", "p5", "p50", "p95", "percentile", "happens in"],
             rows: stages.map(\.cells))
         var (bars, points): ([Chart.Bar], [Chart.Point]) = ([], [])
         for (index, stage) in stages.reversed().enumerated() {
@@ -111,7 +111,7 @@ struct RecordedCase {
             .figure(
                 Report.Picture(
                     title: "Each stage beside its prediction",
-                    description: "Where in its bar an observation falls is chance; outside of it lies 1 of 10.",
+                    description: "By chance alone, 1 observation in 10 falls outside its bar.",
                     chart: chart, numbers: numbers, standIn: [.table(numbers), .code(chart.inLetters)]))
         ]
     }

@@ -89,10 +89,9 @@ struct ReplayPage {
 
     /// What the verdict asks, so that nobody takes the coverage for it.
     private static let criterion =
-        "A model would disagree where something came about that the protocol forbids, where a single time lies "
-        + "farther out than in all replications, where a stage's times over all recordings can be told from the "
-        + "predicted ones at the 1 % level, or where the predicted 90 % ranges hold clearly more or less than 90 % of "
-        + "the transitions."
+        "The verdict is disagrees in four cases: something happened that the protocol forbids; one time is "
+        + "more extreme than in all replications; a stage's times differ from the forecast at the 1 % "
+        + "level; or the 90 % ranges contain clearly more or less than 90 % of the transitions."
 
     private var coverage: [String] {
         guard let band = root.list("bands").first(where: { $0["nominal"]?.number == 0.9 }),
@@ -228,7 +227,7 @@ struct ReplayPage {
 
     private var each: Report.Table {
         Report.Table(
-            header: ["Recording", "Servers", "node timeout", "What was done", "What no replication has", "timing"],
+            header: ["Recording", "Servers", "node timeout", "What was done", "Never simulated", "timing"],
             rows: recordings.map { recording in
                 [
                     recording["path"]?.text ?? "?", recording["engine"]?.text ?? "-",
@@ -252,7 +251,7 @@ struct ReplayPage {
         }
         let others = strange.count - ReplayPage.mostStrange
         return Report.Section(
-            "Recordings with something that no replication has",
+            "Recordings with events that were never simulated",
             recordings.count <= ReplayPage.mostShown
                 ? []
                 : [.table([], Array(strange.prefix(ReplayPage.mostStrange)), left: [0, 1])]

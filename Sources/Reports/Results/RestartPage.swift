@@ -24,7 +24,7 @@ struct RestartPage {
         }
         return Report.Section(
             "The master comes back \(curve.words("returns"))",
-            [.table(["away", "promoted", "some slot unserved, p50", "p99"], rows)])
+            [.table(["away", "promoted", "write downtime, p50", "p99"], rows)])
     }
 
     private var own: Report.Section {
@@ -33,7 +33,7 @@ struct RestartPage {
         }
         return Report.Section(
             "With the times that environment.yaml gives for starts and stops",
-            [.table(["fault", "promoted", "some slot unserved, p50", "p99"], rows)])
+            [.table(["fault", "promoted", "write downtime, p50", "p99"], rows)])
     }
 
     private var figure: Report.Picture? {

@@ -33,16 +33,16 @@ struct RunFigures {
         ]
         if worstDiffers {
             let worst = points("worstSlot").map { Chart.Point($0.seconds, $0.share * 100) }
-            marks.append(.line(worst, .second, dashed: true, name: "the slots that fare worst"))
+            marks.append(.line(worst, .second, dashed: true, name: "the worst shard"))
         }
         let bars = bars(at: { $0 })
         marks.append(.horizontalBars(bars, .text, name: "p50, p90, p95, p99 with their 95 % intervals"))
         return Report.Picture(
-            title: "Share of cases whose outage is over after so long",
+            title: "Share of cases in which the downtime is over, by time",
             description: "A cumulative distribution: at each time, the share of cases in which every slot takes writes "
                 + "again. \(quantilesInWords)",
             chart: Chart(
-                x: Chart.Axis("outage of some slot, s"),
+                x: Chart.Axis("write downtime, s"),
                 y: Chart.Axis("% of the cases", low: 0, high: 100), marks: marks),
             numbers: numbers)
     }
@@ -58,12 +58,12 @@ struct RunFigures {
             (1e5, "99.999 %"), (1e6, "99.9999 %"),
         ].filter { $0.0 <= last.x * 1.01 }.map { Chart.Tick($0.0, $0.1) }
         return Report.Picture(
-            title: "The tail: the longest outage but for the worst of the cases",
+            title: "The tail: write downtime by percentile",
             description: "The outage at each percentile; the axis gives every further nine the same room. "
                 + quantilesInWords,
             chart: Chart(
                 x: Chart.Axis("percentile of the cases", low: 1, high: last.x * 1.2, isLogarithmic: true, ticks: ticks),
-                y: Chart.Axis("outage of some slot, s", low: 0),
+                y: Chart.Axis("write downtime, s", low: 0),
                 marks: [
                     .line(beyond, .first, dashed: false, name: nil), .verticalBars(bars, .text, name: "95 % intervals"),
                 ]),

@@ -108,7 +108,7 @@ struct RunPage {
         guard let outage = root[path: "outage.anySlot"] else { return "The result names no outage." }
         let unended = outage["unended"]?.number ?? 0
         if unended == 0, outage["p99"]?.number == 0, outage["mean"]?.number == 0 {
-            return "No slot is ever without a master that takes writes."
+            return "No write downtime: every slot always has a master that takes writes."
         }
         func quantile(_ name: String) -> String {
             let ends = outage["intervals"]?[name]?.interval
@@ -155,7 +155,7 @@ struct RunPage {
         let words =
             time("p50").map { "done after \($0) in half of the cases (p50), \(most)" }
             ?? "not done within \(limit)\(isNeverDone ? "" : " in half of the cases")"
-        return plain("How long the work takes", [.line("\(name): \(words)")])
+        return plain("Duration", [.line("\(name): \(words)")])
     }
 
     private func outages(_ figures: RunFigures) -> [Report.Section] {
@@ -163,18 +163,18 @@ struct RunPage {
         let quantiles = ["p50", "p90", "p95", "p99"]
         func value(_ outage: ResultValue?, _ name: String) -> Double { outage?[name]?.number ?? .infinity }
         guard any["unended"]?.number != 0 || quantiles.contains(where: { value(any, $0) > 0 }) else {
-            let words = "No slot is ever without a master that takes writes."
-            return [plain("How long slots take no writes", [.line(words)])]
+            let words = "No write downtime: every slot always has a master that takes writes."
+            return [plain("Write downtime", [.line(words)])]
         }
         let worst = root[path: "outage.worstSlot"]
         let differs = quantiles.contains { abs(value(worst, $0) - value(any, $0)) > 0.05 * value(any, $0) }
         return [
             Report.Section(
-                "Write downtime: some slot takes no writes for",
+                "Write downtime: at least one slot refuses writes for",
                 [figures.distribution].compact + [table(any)] + [figures.tail].compact)
         ]
             + (worst != nil && differs
-                ? [Report.Section("Write downtime of the slots that fare worst", [table(worst)])] : [])
+                ? [Report.Section("Write downtime of the worst shard", [table(worst)])] : [])
     }
 
     private func table(_ outage: ResultValue?) -> Report.Block {
@@ -234,7 +234,7 @@ struct RunPage {
         guard let writes = root[path: "keys.writesPerSecond"]?.number, let shards = root[path: "keys.shards"]?.number,
             writes > 0, shards > 0
         else { return "WRITES-PER-SECOND-AND-MASTER" }
-        return "\(Digits.fixed((writes / shards).rounded(.up), 0)) takes those of demand.yaml"
+        return "\(Digits.fixed((writes / shards).rounded(.up), 0)) is the load in demand.yaml"
     }
 
     private var costs: Report.Section {
@@ -254,7 +254,7 @@ struct RunPage {
         }
         if assumed("environment.process.loading") == "0s" {
             lines.append(
-                "Dataset: taken to be empty, so that a server is back as soon as it starts "
+                "Dataset: assumed empty, so a server needs no time to load it "
                     + "(--set environment.process.loading=20s, or demand.yaml)")
         }
         if let wanted = root["minReplicas"]?.integer, root[path: "outage.anySlot.p99"]?.number != 0 {
@@ -282,7 +282,7 @@ struct RunPage {
         )
         if isAny("falseFailovers") {
             lines.append(
-                "Declared failed although the fault did not hit them: \(amount("falseFailovers.mean")) nodes on average"
+                "Healthy servers marked as failed: \(amount("falseFailovers.mean")) on average"
             )
         }
         return plain("What else it costs", lines.map { .line($0) })
@@ -305,7 +305,7 @@ struct RunPage {
             return isWide ? cells : cells + [interval(stage, "p50")]
         }
         let header =
-            ["After the fault", "happened"] + (isWide ? names.flatMap { [$0, "95 %"] } : names + ["95 % of the p50"])
+            ["After the fault", "cases"] + (isWide ? names.flatMap { [$0, "95 %"] } : names + ["95 % of the p50"])
         return plain(
             "What happens when",
             [figures.cases].compact + [.table(header, rows)]
@@ -333,7 +333,8 @@ struct RunPage {
         if let figure = figures.sensitivity {
             let how =
                 "Each guess alone is halved and doubled (a switch is turned), in "
-                + "\(root[path: "sensitivity.replications"]?.scalar ?? "some") cases with the same dice; an outage "
+                + "\(root[path: "sensitivity.replications"]?.scalar ?? "some") cases with the same random "
+                + "numbers; an outage "
                 + "that does not end counts up to \(horizon)."
             blocks = [.figure(figure)] + (room == .file ? [.paragraph(how)] : [])
         } else if room == .file {
@@ -351,11 +352,12 @@ struct RunPage {
         let path = envelope.path ?? "MODEL"
         let settings = (root["set"]?.texts ?? []).map { " --set \(Phrase.shellQuoted($0))" }.joined()
         let placed =
-            "The scheduler places the pods anew in each case (rehearse place \(path)); for yours add the Pod objects"
+            "The scheduler places the pods in each case (rehearse place \(path)). To use your real "
+            + "placement, add the Pod objects"
         return [
             root["precision"].map { StatisticValue.precision($0, replications: replications) }, envelope.guesses,
             root["drawn"]?.boolean == true ? placed : nil,
-            "One case as a story: rehearse timeline \(path) --scenario \(root["scenario"]?.text ?? "?") "
+            "One case, step by step: rehearse timeline \(path) --scenario \(root["scenario"]?.text ?? "?") "
                 + "--seed \(root["seed"]?.scalar ?? "?")\(settings)",
         ].compactMap(\.self)
     }

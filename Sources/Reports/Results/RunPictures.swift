@@ -57,7 +57,9 @@ struct RunPictures {
                 : "Every slot takes writes all the time; without it some takes none for \(usual)"
         }
         func share(_ side: String) -> String { change[side]?["value"]?.number.map(Phrase.percent) ?? "?" }
-        return "\(change["measure"]?.text?.capitalizedFirst ?? "?") in \(share("after")) of the cases instead of "
+        return
+            "\(MeasureWords.of(change["measure"]?.text ?? "?").capitalizedFirst): "
+            + "\(share("after")) instead of "
             + share("before")
     }
 }

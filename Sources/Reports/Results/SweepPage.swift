@@ -19,7 +19,11 @@ struct SweepPage {
             answer: [answers.prefix(SweepPage.leading).joined(separator: " ")] + meanings
                 + answers.dropFirst(SweepPage.leading))
         if answers.isEmpty { report.answer = ["The result names no statistic."] }
-        if root["complete"]?.boolean == false { report.answer.append("The sweep was stopped; what is here is whole.") }
+        if root["complete"]?.boolean == false {
+            report.answer.append(
+                "The sweep was stopped. These "
+                    + "alternatives are complete.")
+        }
         Envelope(root: root).fill(&report)
         let verdicts = VerdictTable.sections(
             alternatives.flatMap { alternative in
@@ -60,7 +64,7 @@ struct SweepPage {
                 .paragraph(root["question"]?.text ?? ""),
             ] + (settings.isEmpty ? [] : [.line("With " + settings.joined(separator: ", "))]) + [
                 .line(
-                    "Beside \(baseline): the difference of replications that shared their dice, with its "
+                    "Beside \(baseline): the difference of replications with the same random numbers, with its "
                         + "95 % interval.")
             ])
     }
@@ -130,7 +134,7 @@ struct SweepPage {
             let bound = highest > 0 ? " (95 %: at most \(largest.unit.phrase(highest)))" : ""
             return "\(words.none.capitalizedFirst) in any of these cases\(bound)."
         }
-        let value = largest.number.isFinite ? largest.value : "longer than anybody looked"
+        let value = largest.number.isFinite ? largest.value : "longer than was simulated"
         let interval = largest.ends.map { _ in "95 %: \(largest.interval)" }
         if Set(numbers).count == 1 {
             return "\(words.some(value + (interval.map { " (\($0))" } ?? "")).capitalizedFirst) in every case."

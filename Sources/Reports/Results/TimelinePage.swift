@@ -25,7 +25,8 @@ struct TimelinePage {
             Report.Section("", [.line(lead: subject, ": \(replication). Times are after the fault.")])
         ]
         report.sections = [
-            Report.Section("Before the fault each says of itself (CLUSTER NODES)", [.code(before)], isInDrawing: true),
+            Report.Section(
+                "Each server's own line of CLUSTER NODES before the fault", [.code(before)], isInDrawing: true),
             Report.Section("What happens", [.code(story)], isInDrawing: true),
         ]
         if room == .file { report.drawing = drawing }
@@ -75,13 +76,15 @@ struct TimelinePage {
     private var ending: String {
         let end = root["horizon"]?.number.map { "After \(Amounts.setting($0))" } ?? "At the end"
         guard root["recovered"]?.boolean == true else {
-            return "\(end) it is not well\(root["obstacle"]?.text.map { ": \($0)" } ?? "")."
+            return "\(end) the cluster has not recovered\(root["obstacle"]?.text.map { ": \($0)" } ?? "")."
         }
         let state = "every slot takes writes and every running server says cluster_state:ok"
         let missing = root["missing"]?.texts ?? []
         guard missing.count > Self.mostMissing else {
             return missing.isEmpty
-                ? "\(end) all is well: \(state)." : "\(end) \(state), but \(missing.joined(separator: "; "))."
+                ? "\(end) the cluster has recovered: \(state)."
+                : "\(end) \(state), but "
+                    + "\(missing.joined(separator: "; "))."
         }
         let named = missing.prefix(Self.mostMissing - 1).joined(separator: "; ")
         return "\(end) \(state), but \(named); and \(missing.count - Self.mostMissing + 1) more like these."

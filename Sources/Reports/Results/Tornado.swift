@@ -82,7 +82,9 @@ struct Tornado {
         let count = Phrase.count(sensitivity["replications"]?.integer ?? 0, "replication")
         return [
             .line(
-                lead: "Guesses that move the mean outage most", " (each alone, in \(count) with the same dice)"),
+                lead: "Guesses that move the mean outage most",
+                " (each alone, in \(count) with the same "
+                    + "random numbers)"),
             .table([], rows, left: [0, 1, 3]),
         ]
     }

@@ -26,7 +26,7 @@ struct TradeoffPage {
             subject: "cluster-node-timeout of", details: compared,
             sections: [
                 Report.Section(
-                    "Outage after the loss of a master, against false failovers",
+                    "Downtime after the loss of a master, against false failovers",
                     [curve.map(Report.Block.figure) ?? .table(numbers)] + [outages].compact),
                 causes,
             ])
@@ -57,7 +57,7 @@ struct TradeoffPage {
         let places = points.map { Chart.Point($0.outage.value, max($0.falseFailovers, TradeoffPage.least)) }
         let (x, y) = (places.map(\.x), places.map(\.y))
         let axes = (
-            Chart.Axis("median outage of some slot, s", low: (x.min() ?? 0) * 0.8, high: (x.max() ?? 1) * 1.05),
+            Chart.Axis("median write downtime, s", low: (x.min() ?? 0) * 0.8, high: (x.max() ?? 1) * 1.05),
             Chart.Axis(
                 "false failovers a month", low: (y.min() ?? 1) / 2, high: (y.max() ?? 1) * 2, isLogarithmic: true)
         )
@@ -72,7 +72,7 @@ struct TradeoffPage {
             marks.append(.points([places[index]], .alert, name: nil))
         }
         return Report.Picture(
-            title: "Outage after the loss of a master, against false failovers",
+            title: "Downtime after the loss of a master, against false failovers",
             description:
                 "Each point is a node timeout; fewer than a thousandth of a false failover a month are drawn as "
                 + "that. "
@@ -97,14 +97,14 @@ struct TradeoffPage {
         ]
         if let knee { marks.append(.verticalRule(knee.timeout, "the knee", .alert)) }
         return Report.Picture(
-            title: "How long slots take no writes, by cluster-node-timeout",
+            title: "Write downtime by cluster-node-timeout",
             description: "The median outage after the loss of a master, by timeout.",
             chart: Chart(
                 x: Chart.Axis(
                     "cluster-node-timeout, s", low: first.timeout * 0.95, high: last.timeout * 1.05,
                     isLogarithmic: true,
                     ticks: points.map { Chart.Tick($0.timeout, Digits.shortest($0.timeout, 3)) }),
-                y: Chart.Axis("outage of some slot, s", low: 0), marks: marks),
+                y: Chart.Axis("write downtime, s", low: 0), marks: marks),
             numbers: nil)
     }
 
@@ -116,11 +116,11 @@ struct TradeoffPage {
                 TradeoffPage.timeout(point), Amounts.estimate(point["outage"], "p50"),
                 Amounts.estimate(point["outage"], "p99"), Amounts.share(point["promoted"]),
                 Amounts.amount(point["falseFailoversPerMonth"]),
-                root["knee"]?.number == point["timeout"]?.number ? "<- knee" : "",
+                root["knee"]?.number == point["timeout"]?.number ? "<- best trade-off" : "",
             ]
         }
         return Report.Table(
-            header: ["timeout", "outage p50", "outage p99", "promoted", "false failovers a month", ""], rows: rows,
+            header: ["timeout", "downtime p50", "downtime p99", "promoted", "false failovers a month", ""], rows: rows,
             left: [0, 5])
     }
 

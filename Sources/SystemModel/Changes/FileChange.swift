@@ -13,6 +13,14 @@ package struct FileChange: Sendable, Equatable {
         case object(Fragment)
         /// A directive of redis.conf.
         case directive(name: String, value: String)
+        /// One more item of a list in the workloads' spec.
+        case workloadItem(String, Fragment)
+        /// One more item of a list in the server's container.
+        case containerItem(String, Fragment)
+        /// The pods' spec loses the volume of this name.
+        case withoutVolume(String)
+        /// An edit of one workload, by its name, and not of all.
+        indirect case only(String, Edit)
     }
 
     package var edits: [Edit]
@@ -20,6 +28,17 @@ package struct FileChange: Sendable, Equatable {
     package init(_ edits: [Edit] = []) { self.edits = edits }
 
     package var isEmpty: Bool { edits.isEmpty }
+
+    /// It changes the pod template, so applying it starts a rolling restart.
+    package var restartsPods: Bool {
+        edits.contains { edit in
+            switch edit {
+            case .pod, .container, .podItem, .containerItem, .withoutVolume: true
+            case .workload, .workloadItem, .object, .directive: false
+            case .only(_, let edit): FileChange([edit]).restartsPods
+            }
+        }
+    }
 
     package static func + (one: FileChange, other: FileChange) -> FileChange { FileChange(one.edits + other.edits) }
 }
@@ -41,6 +60,12 @@ extension FileChange {
                 lines += ["# in \(template).spec"] + Fragment.map([.init(key, .list([item]))]).yaml()
             case .object(let object): lines += (lines.isEmpty ? [] : ["---"]) + object.yaml()
             case .directive(let name, let value): lines.append("# in redis.conf: \(name) \(value)")
+            case .workloadItem(let key, let item):
+                lines += FileChange([.workload([.init(key, .list([item]))])]).lines(template: template)
+            case .containerItem(let key, let item):
+                lines += FileChange([.container([.init(key, .list([item]))])]).lines(template: template)
+            case .withoutVolume(let name): lines.append("# remove \(name) from \(template).spec.volumes")
+            case .only(let name, let edit): lines += FileChange([edit]).lines(template: "\(name)'s spec.template")
             }
         }
         return lines

@@ -27,12 +27,11 @@ struct AdviseCommand: ParsableCommand {
     func run() throws {
         let loaded = try options.system.loadToRun()
         let options = options.suited(to: loaded.model)
-        let homes = loaded.serverHomes.map { ServerHome(directory: $0.directory, volume: $0.volume) }
         let processor = loaded.withMoreProcessor.map { changed in
             MoreProcessor(model: changed.model, limit: changed.rise.limit, request: changed.rise.request)
         }
         let reader = loaded.changeReader(options.system.paths, options.system.overrides)
-        let plan = AdvicePlan(loaded.model, homes: homes, processor: processor, reader: reader)
+        let plan = AdvicePlan(loaded.model, homes: loaded.homes, processor: processor, reader: reader)
         let study = options.study(total: plan.replications(each: options.replications)) {
             AdviceStudy(plan, reader: reader, $0)
         }

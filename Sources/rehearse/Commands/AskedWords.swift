@@ -30,9 +30,8 @@ struct AskedWords {
         guard let scenario, let first = paths.first, let last = paths.last, paths.count > 1,
             let other = [first, last].first(where: AskedWords.isName)
         else { return }
-        throw ValidationError(
-            "there is no file \"\(other)\", and one scenario is asked at a time: \(scenario). What it is about is told "
-                + "so: --set scenario.node=\(scenario)")
+        let hint = other == last ? ". To name a worker, write --set scenario.node=\(scenario)" : ""
+        throw ValidationError("there is no file \"\(other)\", and only one scenario can be run: \(scenario)\(hint)")
     }
 
     private static func isName(_ word: String) -> Bool {

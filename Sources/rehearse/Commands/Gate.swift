@@ -85,13 +85,12 @@ struct Gate {
         let isWhole = !hasEnd || worst.recovered.value >= 0.99
         let found =
             (hasEnd ? "downtime p99 \(Phrase.duration(late))" : "downtime has no end")
-            + (isWhole ? "" : ", but not all is well then") + " (\(worst.words))"
-        // Roles that nobody stated may turn it round.
-        if worst.dependsOnRoles {
-            return (.undecided, "\(found), by roles that are assumed: add what CLUSTER NODES prints", allowed)
+            + (isWhole ? "" : ", but the cluster does not always recover") + " (\(worst.words))"
+        let isMissed = !hasEnd || late > 1.1 * limit || worst.recovered.value < 0.99 || worst.endless > 0
+        if isMissed ? worst.mayBeBetterWithOtherRoles : worst.dependsOnRoles {
+            return (.undecided, "\(found), with assumed roles: add the output of CLUSTER NODES", allowed)
         }
-        if !hasEnd || late > 1.1 * limit || worst.recovered.value < 0.99 { return (.failed, found, allowed) }
-        return (late > 0.9 * limit ? .undecided : .passed, found, allowed)
+        return (isMissed ? .failed : late > 0.9 * limit ? .undecided : .passed, found, allowed)
     }
 
     func document(_ reports: [OverviewReport]) -> Document {

@@ -68,6 +68,8 @@ struct OverviewCommand: ParsableCommand {
             throw ValidationError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
         }
         var options = options
+        // A few replications miss what happens one time in ten, and a gate must not.
+        if !gate.conditions.isEmpty { options = options.thorough }
         var reports = try OverviewSurvey(options: options, clients: clients).reports()
         while let width, !reports.allSatisfy({ $0.isKnown(within: width) }), reports.allSatisfy(\.study.isComplete),
             options.replications < Self.mostReplications

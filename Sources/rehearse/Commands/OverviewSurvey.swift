@@ -35,9 +35,7 @@ struct OverviewSurvey {
         var teller = WarningTeller()
         let loaded = try teller.readToRun(options.system.paths, overrides)
         let reader = loaded.changeReader(options.system.paths, overrides)
-        let plan = AdvicePlan(
-            loaded.model, homes: loaded.serverHomes.map { ServerHome(directory: $0.directory, volume: $0.volume) },
-            reader: reader)
+        let plan = AdvicePlan(loaded.model, homes: loaded.homes, reader: reader)
         let growth = growth(of: loaded)
         let options = options.suited(to: loaded.model)
         func report(_ study: OverviewStudy, _ applications: [ClientStudy.Row]) -> OverviewReport {

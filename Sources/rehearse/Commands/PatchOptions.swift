@@ -19,16 +19,26 @@ struct PatchOptions: ParsableArguments {
     func validate() throws {
         guard let folder else { return }
         if FileManager.default.fileExists(atPath: folder) {
-            throw ValidationError("--patch \(Phrase.shellQuoted(folder)): it is there already; name a new folder")
+            throw ValidationError("--patch \(Phrase.shellQuoted(folder)): it exists already; name a new folder")
         }
     }
 
     /// Writes all of it or nothing; says on standard error what there is.
     func write(_ proposals: [Proposal], of loaded: LoadedModel) throws {
-        let commands = proposals.filter { !$0.commands.isEmpty }.flatMap { proposal in
-            ["", "# \(PrintableText.line(of: proposal.title))"] + steps(proposal)
+        // Commands name today's masters, and a rollout changes these: the files come last, unless a step needs them.
+        let needsFiles = proposals.firstIndex { $0.files.restartsPods && !$0.commands.isEmpty }
+        let caution = proposals.compactMap(\.caution).first
+        let application =
+            "pause \(Phrase.shellQuoted("apply the changed files now" + (caution.map { "; \($0)" } ?? "")))"
+        var commands = proposals.enumerated().filter { !$0.element.commands.isEmpty }.flatMap { index, proposal in
+            ["", "# \(PrintableText.line(of: proposal.title))"]
+                + (index == needsFiles && proposal.kind != .ownClaims ? [application] : []) + steps(proposal)
+        }
+        if !commands.isEmpty, needsFiles == nil, proposals.contains(where: { !$0.files.isEmpty }) {
+            commands += ["", application]
         }
         try write(proposals.reduce(FileChange()) { $0 + $1.files }, commands, of: loaded, isAny: !proposals.isEmpty)
+        if let folder, let caution, commands.isEmpty { Console.error("\(folder): \(caution)") }
     }
 
     /// The same for a change that needs no commands.
@@ -36,7 +46,7 @@ struct PatchOptions: ParsableArguments {
         try write(remedy?.files ?? FileChange(), [], of: loaded, isAny: remedy != nil)
     }
 
-    /// What is said between commands is for whoever types them: a script stops there until he has done it.
+    /// The script pauses at each comment: these are steps for a person.
     private func steps(_ proposal: Proposal) -> [String] {
         // Lines of a manifest among them make it work for hands.
         let tools = ["#", "kubectl ", "kubeadm ", "redis-cli "]
@@ -46,6 +56,8 @@ struct PatchOptions: ParsableArguments {
         }
         return proposal.commands.flatMap { line -> [String] in
             if line.hasPrefix("#") { return ["pause \(Phrase.shellQuoted(String(line.drop { "# ".contains($0) })))"] }
+            // Only a person can fill in such a placeholder.
+            if line.contains(/-OF-(THE|ANOTHER|PROCESS)/) { return ["pause \(Phrase.shellQuoted("by hand: \(line)"))"] }
             guard let remark = line.range(of: "    # ") else { return [line] }
             return [
                 String(line[..<remark.lowerBound]), "pause \(Phrase.shellQuoted(String(line[remark.upperBound...])))",
@@ -55,7 +67,7 @@ struct PatchOptions: ParsableArguments {
 
     private func write(_ change: FileChange, _ commands: [String], of loaded: LoadedModel, isAny: Bool) throws {
         guard let folder else { return }
-        guard isAny else { return Console.error("--patch: nothing is proposed, and so nothing is written") }
+        guard isAny else { return Console.error("--patch: there is no advice, so nothing was written") }
         try PatchFolder(path: folder, loaded: loaded).write(change, commands)
     }
 }
@@ -72,6 +84,9 @@ struct PatchFolder {
             let places = places
             for (name, text) in loaded.fileTexts {
                 try write(changed.texts[name] ?? text, to: "\(partial)/\(places[name] ?? name)", like: name)
+            }
+            for (name, text) in loaded.ownScenarioTexts where places[name] == nil {
+                try write(text, to: "\(partial)/scenarios/\(URL(filePath: name).lastPathComponent)", like: name)
             }
             let left = changed.unwritten.map {
                 "# no file has a place for it, write it where your servers read it: \($0)"
@@ -93,7 +108,9 @@ struct PatchFolder {
         let names = changed.texts.keys.map { places[$0] ?? $0 }.sorted()
         Console.error(
             "\(path): \(names.isEmpty ? "no file changes" : "changed: \(names.joined(separator: ", "))")"
-                + (commands.isEmpty ? "" : "; the rest is in commands.sh, for when these are applied"))
+                + (commands.isEmpty
+                    ? ""
+                    : ". Start with commands.sh: it has the steps that no file shows, and says when to apply files"))
     }
 
     /// As a script runs it: new pods are waited for, and their addresses asked for.
@@ -128,7 +145,9 @@ struct PatchFolder {
         if let root = loaded.folder, file.hasPrefix(root + "/") {
             return String(file.dropFirst(root.count + 1))
         }
-        return parts.last.map(String.init) ?? "cluster.yaml"
+        let name = parts.last.map(String.init) ?? "cluster.yaml"
+        // In a folder only such a name is read.
+        return loaded.isListing(file) && name.contains(".") && !name.hasSuffix(".txt") ? "\(name).txt" : name
     }
 
     /// - Parameter original: whose permissions it has: files may hold secrets.

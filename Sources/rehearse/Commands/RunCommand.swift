@@ -121,14 +121,14 @@ struct RunCommand: ParsableCommand {
         report.remains = looks.remains
         report.end = looks.endings
         report.cases = ExampleCase.all(of: table, model, scenario, seed: UInt64(seed), known: looks.unserved)
-        report.work = looks.restart ?? WorkLength(model, scenario, most: table.count / 10, effort)
+        report.work = looks.restart ?? WorkLength(model, scenario, most: table.count, effort)
         let ends = rows.map { row in
             ChangeSearch.End(
                 isWell: row.recovered, isWhole: row.recovered && row.missing.isEmpty,
                 outage: row.unservedAtHorizon ? .infinity : Double(row.anySlotUnserved))
         }
         let reader = loaded.changeReader(system.paths, system.overrides)
-        report.best = ChangeSearch(model, scenario, before: ends, reader: reader).best(effort)
+        report.best = ChangeSearch(model, scenario, before: ends, homes: loaded.homes, reader: reader).best(effort)
         report.intervention = InterventionSearch(model, scenario).best(
             insteadOf: report.forecast.recovered.value, most: table.count / 4, effort)
         if let median = report.cases.first, model.shape.nodes <= RunCommand.mostDrawn {

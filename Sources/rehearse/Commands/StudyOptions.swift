@@ -47,6 +47,13 @@ struct StudyOptions: ParsableArguments {
         return options
     }
 
+    /// The same, with the usual number of replications however large the cluster is.
+    var thorough: StudyOptions {
+        var options = self
+        options.wantedReplications = replications
+        return options
+    }
+
     /// Runs a study under a progress bar, which is gone when the study ends, however that comes.
     ///
     /// - Parameter total: replications that the study takes, about.

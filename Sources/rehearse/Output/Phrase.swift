@@ -10,12 +10,6 @@ extension Phrase {
         percentInterval(low: interval.low, high: interval.high)
     }
 
-    /// `a`, `a and b`, `a, b and c`
-    static func list(_ parts: [String], _ word: String = "and") -> String {
-        guard parts.count > 1, let last = parts.last else { return parts.first ?? "" }
-        return "\(parts.dropLast().joined(separator: ", ")) \(word) \(last)"
-    }
-
     /// Words in lines of at most `width` characters, after `indent` blanks.
     ///
     /// - Parameter hanging: how much further the second line and those after it are indented, as far as any are.

@@ -9,19 +9,19 @@ enum AsynchronousWork {
     ) throws -> Result {
         Interruption.install(signals: signals)
         defer { Interruption.uninstall(signals: signals) }
-        let outcome = Outcome<Result>()
+        let box = ResultBox<Result>()
         let done = DispatchSemaphore(value: 0)
         let task = Task {
-            do { outcome.set(.success(try await work())) } catch { outcome.set(.failure(error)) }
+            do { box.set(.success(try await work())) } catch { box.set(.failure(error)) }
             done.signal()
         }
         while done.wait(timeout: .now() + .milliseconds(50)) == .timedOut {
             if Interruption.isRequested { task.cancel() }
         }
-        return try outcome.get()
+        return try box.get()
     }
 
-    private final class Outcome<Value: Sendable>: Sendable {
+    private final class ResultBox<Value: Sendable>: Sendable {
         private let result = Mutex<Result<Value, any Error>>(.failure(CancellationError()))
         func set(_ new: Result<Value, any Error>) { result.withLock { $0 = new } }
         func get() throws -> Value { try result.withLock { $0 }.get() }

@@ -43,8 +43,8 @@ struct AdviceReport {
         guard !lost.isEmpty, faults.isKubernetes else { return "" }
         let whose =
             lost.count < SampleSize(model).lostServers.count
-            ? "Some pods, once deleted, come" : "Whichever pod is deleted comes"
-        return "\(whose) back without nodes.conf, as a server that nobody knows, and the shard stays a server short. "
+            ? "Some deleted pods come" : "A deleted pod comes"
+        return "\(whose) back without nodes.conf and can't rejoin the cluster: the shard loses a server. "
     }
 
     private func lowered(_ title: String) -> String {
@@ -175,20 +175,31 @@ extension AdviceReport {
                 + [("outage", .durations(trial.outage)), ("why", trial.obstacle.map { .text($0) } ?? .null)])
     }
 
+    /// As it was tried alone; a later step also as it is once the steps before it are done.
     private func proposal(_ judged: JudgedProposal) -> Document {
-        .object([
+        let later = judged.step.flatMap { $0 > 1 ? study.steps.inTurn[$0 - 1] : nil }
+        return .object(entries(judged) + (later.map { [("afterEarlierSteps", .object(entries($0)))] } ?? []))
+    }
+
+    private func entries(_ judged: JudgedProposal) -> [Entry] {
+        [
             ("kind", .text(judged.proposal.kind.rawValue)), ("title", .text(judged.proposal.title)),
             ("verdict", .text(verdict(judged))), ("dangerous", .texts(judged.losses.fatal.map(\.name))),
             ("step", judged.step.map { .integer($0) } ?? .null), ("problems", .texts(judged.problems)),
             (
                 "outlook",
                 .text(
-                    ([MachineLossesText.outlook(judged.losses)] + [judged.proposal.condition].compactMap(\.self))
+                    ([outlook(judged)] + [judged.proposal.condition].compactMap(\.self))
                         .joined(separator: " "))
             ),
             ("reservation", reservation(judged).map { .text($0) } ?? .null),
             ("apply", .texts(judged.proposal.apply)), ("measures", .list(judged.measures.map(measure))),
-        ])
+        ]
+    }
+
+    private func outlook(_ judged: JudgedProposal) -> String {
+        let text = MachineLossesText.outlook(judged.losses)
+        return RoleDoubtWords(model) == nil ? text : "With the assumed roles: \(lowered(text))"
     }
 
     private func verdict(_ judged: JudgedProposal) -> String {
@@ -206,8 +217,8 @@ extension AdviceReport {
         }
         guard let decisive, let section = decisive.restsOn else { return nil }
         return
-            "That \(lowered(judged.proposal.title)) \(judged.verdict.rawValue) hinges on \(decisive.name), which rest "
-            + "on guesses (environment.\(section)): their range is the simulation's noise alone."
+            "The verdict on \(lowered(judged.proposal.title)) depends on the \(decisive.name). These rest "
+            + "on guesses (environment.\(section)), and their interval covers only the simulation's noise."
     }
 
     private func isGuessed(_ section: String?) -> Bool {

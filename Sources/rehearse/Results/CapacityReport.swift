@@ -104,11 +104,13 @@ struct CapacityReport {
         guard !plan.unknown.isEmpty else { return "FITS. " }
         let what = Phrase.list(plan.unknown.map(\.rawValue))
         guard plan.model.site.isBare else {
-            return "NOT KNOWN whether it fits: nobody says what \(what) the workers have, and the pods don't request "
+            return "NOT KNOWN whether it fits: the files don't say how much \(what) the workers have, and "
+                + "the pods don't request "
                 + "as much as they need (kubectl get nodes -o yaml > nodes.yaml, and name that file too). "
         }
         let machine = plan.model.site.workers.first?.name ?? "host"
-        return "NOT KNOWN whether it fits: nobody says what \(what) the hosts have (in environment.yaml, hosts: "
+        return "NOT KNOWN whether it fits: the files don't say how much \(what) the hosts have (in "
+            + "environment.yaml, hosts: "
             + "[{name: \(machine), memory: 64GiB, cores: 16, disk: 500GB}]). "
     }
 

@@ -28,8 +28,8 @@ struct ClientsReport {
 
     private var notes: [String] {
         [
-            "Back: the first success after the last failure, over all parts of the slots. A client that can't "
-                + "reach the servers' own addresses works for the slots of one only, with or without a fault."
+            "An application is back at its first successful write after the last failed one, on every slot. "
+                + "A client that can't reach the servers' own addresses only ever works for the slots of one master."
         ]
     }
 
@@ -43,7 +43,7 @@ struct ClientsReport {
         let horizon = horizon(answer)
         guard servers.p50.value.isFinite else {
             let why = answer.study.remains.map { " \($0.sentence)" } ?? ""
-            return "\(lead) are not back within \(horizon) for every slot, and so is no application.\(why)"
+            return "\(lead) are not back within \(horizon) for every slot, so no application is either.\(why)"
         }
         func back(_ row: ClientStudy.Row) -> String {
             row.back.p50.value.isFinite ? Phrase.duration(row.back.p50.value) : "more than \(horizon)"

@@ -11,8 +11,15 @@ struct DiffDocument {
 
     var document: Document {
         let headlines = difference.clusters.map { "\($0.headline) \($0.rest)" }
+        let roles = difference.rolesCommand.map { command in
+            Document.object([
+                ("source", .text("assumed")),
+                ("notice", .text("Roles are assumed. Save CLUSTER NODES as nodes.txt in the folder of each side.")),
+                ("command", .text("\(command) > nodes.txt")),
+            ])
+        }
         return .object([
-            ("format", .text("rehearse.diff/v1")), ("version", .text(Rehearse.version)),
+            ("format", .text("rehearse.diff/v1")), ("version", .text(Rehearse.version)), ("roles", roles ?? .null),
             ("command", .text(ResultEnvelope.command("diff", [old, new], options.system.overrides))),
             ("seed", .integer(options.random.seed)), ("replications", .integer(replications)),
             ("old", .text(old)), ("new", .text(new)), ("answer", .text(headlines.joined(separator: " "))),

@@ -17,10 +17,10 @@ struct LossesReport {
         [
             "Load: \(Phrase.amount(study.load)) writes per second and master. WAIT 1 adds "
                 + "\(Phrase.duration(study.waitLatency.p50)) (p50) to "
-                + "\(Phrase.duration(study.waitLatency.p99)) (p99) to each write while all is well.",
-            "Write downtime: some slot's writes are refused, or under WAIT not confirmed. Under WAIT only writes for "
-                + "which it had returned 1 count as acknowledged.",
-            "Clients reach every server, also one that the others don't: as those on a machine that is cut off do.",
+                + "\(Phrase.duration(study.waitLatency.p99)) (p99) to each write in a healthy cluster.",
+            "Write downtime: at least one slot refuses writes, or WAIT does not confirm them. With WAIT, a "
+                + "write counts as acknowledged only if WAIT returned 1.",
+            "Clients can reach every server, even one that is cut off from the others.",
         ] + (wholeShards.map { [$0] } ?? [])
     }
 
@@ -28,8 +28,8 @@ struct LossesReport {
     private var wholeShards: String? {
         let rows = study.rows.filter { $0.protection == .none && $0.wholeShard.count > 0 }
         guard let worst = rows.max(by: { $0.wholeShard.value < $1.wholeShard.value }) else { return nil }
-        return "Not counted: all that a shard had where each of its servers was on the machine that is gone, with its "
-            + "volume. \(worst.fault.prefix(1).uppercased() + worst.fault.dropFirst()): in "
+        return "Not counted: a whole shard's data is lost if all its servers and volumes were on the lost "
+            + "machine. \(worst.fault.prefix(1).uppercased() + worst.fault.dropFirst()): in "
             + "\(Phrase.percent(worst.wholeShard.value)) of the cases; neither WAIT nor min-replicas-to-write "
             + "prevents that."
     }

@@ -18,8 +18,8 @@ struct MachineLossesText {
             let told = fatal.prefix(Self.mostTold).map { "if \($0.name) dies \(fate($0))" }
             let rest = fatal.count - told.count
             let more = rest > 0 ? "; and \(rest) more are fatal" : ""
-            let zone = ofMachines.hasPrefix("Losing") ? "Losing a whole \(kind)" : "That of a whole \(kind)"
-            let start = losses.fatal.isEmpty ? "\(zone) is not" : "More is fatal"
+            let zone = ofMachines.hasPrefix("Losing") ? "Losing a whole \(kind)" : "The loss of a whole \(kind)"
+            let start = losses.fatal.isEmpty ? "\(zone) is not" : "Other fatal losses"
             return "\(ofMachines) \(start): \(told.joined(separator: "; "))\(more)."
         }
         // Of a zone with a fatal machine nothing more is to be said.
@@ -29,7 +29,7 @@ struct MachineLossesText {
         }
         return survived >= losses.anySurvived.value
             ? ofMachines
-            : "\(ofMachines) That of any one \(kind) is survived in \(Phrase.percent(survived)) of the \(cases)."
+            : "\(ofMachines) The loss of any one \(kind) is survived in \(Phrase.percent(survived)) of the \(cases)."
     }
 
     private var ofMachines: String {
@@ -62,23 +62,23 @@ struct MachineLossesText {
                 + (losses.isPlaced ? "." : ", wherever the scheduler places the pods.")
         }
         return risk > 0.5
-            ? "Likelier than not there is a machine whose loss is fatal: in \(Phrase.percent(risk)) of the \(cases)."
-            : "The loss of any one machine is survived in \(Phrase.percent(1 - risk)) of the \(cases); in the others "
-                + "some machine's is fatal."
+            ? "The loss of some machine is fatal in \(Phrase.percent(risk)) of the \(cases)."
+            : "The loss of any one machine is survived in \(Phrase.percent(1 - risk)) of the \(cases); in "
+                + "the others, one machine is a single point of failure."
     }
 
-    private var cases: String { losses.isPlaced ? "cases simulated" : "placements that the scheduler may draw" }
+    private var cases: String { losses.isPlaced ? "cases simulated" : "placements that the scheduler may choose" }
 
     /// The same of a proposal's model.
     static func outlook(_ losses: MachineLosses) -> String {
         let fatal = (losses.fatal + losses.fatalDomains).map(\.name)
-        guard fatal.isEmpty else { return "Fatal then: \(fatal.joined(separator: ", "))." }
+        guard fatal.isEmpty else { return "Single points of failure afterwards: \(fatal.joined(separator: ", "))." }
         let (zones, kind) = (losses.anyDomainSurvived?.value ?? 1, losses.kindsOfDomain)
         let risk = 1 - min(losses.anySurvived.value, zones)
         let noun = kind.isEmpty ? "machine" : "machine or \(kind)"
-        guard risk > Self.nothing else { return "No \(noun) is fatal then." }
-        return "Then some \(noun) is fatal in \(Phrase.percent(risk)) of the "
-            + (losses.isPlaced ? "cases simulated." : "placements that the scheduler may draw.")
+        guard risk > Self.nothing else { return "No \(noun) is a single point of failure afterwards." }
+        return "Afterwards some \(noun) is a single point of failure in \(Phrase.percent(risk)) of the "
+            + (losses.isPlaced ? "cases simulated." : "placements that the scheduler may choose.")
     }
 
     private func fate(_ loss: MachineLosses.Loss) -> String {

@@ -16,15 +16,16 @@ struct MaintenanceReport {
 
     private var notes: [String] {
         var notes = [
-            "Times without a master are summed over the whole work: of a rolling restart, over the turns of all its "
-                + "pods. It takes until the last pod is Ready again, a drain until the worker is empty.",
+            "Downtime is summed over all pods of an operation. A rolling restart ends when the last pod is "
+                + "Ready, a drain when the worker is empty.",
             deployment?.handsOver == true
-                ? "The pods' own preStop hook has a replica take over first."
+                ? "The pods' own preStop hook hands over to a replica first."
                 : "CLUSTER FAILOVER first: a preStop hook sends it to a replica in sync and waits until that has taken "
                     + "over.",
             isBudgeted
-                ? "Drains ask the PodDisruptionBudget that the model has; rollouts ask none."
-                : "A PodDisruptionBudget of maxUnavailable 1 lets a drain take one pod at a time; rollouts ask none.",
+                ? "Drains respect your PodDisruptionBudget; rolling restarts ignore it."
+                : "A PodDisruptionBudget with maxUnavailable 1 lets a drain evict one pod at a time; "
+                    + "rolling restarts ignore it.",
         ]
         if study.rows.contains(where: { $0.end == .never }) {
             notes.append(
@@ -37,7 +38,7 @@ struct MaintenanceReport {
                     + "for \(Phrase.duration(plain.anySlot.p50.value))): without a budget all pods of the worker stop "
                     + "at once, so the replica that takes over may be stopping too"
                     + (isOrdered
-                        ? ", and the StatefulSet makes it anew only after the pods with smaller numbers." : "."))
+                        ? ", and the StatefulSet recreates it only after the pods with lower ordinals." : "."))
         }
         return notes
     }
@@ -76,11 +77,11 @@ struct MaintenanceReport {
         case .never:
             let why = plain.remains.map { " \($0.sentence)" } ?? ""
             return "A rolling restart hangs: it waits for a pod that does not become Ready.\(why)"
-        case .underWay: return "A rolling restart takes longer than was watched: something still goes on."
+        case .underWay: return "A rolling restart takes longer than was simulated: it is still running at the end."
         case .nobodyReplaced:
             let hangs = deployment?.roster.sets.contains { $0.controller == .deployment } == true
-            let why = hangs ? "each new pod waits for the files of the old one" : "the updateStrategy spares every pod"
-            return "A rolling restart replaces nobody: \(why)."
+            let why = hangs ? "each new pod waits for the files of the old one" : "the updateStrategy updates no pod"
+            return "A rolling restart replaces no pod: \(why)."
         case .done: break
         }
         let others = study.rows.filter { [.rollingRestart, .restartInTurn].contains($0.work.work) && $0.end == .done }
@@ -99,7 +100,7 @@ struct MaintenanceReport {
 
     private func length(_ row: MaintenanceStudy.Row) -> String {
         guard let length = row.length?.p50.value, length.isFinite else { return "is not always done" }
-        return "ends after some \(Phrase.workingTime(length))"
+        return "takes about \(Phrase.workingTime(length))"
     }
 
     /// How a restart differs from one of all pods at once without a hook.
@@ -121,15 +122,18 @@ struct MaintenanceReport {
                 ? nil : "kubectl drain hangs on every worker: the PodDisruptionBudget blocks an eviction."
         }
         let left = leftBehind(done).map { "\($0) " } ?? ""
-        let refused = all.filter { $0.done.count < $0.done.trials }.min { $0.done.value < $1.done.value }
+        // Drains as the files have them come before those with a budget that was added here.
+        let hanging = all.filter { $0.done.count < $0.done.trials }
+        let own = hanging.filter { !$0.work.hasBudget }
+        let refused = (own.isEmpty ? hanging : own).min { $0.done.value < $1.done.value }
         let others = refused.map(refusal) ?? ""
         guard best.anySlot.p50.value.isFinite else {
-            return left + "Every drain that is done leaves some slot unserved for good." + others
+            return left + "Every drain that completes leaves some slots without a master." + others
         }
         let cost =
             worst.anySlot.p50.value.isFinite
             ? "stops writes for \(Phrase.estimate(ofDuration: worst.anySlot.p50))"
-            : "leaves some slot unserved for good"
+            : "leaves some slots without a master"
         return "\(left)The worst drain, \(words(worst)), \(cost); the best one, \(words(best)), for "
             + "\(Phrase.estimate(ofDuration: best.anySlot.p50)).\(others)"
     }
@@ -155,7 +159,10 @@ struct MaintenanceReport {
 
     /// - Parameter row: of the drain that is done in the fewest cases.
     private func refusal(_ row: MaintenanceStudy.Row) -> String {
-        row.end == .never
+        guard !row.work.hasBudget else {
+            return " A PodDisruptionBudget with maxUnavailable 1 would make the \(row.work.work.name) hang."
+        }
+        return row.end == .never
             ? " kubectl drain hangs on some workers: the PodDisruptionBudget blocks an eviction."
             : " Not every drain ends: \(words(row)) hangs in \(Phrase.percent(1 - row.done.value)) of the cases, "
                 + "because the PodDisruptionBudget blocks an eviction."

@@ -52,16 +52,22 @@ struct OverviewReport {
     /// For the title of a ticket.
     var headline: String {
         guard let worst = study.events.first else { return "nothing is known yet" }
-        let count = study.events.count == 2 ? "both" : "all \(study.events.count)"
-        guard status(worst) == .down else {
-            let late = study.events.filter { status($0) == .warn }
-            guard !late.isEmpty else { return "survives \(count) events" }
-            return "writes come back by themselves after \(count) events; \(worst.words) costs most "
-                + "(\(Phrase.duration(worst.downtime.p50.value)))"
+        let what = model.conf.requireFullCoverage ? "all writes stop" : "some slots refuse writes"
+        func until(_ event: OverviewEvent) -> String { event.rescue == nil && event.lasts ? "it is back" : "you act" }
+        if status(worst) == .down {
+            return "if \(worst.words), " + (worst.hangs ? "kubectl hangs" : "\(what) until \(until(worst))")
         }
-        guard !worst.hangs else { return "if \(worst.words), kubectl hangs: something blocks the next pod" }
-        let what = model.conf.requireFullCoverage ? "all writes stop" : "some slots take no writes"
-        return "if \(worst.words), \(what) until \(worst.rescue == nil && worst.lasts ? "it is back" : "you act")"
+        // A median that ends says nothing of the other half.
+        if let unsafe = study.events.max(by: { $0.endless < $1.endless }), unsafe.endless > 0 {
+            return
+                "if \(unsafe.words), \(what) until \(until(unsafe)) in \(Phrase.percent(unsafe.endless)) of the cases"
+        }
+        let count = study.events.count == 2 ? "both events" : "all \(study.events.count) events"
+        let condition = study.events.contains(where: \.dependsOnRoles) ? "if the roles are as assumed, " : ""
+        guard study.events.contains(where: { status($0) == .warn }) else { return "\(condition)survives \(count)" }
+        let longest = Phrase.duration(worst.downtime.p50.value)
+        return "\(condition)writes come back by themselves after \(count); "
+            + (worst.hangs ? "kubectl hangs: \(worst.words)" : "longest downtime: \(worst.words) (\(longest))")
     }
 
     // MARK: For programs
@@ -121,9 +127,15 @@ struct OverviewReport {
             .object([
                 ("id", .integer(index + 1)), ("title", .text(step.0.title)),
                 ("price", step.1.map { .text($0.asPrice) } ?? .null),
-                ("condition", step.0.condition.map { .text($0) } ?? .null), ("apply", .texts(step.0.apply)),
+                ("condition", condition(of: step.0)), ("apply", .texts(step.0.apply)),
             ])
         }
+    }
+
+    private func condition(of step: Proposal) -> Document {
+        let roles = RoleDoubtWords.adviceHoldsOnlyIf(model).map { "This helps only if \($0)." }
+        let all = [roles, step.condition].compactMap(\.self)
+        return all.isEmpty ? .null : .text(all.joined(separator: " "))
     }
 
     private func application(_ row: ClientStudy.Row) -> Document {

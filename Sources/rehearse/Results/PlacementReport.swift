@@ -81,9 +81,9 @@ struct PlacementReport {
         let future =
             "a master shares a node with its own replica in \(Phrase.percent(anew)) of the cases" + (ofZones ?? "")
             + (isPairingAssumed ? ", if replicas follow masters as assumed" : "")
-        guard let pinned else { return "Where pods are created anew, \(future)." }
+        guard let pinned else { return "When the pods are created, \(future)." }
         let today = [PlacementReport.spoken(pinned, shape, name), zones?.present].compactMap(\.self)
-        return "\(today.joined(separator: " ")) If the pods are created anew, \(future)."
+        return "\(today.joined(separator: " ")) If the pods are recreated, \(future)."
     }
 
     /// Where the files say that the pods are.
@@ -112,8 +112,8 @@ struct PlacementReport {
         }
         var facts = together.count > 3 ? ["\(together.count) masters share a node with all their replicas"] : together
         facts += majority.map { [$0] } ?? []
-        if facts.isEmpty { return "As the pods stand, no shard and no majority is on one node." }
-        return "As the pods stand, \(facts.joined(separator: "; "))."
+        if facts.isEmpty { return "Right now, no shard and no majority is on one node." }
+        return "Right now, \(facts.joined(separator: "; "))."
     }
 
     /// Who follows whom decides which placement is bad, and the files may not say it.

@@ -6,13 +6,13 @@ extension Measure {
     /// What a change costs by this figure, behind "at the price of".
     var asPrice: String {
         let (now, then) = (words(before.value), words(after.value))
-        let name = name.hasSuffix(", p50") ? String(name.dropLast(5)) : name
+        let what = MeasureWords.of(name.hasSuffix(", p50") ? String(name.dropLast(5)) : name)
         switch unit {
-        case .duration: return "a longer \(name) (\(then), now \(now))"
-        case .amount: return "\(isBetterWhenSmaller ? "more" : "fewer") \(name) (\(then), now \(now))"
-        case .share where name.hasSuffix(" is ever done"):
-            return "this: \(name.replacing(" is ever done", with: " then never ends"))"
-        case .share: return "this: \(name) in \(then), now \(now)"
+        case .duration:
+            return "more \(what.hasPrefix("downtime") ? what : "time until \(what)") (\(then) instead of \(now))"
+        case .amount: return "\(isBetterWhenSmaller ? "more" : "fewer") \(what) (\(then) instead of \(now))"
+        case .share where name.hasSuffix(" is ever done"): return name.replacing(" is ever done", with: " that hangs")
+        case .share: return "a worse chance (\(what): \(then) instead of \(now))"
         }
     }
 

@@ -24,7 +24,7 @@ struct RestartReport {
 
     /// Nobody can take over.
     private var answerWithoutReplicas: String {
-        let lead = "No master has a replica: whoever is away, its slots take no writes until it is back."
+        let lead = "No master has a replica: while a master is down, its slots refuse writes."
         guard let deleted = race.asModelled, let crashed = race.crashed else { return lead }
         return "\(lead) That is \(Phrase.duration(deleted.outage.p50.value)) after its pod is deleted (p50), and "
             + "\(Phrase.duration(crashed.outage.p50.value)) after its process crashes."
@@ -69,7 +69,8 @@ struct RestartReport {
     private var asModelled: String? {
         guard let deleted = race.asModelled, let crashed = race.crashed else { return nil }
         return
-            "Deleting a master's pod loses them in \(Phrase.share(deleted.promoted)) of the cases, a crash of its "
+            "Deleting a master's pod causes a failover in \(Phrase.share(deleted.promoted)) of the cases, a "
+            + "crash of its "
             + "process alone in \(Phrase.share(crashed.promoted))."
     }
 
@@ -77,14 +78,14 @@ struct RestartReport {
         let isKubernetes = StandardFaults(loaded.model).isKubernetes
         let returns =
             isKubernetes
-            ? "A pod that is deleted is made anew with a new address; a container that is started again keeps its own."
+            ? "A deleted pod comes back with a new address; a restarted container keeps its address."
             : "A process that is started again on its host keeps its address; on another it has a new one."
         return [
             returns,
-            "Where no replica replaces it, 7 s away mean 9 s without writes: a master that has just started refuses "
-                + "them for 2 s (CLUSTER_WRITABLE_DELAY of cluster.c).",
-            "Away is the time from the server's end to its successor's start, loading not counted; keeping and losing "
-                + "the slots are said of at least 95 cases of 100.",
+            "Without a failover, the downtime is 2 s longer than the time away: a master refuses writes for "
+                + "2 s after its start (CLUSTER_WRITABLE_DELAY of cluster.c).",
+            "Away is the time from a server's exit to its next start, without loading. Keeps and loses "
+                + "mean: in at least 95 % of the cases.",
         ]
     }
 

@@ -67,11 +67,10 @@ struct ResultEnvelope {
     mutating func tell(of loaded: LoadedModel, _ arguments: [String]) {
         let isKubernetes = if case .kubernetes = loaded.model.deployment { true } else { false }
         platform = ("platform", .text(isKubernetes ? "kubernetes" : "processes"))
-        // Where a rule of placement is asked about, roles have no part in it.
-        if name != "place" {
-            roles = RoleNotice(name, loaded, arguments: arguments, settings: settings).entry
-            advisedOnlyIf = RoleDoubtWords.adviceHoldsOnlyIf(loaded.model)
-        }
+        // `place` reads one path, so `check` is the command that takes CLUSTER NODES beside it.
+        let (asked, words) = name == "place" ? ("check", Array(arguments.prefix(1))) : (name, arguments)
+        roles = RoleNotice(asked, loaded, arguments: words, settings: settings).entry
+        advisedOnlyIf = RoleDoubtWords.adviceHoldsOnlyIf(loaded.model)
     }
 
     /// The whole result: format and version first, then what is the command's own, then the rest of the envelope.

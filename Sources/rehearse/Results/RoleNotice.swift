@@ -42,7 +42,10 @@ struct RoleNotice {
     /// In one line; nil where the roles are known.
     var text: String? {
         guard areAssumed else { return nil }
-        return ([notice] + [RoleDoubtWords(loaded.model)?.sentence].compactMap(\.self) + ["Yours: \(command)"])
+        return
+            ([notice] + [RoleDoubtWords(loaded.model)?.sentence].compactMap(\.self) + [
+                "To use the real roles: \(command)"
+            ])
             .joined(separator: " ")
     }
 
@@ -51,8 +54,9 @@ struct RoleNotice {
         let names = (0..<min(model.shape.masters, 4)).map(StandardFaults(model).name(of:))
         let masters =
             model.shape.masters > names.count ? "\(names[0]) and \(model.shape.masters - 1) others" : Phrase.list(names)
-        return "Roles are assumed: \(masters) \(model.shape.masters == 1 ? "is master" : "are the masters"), as when "
-            + "redis-cli made the cluster."
+        return "Roles are assumed: \(masters) "
+            + "\(model.shape.masters == 1 ? "is master" : "are the masters"), as redis-cli --cluster create "
+            + "assigns them."
     }
 
     /// Asks any server, and then the same question again.
@@ -83,7 +87,8 @@ struct RoleDoubtWords {
         let which = machines.count > 4 ? "any of \(machines.count) workers" : Phrase.list(machines, "or")
         let most = doubt.mostMasters == 0 ? "none" : "at most \(doubt.mostMasters)"
         let majority = "it holds \(most) of the \(doubt.masters) masters"
-        let certain = doubt.isOneFatal ? " One worker holds more, whoever is master: its loss is fatal." : ""
+        let certain =
+            doubt.isOneFatal ? " With so few workers, one always holds too many masters: its loss is fatal." : ""
         guard !doubt.mayLackReplicas else {
             // Without replicas any machine with a master on it is fatal.
             let first = "Losing any one machine is survived only if every master has a replica on another one"

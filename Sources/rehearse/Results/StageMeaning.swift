@@ -14,20 +14,18 @@ extension Action {
     var meaningOfStages: String {
         switch kind {
         case .creation:
-            "Nobody fails here: cluster_state is ok on all when the cluster is made, and what came back in sync are "
-                + "the replicas, at their masters."
+            "No server fails here. The stages say when the new cluster is ok, and when its replicas are in sync."
         case .maintenance, .preparation:
-            "Each \(isOfBareServers ? "server" : "pod") is the one that is hit while its turn lasts, and a survivor "
-                + "again once it serves. A stage is the first of any turn; cluster_state ok, in sync and the last "
-                + "suspicion are those of the last one."
+            "Each \(isOfBareServers ? "server" : "pod") is restarted in turn. The stages are those of the "
+                + "first master that reaches them; cluster_state:ok, in sync and the last suspicion are "
+                + "those of the last one."
         case .order:
             isFailover
-                ? "Nobody fails here: the replica asks for votes because it was told to, and the old master follows it."
-                : "Nobody fails here: servers do what they are told, and who comes to follow another master is in sync "
-                    + "last."
+                ? "No server fails here: the replica asks for votes because it was told to, and the old "
+                    + "master follows it."
+                : "No server fails here: they carry out the command, and a replica with a new master is in sync last."
         case .storageFault:
-            "All servers are hit alike, so that nobody is left to accuse anybody; who is declared failed all the same "
-                + "is counted above."
+            "The fault hits all servers. Any that are marked as failed are counted above, as healthy ones."
         case .serverFault, .machineFault, .networkFault:
             "No server is hit: all of them run, and whoever is suspected or declared failed was only out of reach. The "
                 + "stages are the first of any node's."

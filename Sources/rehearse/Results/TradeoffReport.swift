@@ -19,15 +19,15 @@ struct TradeoffReport {
 
     private var notes: [String] {
         var notes = [
-            "Where the curve bends is its knee: a shorter timeout saves little outage for many more false failovers, a "
-                + "longer one the other way round. It is the point farthest below the chord between the ends, "
-                + "outages and logarithms of false failovers scaled to 0 ... 1; under \(TimeoutTradeoff.negligible) a "
-                + "month counts as none.",
+            "The best trade-off is the knee of the curve: a shorter timeout saves little downtime and "
+                + "causes many more false failovers, a longer one the other way round. Your current timeout "
+                + "is kept if it is nearly as good. Fewer than \(TimeoutTradeoff.negligible) false "
+                + "failovers a month count as none.",
             StandardFaults(loaded.model).isKubernetes
-                ? "The loss is that of a master that answers nobody any more. A pod that is only deleted may be back "
-                    + "before any timeout is over: rehearse restart."
-                : "The loss is that of a master that is killed for good.",
-            "A false failover replaces a master that was only late.",
+                ? "The downtime is that of a master that hangs. A deleted pod may be back before the "
+                    + "timeout: see rehearse restart."
+                : "The downtime is that of a master that is killed and stays down.",
+            "A false failover replaces a master that was only slow.",
             "Rates of disturbances and their lengths: environment.disturbances; rehearse check --verbose lists them.",
         ]
         if loaded.model.environment.load == 0, StandardFaults(loaded.model).hasNFS {
@@ -79,15 +79,15 @@ struct TradeoffReport {
         func wrong(_ point: TimeoutTradeoff.Point) -> String { Phrase.small(point.falseFailovers.total.value) }
         guard knee.timeout != present.timeout else {
             return
-                "Keep \(seconds(present)): an outage of \(outage(present)) per failure for \(wrong(present)) false "
-                + "failovers a month is where the curve bends, or too close to it to be worth a change."
+                "Keep \(seconds(present)): it costs \(outage(present)) of downtime per failure and "
+                + "\(wrong(present)) false failovers a month, and no other timeout is a clearly better trade-off."
         }
         let time = Phrase.duration((present.outage.p50.value - knee.outage.p50.value).magnitude)
         let failovers = Phrase.small((present.falseFailovers.total.value - knee.falseFailovers.total.value).magnitude)
         let change =
             knee.timeout < present.timeout
-            ? "saves \(time) of outage per failure and costs \(failovers) more false failovers a month"
-            : "saves \(failovers) false failovers a month and costs \(time) more of outage per failure"
+            ? "saves \(time) of downtime per failure and costs \(failovers) more false failovers a month"
+            : "saves \(failovers) false failovers a month and costs \(time) more downtime per failure"
         return "Going from \(seconds(present)) to \(seconds(knee)) \(change)."
     }
 

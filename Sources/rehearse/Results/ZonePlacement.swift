@@ -61,6 +61,6 @@ struct ZonePlacement {
         let told = facts.prefix(4).joined(separator: "; ") + (facts.count > 4 ? "; and \(facts.count - 4) more" : "")
         let apart = Rearrangement(separating: situation, domains: everyDomain)
         let better = apart.map { " Let \($0.spoken(name)) instead (rehearse advise has the commands)." } ?? ""
-        return "The loss of a whole \(kind) is another thing: \(told).\(better)"
+        return "But a whole \(kind) can be lost too: \(told).\(better)"
     }
 }

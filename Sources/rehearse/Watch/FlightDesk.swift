@@ -39,7 +39,7 @@ final class FlightDesk: Sendable {
     /// Of the origin, µs since 1970, by what the wall clock says now.
     private var wallClock: Int64 { Int64(Date().timeIntervalSince1970 * 1e6) - now }
 
-    private func perform(_ change: (inout FlightRecorder) -> [FlightRecorder.Action]) {
+    private func perform(_ change: (inout FlightRecorder) -> [FlightRecorder.Write]) {
         // In the lock, so that what was decided first is written first.
         state.withLock { state in store.perform(change(&state.flight), wallClock: wallClock) }
     }

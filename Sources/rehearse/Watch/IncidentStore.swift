@@ -59,7 +59,7 @@ final class IncidentStore: Sendable {
     var current: Status { status.withLock { $0 } }
 
     /// - Parameter wallClock: of the recorder's zero, µs since 1970.
-    func perform(_ actions: [FlightRecorder.Action], wallClock: Int64) {
+    func perform(_ actions: [FlightRecorder.Write], wallClock: Int64) {
         guard !actions.isEmpty else { return }
         queue.async { [self] in
             for action in actions { perform(action, wallClock) }
@@ -77,7 +77,7 @@ final class IncidentStore: Sendable {
     /// Returns when everything that was asked for is written.
     func flush() { queue.sync {} }
 
-    private func perform(_ action: FlightRecorder.Action, _ wallClock: Int64) {
+    private func perform(_ action: FlightRecorder.Write, _ wallClock: Int64) {
         switch action {
         case .begin(let start, let sign, let entries):
             let startedAt = wallClock + start

@@ -42,12 +42,8 @@ struct SceneMachines {
         in scenario: Scenario, targets: [[Int]], machine: (_ server: Int, _ time: Int64) -> Int
     ) -> [Outage] {
         zip(scenario.timeline, targets).flatMap { step, servers -> [Outage] in
-            let (state, duration): (String, Int64?)
-            switch step.action {
-            case .crashNode(_, let time): (state, duration) = ("off", time)
-            case .cutNode(_, let time): (state, duration) = ("cut off", time)
-            default: return []
-            }
+            guard step.action.kind == .machineFault else { return [] }
+            let (state, duration) = (step.action.impact == .poweredOff ? "off" : "cut off", step.action.duration)
             return Set(servers.map { machine($0, step.at) }).sorted().map { machine in
                 Outage(machine: machine, from: step.at, until: duration.map { step.at + $0 }, state: state)
             }
