@@ -75,6 +75,8 @@ struct KubectlRoleTests {
         let closed = try ask("check -n prod", answer: "NOAUTH Authentication required.\n")
         #expect(
             closed.output.hasPrefix("Roles are assumed") && closed.errors.contains("REDISCLI_AUTH"), "\(closed.errors)")
+        let broken = try ask("check -n prod", answer: "error: client disconnected\n")
+        #expect(broken.output.hasPrefix("Roles are assumed"), "\(broken.errors)")
         let forbidden = try ask(
             "check -n prod", answer: "Error from server (Forbidden): pods \"redis-0\" is forbidden\n")
         #expect(forbidden.errors.contains("you may not use kubectl exec there"), "\(forbidden.errors)")

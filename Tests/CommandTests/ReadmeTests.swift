@@ -58,7 +58,7 @@ struct ReadmeTests {
     }()
 
     /// Lines of the pages' code blocks that call the tool on a shipped model, from the subcommand on. Those on
-    /// `models/mine`, or on addresses, are for the reader's own cluster.
+    /// `cluster.yaml` get a dump of that name; `models/mine` and addresses stand for the reader's own cluster.
     static let commands: [String] = {
         var found: [String] = []
         for line in pages.flatMap(\.code) {
@@ -66,7 +66,8 @@ struct ReadmeTests {
             // Without what is said of it.
             let command = line[call.range.upperBound...].split(separator: "#")[0].split(separator: " ")
                 .joined(separator: " ")
-            let isOurs = command.contains(" models/") && !command.contains(" models/mine") && !command.contains(":6379")
+            let hasModel = [" models/", " cluster.yaml", " my.yaml"].contains(where: command.contains)
+            let isOurs = hasModel && !command.contains(" models/mine") && !command.contains(":6379")
             if isOurs, !found.contains(command) { found.append(command) }
         }
         return found
@@ -100,6 +101,7 @@ struct ReadmeTests {
         let scratch = try Scratch()
         try FileManager.default.createSymbolicLink(
             at: scratch.url.appending(path: "models"), withDestinationURL: Tool.package.appending(path: "models"))
+        for name in ["cluster.yaml", "my.yaml"] { try scratch.write(name, ClusterDump().text) }
         let result = try Tool.shell("\"$REHEARSE\" \(command)\(fewer)", in: scratch.url)
         #expect(statuses.contains(result.status), "\(command): \(result.errors)")
         #expect(!result.output.isEmpty)

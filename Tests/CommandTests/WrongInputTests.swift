@@ -24,7 +24,7 @@ struct WrongInputTests {
         Case(arguments: ["run", "kil-master", Tool.sixProcesses], status: 1, says: ["did you mean \"kill-master\""]),
         Case(
             arguments: ["run", "modls", Tool.sixProcesses, "kill-master"], status: 64,
-            says: ["no file \"modls\"", "one scenario is asked at a time: kill-master"]),
+            says: ["no file \"modls\"", "only one scenario can be run: kill-master"]),
         Case(
             arguments: ["run", "models/none", "--scenario", "x"], status: 1, says: ["models/none:1:1:", "directory"]),
         Case(arguments: ["run", "", "--scenario", "x"], status: 1, says: ["directory"]),

@@ -71,7 +71,7 @@ struct ZoneCommandTests {
         try Self.write(into: scratch)
         let text = try words("place", scratch.url.path)
         #expect(text.contains("no shard and no majority is on one node."))
-        #expect(text.contains("The loss of a whole zone is another thing: a takes redis-0 and redis-4. Let redis-4"))
+        #expect(text.contains("But a whole zone can be lost too: a takes redis-0 and redis-4. Let redis-4"))
         try Self.write(into: scratch, placed: false)
         let json = try Tool.run("place", scratch.url.path, "-o", "json").object()
         let probabilities = try #require(json["probabilities"] as? [String: [String: Any]])

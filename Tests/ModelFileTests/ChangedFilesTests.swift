@@ -126,6 +126,57 @@ struct ChangedFilesTests {
         #expect(try model.read().model.conf.nodeTimeout == 15_000)
     }
 
+    @Test(arguments: texts.indices, [true, false])
+    func aVolumeGivesWayToAClaim(index: Int, isLast: Bool) throws {
+        let (name, text) = Self.texts[index]
+        let model = try ScratchModel()
+        try model.write(text, to: "kubernetes/\(name)")
+        func empty(_ name: String) -> FileChange.Edit { .podItem("volumes", ["name": .string(name), "emptyDir": [:]]) }
+        let claim: Fragment = [
+            "metadata": ["name": "data"],
+            "spec": ["accessModes": ["ReadWriteOnce"], "resources": ["requests": ["storage": "1Gi"]]],
+        ]
+        let change = FileChange(
+            [empty("data")] + (isLast ? [] : [empty("tmp")]) + [
+                .withoutVolume("data"), .only("redis", .workloadItem("volumeClaimTemplates", claim)),
+            ])
+        let changed = try model.read().files(with: change)
+        #expect(changed.unwritten == [])
+        let set = try #require(try Self.deployment(model, changed)?.roster.sets.first)
+        #expect(set.template.spec.volumes.map(\.name) == (isLast ? ["conf"] : ["conf", "tmp"]))
+        #expect(set.volumeClaimTemplates.map(\.name) == ["data"])
+    }
+
+    @Test func everyFileWithAWorkloadChanges() throws {
+        let model = try ScratchModel()
+        for shard in 0..<3 {
+            let text = """
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {name: redis-shard\(shard)}
+                spec:
+                  replicas: 2
+                  selector: {matchLabels: {app: redis, shard: "\(shard)"}}
+                  template:
+                    metadata: {labels: {app: redis, shard: "\(shard)"}}
+                    spec:
+                      containers:
+                        - {name: metrics, image: "oliver006/redis_exporter:v1.62.0"}
+                        - {name: server, image: "redis:7.2", args: [--cluster-enabled, "yes"]}
+                """
+            try model.write(text, to: "kubernetes/shard\(shard).yaml")
+        }
+        let changed = try model.read().files(with: FileChange([.container([.init("lifecycle", Self.hook)])]))
+        let stops = try #require(try Self.deployment(model, changed)?.stops)
+        #expect(changed.texts.count == 3 && stops.map(\.hook.first) == Array(repeating: .failover(.plain), count: 3))
+    }
+
+    private static func deployment(_ model: ScratchModel, _ changed: ChangedFiles) throws -> KubernetesDeployment? {
+        let again = try ModelReader.read([model.path], with: changed.texts)
+        if case .kubernetes(let deployment) = again.model.deployment { return deployment }
+        return nil
+    }
+
     @Test func commentsAndStyleStay() throws {
         let model = try ScratchModel()
         let text = Self.texts[0].text

@@ -48,7 +48,7 @@ struct ClientsPageTests {
         let report = try page(client("quick", "addresses", "8500", "9500"))
         let text = MarkdownPage([report]).text
         #expect(text.contains("| quick \\* |") || text.contains("| quick * |"), "\(text)")
-        #expect(text.contains("not held against the real one"))
+        #expect(text.contains("and not measured"))
     }
 
     @Test("Nothing is drawn where nobody is ever back")

@@ -1,0 +1,77 @@
+import Foundation
+import Testing
+
+@Suite("Advice holds when it is followed")
+struct FollowedAdviceTests {
+    private static let few = ["--replications", "12", "--quiet"]
+
+    private func files(_ dump: ClusterDump, in scratch: borrowing Scratch) throws -> [String] {
+        [try scratch.write("dump.yaml", dump.text), try scratch.write("roles.nodes", ClusterDump.roles())]
+    }
+
+    /// The lines of the change that helps most where a master's pod is deleted.
+    private func hook(_ dump: ClusterDump) throws -> [String] {
+        let scratch = try Scratch()
+        let answer = try Tool.run(["run"] + files(dump, in: scratch) + ["delete-master", "-o", "json"] + Self.few)
+        return try #require((try answer.object()["bestChange"] as? [String: Any])?["apply"] as? [String])
+    }
+
+    @Test("Claims are written into the manifests, and the folder answers as promised")
+    func claims() throws {
+        let scratch = try Scratch()
+        let (paths, folder) = (try files(ClusterDump(hasClaims: false), in: scratch), scratch.url.path + "/better")
+        let before = try Tool.run(["run"] + paths + ["delete-master", "--patch", folder, "-o", "json"] + Self.few)
+        #expect(try before.object()[number: "probabilities.recovered.value"] == 0, "\(before.errors)")
+        let after = try Tool.run("run", folder, "delete-master", "--replications", "4", "-o", "json").object()
+        #expect(after[number: "probabilities.recovered.value"] == 1)
+        #expect((after["roles"] as? [String: Any])?["source"] as? String == "observed")
+        let script = try String(contentsOfFile: folder + "/commands.sh", encoding: .utf8)
+        let deletion = try #require(script.firstRange(of: "kubectl delete statefulset redis --cascade=orphan"))
+        #expect(script[deletion.upperBound...].contains("apply the changed manifests"))
+        #expect(try Tool.shell("sh -n \(folder)/commands.sh").status == 0)
+    }
+
+    @Test("A hook for servers with TLS has their port and certificates")
+    func tls() throws {
+        let directives = [
+            "port 0", "tls-port 6380", "tls-cluster yes", "tls-replication yes", "tls-cert-file /tls/tls.crt",
+            "tls-key-file /tls/tls.key", "tls-ca-cert-file /tls/ca.crt",
+        ]
+        let client = "redis-cli --tls --cacert /tls/ca.crt --cert /tls/tls.crt --key /tls/tls.key"
+        let lines = try hook(ClusterDump(directives: directives))
+        #expect(lines.contains { $0.contains("\(client) -p 6380 ROLE") }, "\(lines)")
+        #expect(lines.contains { $0.contains("timeout 2 \(client) $replica CLUSTER FAILOVER") }, "\(lines)")
+    }
+
+    @Test("A hook finds the password in redis.conf, and does not print it", .enabled(if: LoneServer.canRun))
+    func password() throws {
+        let lines = try hook(ClusterDump(directives: ["requirepass \"s3 cret\"", "masterauth \"s3 cret\""]))
+        #expect(!lines.joined().contains("s3 cret"))
+        let login = try #require(lines.first { $0.contains("export REDISCLI_AUTH=") })
+        let result = try LoneServer.shell(
+            """
+            redis-cli -h $HOST CONFIG SET requirepass 's3 cret' >/dev/null; echo 'requirepass "s3 cret"' >redis.conf
+            \(login.replacing("/conf/redis.conf", with: "redis.conf"))
+            redis-cli -h $HOST ROLE | head -n 1
+            """)
+        #expect(result.output == "master\n", "\(result.errors)")
+    }
+
+    @Test("Only what a release knows is advised", arguments: [("v1.20.4", false), ("v1.31.4", true)])
+    func release(kubelet: String, isNew: Bool) throws {
+        let scratch = try Scratch()
+        let paths = try files(ClusterDump(kubelet: kubelet), in: scratch)
+        let answer = try Tool.run(["advise"] + paths + ["--replications", "1", "-o", "json"]).object()
+        let lines = try #require(answer["proposals"] as? [[String: Any]]).flatMap { $0["apply"] as? [String] ?? [] }
+        #expect(lines.contains { $0.hasPrefix("minReadySeconds") } == isNew)
+        #expect(lines.contains("apiVersion: policy/\(isNew ? "v1" : "v1beta1")"), "\(lines)")
+    }
+
+    @Test("A later step is shown as it is after the earlier ones")
+    func steps() throws {
+        let answer = try Tool.run("advise", Tool.twoNodes, "--replications", "6", "-o", "json").object()
+        let second = try #require((answer["proposals"] as? [[String: Any]])?.first { $0["step"] as? Int == 2 })
+        #expect((second["dangerous"] as? [String])?.count == 2)
+        #expect((second["afterEarlierSteps"] as? [String: Any])?["dangerous"] as? [String] == [])
+    }
+}
