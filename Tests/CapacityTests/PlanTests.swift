@@ -1,5 +1,6 @@
 import DiscreteEvent
 import Foundation
+import Kubernetes
 import ModelFile
 import SavedText
 import Statistics
@@ -238,6 +239,16 @@ struct PlanTests {
         // 100m each of two times 2 cores; and 100Mi of 4Gi would be 40 on each.
         #expect(plan.fits.map(\.podsWithVolumes.most) == [40, 20, 20])
         #expect(plan.fits[0].podsWithVolumes.reason?.contains("Insufficient cpu") == true)
+    }
+
+    @Test("A lost worker takes no pods, not even those that tolerate a cordon")
+    func fitWithTolerations() throws {
+        guard case .kubernetes(var deployment) = try Self.model().model.deployment else { return }
+        deployment.changeRoster { roster in
+            roster.changeSets { $0.template.spec.tolerations = [Toleration(operator: .exists)] }
+        }
+        let fits = PodFit.all(deployment, workers: ["node1"], seed: 1)
+        #expect(fits[0].podsWithVolumes.most - fits[1].podsWithVolumes.most == 20)
     }
 
     @Test("The same seed gives the same plan; bare processes are sized too")
