@@ -38,7 +38,7 @@ extension ShellRun {
         else { return nil }
         return Denial(
             program: program,
-            why: found.isExecutable ? "\(image) has no bash" : "it is \(found.name), with a mode without x")
+            why: found.isExecutable ? "\(image) has no bash" : "it is \(found.name), whose mode is not executable")
     }
 
     /// Some scripts install it first.

@@ -58,7 +58,7 @@ extension Finding {
     fileprivate var ifCreatedAnew: Finding {
         var finding = self
         finding.severity = .note
-        finding.sentence = "if the pods are ever created anew, \(sentence)"
+        finding.sentence = "if the pods are ever recreated, \(sentence)"
         return finding
     }
 }

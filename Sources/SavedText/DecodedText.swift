@@ -91,7 +91,7 @@ package enum DecodedText {
                     throw Diagnostic(
                         at: .file(path, line: number, column: column),
                         "bytes that are not UTF-8 (the first is \(line[line.startIndex + offset]))",
-                        "the file is saved in an older code page, and which letters they are can't be told",
+                        "the file is saved in an older code page, and the characters can't be identified",
                         instead: "save the file as UTF-8, or write these letters in comments only")
                 }
                 text += String(decoding: line, as: UTF8.self)

@@ -55,7 +55,7 @@ package enum DurationText {
     private static func checked(_ nanoseconds: Double) throws(Refusal) -> Int64 {
         guard nanoseconds.rounded() < Double(limit) else {
             throw Refusal(
-                why: "that is ten years or more", instead: "write a shorter time, or forever where it is legal")
+                why: "that is ten years or more", instead: "write a shorter time, or forever if that is allowed here")
         }
         return Int64(nanoseconds.rounded())
     }

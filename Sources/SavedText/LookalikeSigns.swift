@@ -11,7 +11,7 @@ package struct LookalikeSigns {
         package var column: Int
 
         package static let why =
-            "it is read as what it looks like, but redis-server and shells take it for a letter, and refuse the line"
+            "it is read as what it looks like, but redis-server and shells treat it as a letter, and reject the line"
     }
 
     /// The first of each kind.
@@ -46,14 +46,14 @@ package struct LookalikeSigns {
         // A text in quotes has its lines within one.
         let holdsText = isText || line.contains("\\n")
         if let index = Self.spaces(&edited), holdsText {
-            find("a space or mark of a web page", "write a plain space", at: index)
+            find("a special space or invisible character from a web page", "write a plain space", at: index)
         }
         if let index = Self.hyphens(&edited) { find("which looks like a hyphen", "write a plain one", at: index) }
         if let index = Self.dashes(&edited, isText) {
             find("a long dash for two hyphens", "write --", at: index)
         }
         if isText {
-            if let index = Self.quotesOfText(&edited) { find("a round quote", "write plain ones", at: index) }
+            if let index = Self.quotesOfText(&edited) { find("a curly quote", "write plain ones", at: index) }
         } else {
             Self.widths(&edited)
             let before = edited.signs
@@ -61,7 +61,7 @@ package struct LookalikeSigns {
             // An option in round quotes reaches redis-server with them.
             let index = before.indices.first { before[$0] != edited.signs[$0] }
             if let index, index < written.count, line.contains("--") {
-                find("a round quote", "write plain ones", at: index)
+                find("a curly quote", "write plain ones", at: index)
             }
         }
         return edited

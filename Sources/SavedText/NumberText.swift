@@ -28,7 +28,7 @@ package enum NumberText {
     package static func words(for refusal: Refusal, unit: String = "") -> (why: String, instead: String)? {
         guard case .ambiguous(let thousands, let decimals) = refusal else { return nil }
         return (
-            "the comma may end the thousands or begin the decimals", "write \(thousands)\(unit) or \(decimals)\(unit)"
+            "the comma may be a thousands or a decimal separator", "write \(thousands)\(unit) or \(decimals)\(unit)"
         )
     }
 

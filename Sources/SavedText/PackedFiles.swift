@@ -10,18 +10,19 @@ enum PackedFiles {
         Kind(
             sign: [0x1F, 0x8B], name: "a gzip file",
             instead:
-                "run zcat FILE | rehearse run -, or of a .tar.gz: tar xzf FILE, and name what was in it; of a chart: "
+                "run zcat FILE | rehearse run -, or for a .tar.gz: tar xzf FILE, and name what was in it; for a chart: "
                 + "helm template NAME FILE | rehearse run -"),
         Kind(sign: [0x50, 0x4B, 3, 4], name: "a zip file", instead: "run unzip FILE, and name what was in it"),
         Kind(
             sign: Array("BZh".utf8), name: "a bzip2 file",
-            instead: "run bzcat FILE | rehearse run -, or of a .tar.bz2: tar xjf FILE, and name what was in it"),
+            instead: "run bzcat FILE | rehearse run -, or for a .tar.bz2: tar xjf FILE, and name what was in it"),
         Kind(
             sign: [0xFD, 0x37, 0x7A, 0x58, 0x5A], name: "an xz file",
-            instead: "run xzcat FILE | rehearse run -, or of a .tar.xz: tar xJf FILE, and name what was in it"),
+            instead: "run xzcat FILE | rehearse run -, or for a .tar.xz: tar xJf FILE, and name what was in it"),
         Kind(
             sign: [0x28, 0xB5, 0x2F, 0xFD], name: "a zstd file",
-            instead: "run zstdcat FILE | rehearse run -, or of a .tar.zst: tar --zstd -xf FILE, and name what was in it"
+            instead: "run zstdcat FILE | rehearse run -, or for a .tar.zst: tar --zstd -xf FILE, and name what was in "
+                + "it"
         ),
         Kind(
             sign: [0x37, 0x7A, 0xBC, 0xAF, 0x27, 0x1C], name: "a 7z archive",
@@ -42,7 +43,7 @@ enum PackedFiles {
         guard let kind else { return nil }
         let file = path == SourceFile.standardInput ? "FILE" : ShellArgument.quoted(path)
         return Diagnostic(
-            at: .start(of: path), kind.name, "what is in it can't be read there",
+            at: .start(of: path), kind.name, "its contents can't be read directly",
             instead: kind.instead.replacing("FILE", with: file))
     }
 }

@@ -27,7 +27,7 @@ enum TabbedText {
         for other in readings.dropFirst() {
             guard let place = difference(first.documents, other.documents) else { continue }
             throw Diagnostic(
-                at: place, "a tab beside spaces",
+                at: place, "tabs mixed with spaces",
                 "how deep the line is indented, and so what it belongs to, differs from editor to editor",
                 instead: "indent all lines by spaces")
         }

@@ -8,7 +8,7 @@ enum YAMLFault {
             Diagnostic(at: place, what, why, instead: instead)
         }
         func tooLarge(_ what: String) -> Diagnostic {
-            fault(what, "no system needs as much", "keep only the objects that Redis needs")
+            fault(what, "no system needs that much", "keep only the objects that Redis needs")
         }
         switch problem.what {
         case .syntax(let words): return syntax(words, at: problem.place, in: file)
@@ -20,20 +20,20 @@ enum YAMLFault {
         case .memory: return fault("too large", "memory ran out", "split the file")
         case .alias:
             return fault(
-                "not YAML", "an alias stands for a value that no anchor marks",
+                "not YAML", "an alias refers to an anchor that is not defined",
                 "mark the value with &name before *name uses it, or quote the text")
         case .duplicate(let key):
             let isOfObjects = ["apiVersion", "kind", "metadata"].contains(key)
             return fault(
-                "the key \"\(YAMLNode.shortened(key))\" stands twice in one mapping", "only one of them could count",
+                "the key \"\(YAMLNode.shortened(key))\" appears twice in one mapping", "only one of them could count",
                 isOfObjects ? "write --- above it where another object begins, or delete one" : "delete or rename one")
         case .key:
             return fault(
                 "a key that is a list or a mapping", "keys are names",
-                "write a name as the key; of a template ({{ ... }}), take what helm template prints")
+                "write a name as the key; for a template ({{ ... }}), use what helm template prints")
         case .merge:
             return fault(
-                "something else than a mapping under <<", "only mappings can be merged",
+                "something other than a mapping under <<", "only mappings can be merged",
                 "write <<: *name, where &name marks a mapping")
         case .tag(let tag):
             return fault(
@@ -56,7 +56,7 @@ enum YAMLFault {
         if missing.contains(where: problem.contains), let end = end(of: file), mark.line >= end {
             return Diagnostic(
                 at: file.place(line: end, column: 1), "not YAML", "\(words.why), and the text ends here",
-                instead: "\(words.instead); or copy the whole text, where it was cut off")
+                instead: "\(words.instead); or copy the whole text, if it was cut off")
         }
         return Diagnostic(at: place, "not YAML", words.why, instead: words.instead)
     }
@@ -84,12 +84,12 @@ enum YAMLFault {
     private static func words(for problem: String) -> (why: String, instead: String) {
         let known = table.first { problem.contains($0.sign) }
         return known.map { ($0.why, $0.instead) }
-            ?? ("the text can't go on like this", "close the bracket or quote, mend the indentation, or quote the text")
+            ?? ("the text can't go on like this", "close the bracket or quote, fix the indentation, or quote the text")
     }
 
     private static let table: [(sign: String, why: String, instead: String)] = [
         (
-            "mapping values are not allowed", "a second key, or a colon, stands where the value should end",
+            "mapping values are not allowed", "a second key, or a colon, appears where the value should end",
             "put the key on its own line, or quote a text that has a colon in it"
         ),
         ("nesting level", "the nesting is too deep", "write a document with less nesting"),
@@ -105,7 +105,7 @@ enum YAMLFault {
             "block sequence entries are not allowed", "a list's item can't begin here",
             "begin the list on a line of its own, indented by spaces"
         ),
-        ("mapping keys are not allowed", "a key can't stand here", "put the key on a line of its own"),
+        ("mapping keys are not allowed", "a key is not allowed here", "put the key on a line of its own"),
         ("',' or '}'", "a mapping in braces goes on without a comma, or is not closed", "add the comma or the }"),
         ("',' or ']'", "a list in brackets goes on without a comma, or is not closed", "add the comma or the ]"),
         (
@@ -123,13 +123,13 @@ enum YAMLFault {
         ("could not find expected ':'", "a key has no colon after it", "write key: value"),
         ("tag", "a tag is not complete, or nothing says what it means", "write the value without a tag"),
         ("YAML document", "the document asks for another version of YAML", "leave out the %YAML line"),
-        ("directive", "a line that begins with % is no directive of YAML's", "quote the text"),
+        ("directive", "a line that begins with % is not a YAML directive", "quote the text"),
         (
             "anchor", "an anchor or alias has no name, or a value has two",
             "write &name or *name once, or quote the text"
         ),
         (
-            "expected comment or line break", "something stands behind the sign of a block of text",
+            "expected comment or line break", "there is text after the indicator of a block scalar",
             "begin the text on the next line"
         ),
         ("indentation indicator", "a block of text asks for an impossible indentation", "leave the number out"),

@@ -23,7 +23,7 @@ struct FindingTests {
             "a master can share a worker with its only replica (such as redis-app-0 and redis-app-3): with "
                 + "probability 75.0 %",
             "preferred anti-affinity over kubernetes.io/hostname can't hold: 6 pods, 2 places",
-            "the one server of all volumes is node master, the control plane's machine", "appendonly on NFS",
+            "the only server for all volumes is node master, the control plane's machine", "appendonly on NFS",
             "no PodDisruptionBudget", "MOVED then sends it to pod addresses", "save points are on",
             "no readiness probe",
         ] {
@@ -48,11 +48,11 @@ struct FindingTests {
         }
         #expect(
             present == [
-                "node/node1 as placed it holds redis-app-0 and its only replica, redis-app-3: slots 0-5460 are "
+                "node/node1 it holds redis-app-0 and its only replica, redis-app-3: slots 0-5460 are "
                     + "lost with it",
-                "node/node2 as placed it holds redis-app-1 and its only replica, redis-app-4: slots 5461-10922 are "
+                "node/node2 it holds redis-app-1 and its only replica, redis-app-4: slots 5461-10922 are "
                     + "lost with it",
-                "node/node2 as placed it holds too many masters: when it is lost, nothing is promoted "
+                "node/node2 it holds too many masters: when it is lost, nothing is promoted "
                     + "(it has 2 of the 3)",
             ])
         // What the scheduler might have done is the same fact again.
@@ -77,7 +77,7 @@ struct FindingTests {
     @Test func vanishingFilesFirst() throws {
         let model = try SmallManifests.model(container: "args: [redis-server, --dir, /tmp, --cluster-enabled, \"yes\"]")
         let findings = try findings(model)
-        #expect(findings.first?.sentence.contains("nodes.conf, which says who a server is") == true, "\(findings)")
+        #expect(findings.first?.sentence.contains("nodes.conf, which holds a server's identity") == true, "\(findings)")
         let homes = try model.read().serverHomes
         #expect(homes.count == 1 && homes[0] == ("/tmp", nil))
     }
@@ -98,7 +98,8 @@ struct FindingTests {
         try model.replace("storage: 200M", by: "storage: 200Mi", in: "kubernetes/redis.yaml")
         let findings = try findings(model)
         #expect(has(findings, "it fits no volume: it asks for 209715200 bytes and the largest volume has 200000000"))
-        #expect(has(findings, "it stays Pending, and under OrderedReady redis-app-1 and all above are never created"))
+        #expect(
+            has(findings, "it stays Pending, and under OrderedReady redis-app-1 and all later pods are never created"))
     }
 
     @Test func fewerVolumesThanClaims() throws {
@@ -131,7 +132,7 @@ struct FindingTests {
         try model.replace(
             "topologyKey: kubernetes.io/hostname", by: "topologyKey: kubernets.io/hostname", in: "kubernetes/redis.yaml"
         )
-        let finding = try findings(model).first { $0.sentence.contains("keeps no two pods apart") }
+        let finding = try findings(model).first { $0.sentence.contains("does not keep any pods apart") }
         #expect(finding?.advice == "did you mean kubernetes.io/hostname?")
     }
 
@@ -197,7 +198,9 @@ struct FindingTests {
         let nfs = try ScratchModel(copyOf: "six-on-nfs")
         #expect(has(try findings(nfs, ["environment.nfs.rtt=2s"]), "the node timeout is below the storage's tail"))
         #expect(
-            has(try findings(nfs, ["environment.nfs.rtt=900ms"]), "the storage's tail reaches half the node timeout"))
+            has(
+                try findings(nfs, ["environment.nfs.rtt=900ms"]),
+                "the storage's tail latency reaches half the node timeout"))
         #expect(!has(try findings(nfs), "tail"))
         #expect(
             has(
@@ -256,7 +259,7 @@ struct FindingTests {
         let text = try String(contentsOfFile: "\(model.path)/\(file)", encoding: .utf8)
         try model.write(text.replacingOccurrences(of: "kubernetes.io/hostname", with: "example.org/x"), to: file)
         let findings = try findings(model)
-        #expect(!has(findings, "keeps no two pods apart") && has(findings, "6 pods, 2 places"))
+        #expect(!has(findings, "does not keep any pods apart") && has(findings, "6 pods, 2 places"))
     }
 
     @Test func ofTwoHosts() throws {

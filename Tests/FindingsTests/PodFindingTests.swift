@@ -74,12 +74,12 @@ struct PodFindingTests {
     @Test func probesThatStopServersThatOnlyLoad() throws {
         let pong = "exec: {command: [sh, -c, 'redis-cli ping | grep PONG']}, periodSeconds: 5"
         let plain = try SmallManifests.model(container: "\(Self.server), livenessProbe: {\(pong)}")
-        let words = "takes -LOADING for a failure, and stops a container after"
+        let words = "treats -LOADING as a failure, and stops a container after"
         #expect(try told(plain, words)?.severity == .note)
         #expect(try told(plain, words, "environment.process.loading=1s") == nil)
         let finding = try told(plain, words, "environment.process.loading=60s")
         #expect(finding?.severity == .problem && finding?.sentence.hasSuffix("starts again never comes up") == true)
-        #expect(finding?.advice == "add a startupProbe that asks the same, with failureThreshold: 8")
+        #expect(finding?.advice == "add a startupProbe with the same check, with failureThreshold: 8")
         let patient = try SmallManifests.model(
             container: "\(Self.server), livenessProbe: {\(pong)}, startupProbe: {\(pong), failureThreshold: 30}")
         #expect(try told(patient, words, "environment.process.loading=60s") == nil)

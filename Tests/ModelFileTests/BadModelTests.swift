@@ -70,7 +70,7 @@ struct BadModelTests {
         BadModel(
             "a duplicate key", "six-processes", "environment.yaml", "  storage: local",
             "  storage: local\n  engine: redis:7.0",
-            "environment.yaml:15:3: the key \"engine\" stands twice in one mapping: only one of them could count; "
+            "environment.yaml:15:3: the key \"engine\" appears twice in one mapping: only one of them could count; "
                 + "delete or rename one"),
         BadModel(
             "a tab", "six-processes", "environment.yaml", "    masters: 3", "     \tmasters: 3",
@@ -217,10 +217,10 @@ struct BadModelTests {
         BadModel(
             "ten years", "six-processes", "scenarios/freeze-master.yaml", "default: forever", "default: 3653d",
             "scenarios/freeze-master.yaml:8:36: \"3653d\" as for: that is ten years or more; write a shorter time, or "
-                + "forever where it is legal"),
+                + "forever if that is allowed here"),
         BadModel(
             "no time at all", "six-processes", "scenarios/freeze-master.yaml", "default: forever", "default: 0s",
-            "scenarios/freeze-master.yaml:8:36: for 0s: a fault that lasts no time is none; write 1s, or forever"),
+            "scenarios/freeze-master.yaml:8:36: for 0s: a fault must last longer than 0s; write 1s, or forever"),
         BadModel(
             "an undeclared parameter", "six-processes", "scenarios/freeze-master.yaml", "for: $for}", "for: $four}",
             "scenarios/freeze-master.yaml:11:35: \"$four\": no parameter of that name is declared; did you mean "

@@ -23,7 +23,7 @@ struct ClaimedVolumeTests {
         let loaded = try model.read()
         #expect(
             said(loaded)
-                == "the default StorageClass is not among the manifests: every node is taken to reach its volumes")
+                == "the default StorageClass is not among the manifests: every node is assumed to reach its volumes")
         #expect(PodsThatWait.warnings(of: loaded.model, path: "").isEmpty)
         #expect(!loaded.findings.contains { $0.sentence.contains("Pending") })
     }

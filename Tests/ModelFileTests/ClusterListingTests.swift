@@ -34,7 +34,7 @@ struct ClusterListingTests {
 
     /// The default holds where a redis.conf says nothing else, and is a guess where there is none.
     @Test func theNodeTimeoutIsNotInIt() throws {
-        let words = "cluster-node-timeout is taken for 15000 ms"
+        let words = "cluster-node-timeout is assumed to be 15000 ms"
         #expect(try Self.read(Self.six).warnings.contains { $0.what == words })
         #expect(try !Self.read(Self.six, ["redis.conf": "appendonly yes\n"]).warnings.contains { $0.what == words })
     }

@@ -75,7 +75,7 @@ struct DeploymentServerTests {
         #expect(PodsThatWait.warnings(of: loaded.model, path: "").isEmpty)
         let understood = loaded.understood.map { "\($0.subject): \($0.text)" }
         #expect(
-            understood.contains { $0.hasPrefix("6 Deployments: cache-0 to cache-5, 1 pod each, made anew at once") })
+            understood.contains { $0.hasPrefix("6 Deployments: cache-0 to cache-5, 1 pod each, recreated at once") })
         #expect(!loaded.assumed.contains { $0.subject.hasPrefix("statefulset/") })
         #expect(!loaded.findings.contains { $0.sentence.contains("a rollout hangs") })
     }

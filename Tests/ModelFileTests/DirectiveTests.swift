@@ -96,7 +96,10 @@ struct DirectiveTests {
         ),
         ("cluster-message-gossip-perc 0", ServerVersion(.valkey, 9, 1), "it must be from 1 to 100"),
         ("port 6379 # the usual one", ServerVersion(.redis, 7, 0), "put the comment on a line of its own"),
-        ("sentinel monitor a 10.0.0.1 6379 2", ServerVersion(.redis, 7, 0), "a Sentinel is no node of a Redis Cluster"),
+        (
+            "sentinel monitor a 10.0.0.1 6379 2", ServerVersion(.redis, 7, 0),
+            "a Sentinel is not a node of a Redis Cluster"
+        ),
         (
             "repl-diskless-load flush-before-load", ServerVersion(.valkey, 8, 0),
             "the server takes disabled, on-empty-db, swapdb"

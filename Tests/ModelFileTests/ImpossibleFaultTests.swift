@@ -22,12 +22,12 @@ struct ImpossibleFaultTests {
         Case(step: "kill: {replicasOf: {process: 4}}", error: "replicasOf a replica"),
         Case(step: "kill: {replicasOf: {role: replica}}", error: "replicasOf a replica"),
         Case(
-            step: "kill: {replicasOf: {role: master}}", error: "replicasOf where nobody has a replica",
+            step: "kill: {replicasOf: {role: master}}", error: "replicasOf in a cluster without replicas",
             overrides: ["cluster.replicas-per-master=0"]),
         Case(step: "uncordon: {node: a}", error: "uncordon in a model of bare processes"),
         Case(step: "kill: {successorOf: first}", error: "no earlier step is called first"),
         Case(
-            step: "kill: {successorOf: first}", error: "successorOf where nobody has a replica",
+            step: "kill: {successorOf: first}", error: "successorOf in a cluster without replicas",
             overrides: ["cluster.replicas-per-master=0"]),
     ]
 
@@ -62,7 +62,7 @@ struct ImpossibleFaultTests {
         let refused = try errors("    - at: 0s\n      drain: {node: node2}\n" + back)
         #expect(
             refused == [
-                "scenarios/t.yaml:10:7: uncordon of node1, which nobody has cordoned: it takes pods all the time; "
+                "scenarios/t.yaml:10:7: uncordon of node1, which is not cordoned: it already accepts pods; "
                     + "write a step before it: drain: {node: node1}"
             ])
     }

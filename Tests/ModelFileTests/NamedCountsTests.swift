@@ -64,7 +64,7 @@ struct NamedCountsTests {
         try model.write(environment("9ms"), to: "staging.yaml")
         let plain = try model.read()
         #expect(plain.model.environment.network.betweenHosts.mean == 3_000_000)
-        #expect(plain.warnings.contains { $0.what == "a second environment, which is left aside" })
+        #expect(plain.warnings.contains { $0.what == "a second environment, which is ignored" })
         let named = try ModelReader.read([model.path, "\(model.path)/staging.yaml"])
         #expect(named.model.environment.network.betweenHosts.mean == 9_000_000)
         #expect(!named.warnings.contains { $0.what.contains("left aside") })

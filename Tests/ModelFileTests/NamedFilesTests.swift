@@ -55,16 +55,16 @@ struct NamedFilesTests {
         ("name: {{ .Values.name }}\nkind: Pod\n", "a template that is not rendered"),
         (
             "NOAUTH Authentication required.\n",
-            "what redis-cli was told instead of an answer: NOAUTH Authentication required."
+            "what redis-cli received instead of an answer: NOAUTH Authentication required."
         ),
         (
             "Error from server (Forbidden): nodes is forbidden: User \"dev\" cannot list resource \"nodes\"\n",
-            "what kubectl was told instead of an answer: Error from server (Forbidden): nodes is forbidden: User "
+            "what kubectl received instead of an answer: Error from server (Forbidden): nodes is forbidden: User "
                 + "\"dev\" cannot list resource \"nodes\""
         ),
         (
             "No resources found in default namespace.\n",
-            "what kubectl was told instead of an answer: No resources found in default namespace."
+            "what kubectl received instead of an answer: No resources found in default namespace."
         ),
         ("NAME     READY   STATUS    RESTARTS   AGE\nredis-0  1/1     Running   0          3d\n", "a table for people"),
         ("apiVersion: v1\nitems:\n- apiVersion: v1\n  kind: Pod\n", "a listing without its end"),
@@ -86,7 +86,7 @@ struct NamedFilesTests {
         let error = #expect(throws: ModelError.self) { try ModelReader.read(["\(model.path)/some.yaml"]) }
         let first = try #require(error?.diagnostics.first)
         #expect(first.place == .file("\(model.path)/some.yaml", line: line, column: 1))
-        #expect(first.instead.hasSuffix("copy the whole text, where it was cut off"))
+        #expect(first.instead.hasSuffix("copy the whole text, if it was cut off"))
     }
 
     /// redis-cli colours what it prints in a pipe too.

@@ -157,7 +157,7 @@ struct OverrideTests {
         ),
         (
             "environment.engine.x=1",
-            "--set environment.engine.x=1: the path engine.x: it runs through a single value; name "
+            "--set environment.engine.x=1: the path engine.x: it goes through a value that is not a mapping; name "
                 + "the value itself"
         ),
         (

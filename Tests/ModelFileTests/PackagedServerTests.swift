@@ -28,7 +28,7 @@ struct PackagedServerTests {
         #expect(loaded.understood.contains { $0.text.hasPrefix("ConfigMap conf: cluster-enabled yes") })
         #expect(
             try notes(model) == [
-                "the manifests don't show what /opt/run.sh does; its configuration is taken to be redis.conf "
+                "the manifests don't show what /opt/run.sh does; its configuration is assumed to be redis.conf "
                     + "of ConfigMap conf, which the pods mount"
             ])
         #expect(!loaded.findings.contains { $0.sentence.hasPrefix("a shell is the first process") })
@@ -129,7 +129,7 @@ struct PackagedServerTests {
         let model = try SmallManifests.model(container: "command: [/opt/run.sh], \(Self.data)")
         func warnings(_ overrides: [String]) throws -> [Diagnostic] {
             try ModelReader.read(directory: model.path, overrides: overrides).warnings.filter {
-                $0.description.contains("cluster-node-timeout is taken to be the default, 15000 ms")
+                $0.description.contains("cluster-node-timeout is assumed to be the default, 15000 ms")
             }
         }
         #expect(try warnings([]).count == 1)

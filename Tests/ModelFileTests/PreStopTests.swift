@@ -53,7 +53,7 @@ struct PreStopTests {
     func otherHooks(lifecycle: String, said: String) throws {
         let (stop, findings) = try read(lifecycle)
         #expect(stop.hook == [])
-        let start = "its preStop hook does what is not modelled, and is taken to need no time for it: "
+        let start = "its preStop hook does something that is not modelled, which is assumed to take no time: "
         #expect(findings.contains(start + said), "\(findings)")
     }
 

@@ -117,7 +117,7 @@ struct SavedFileTests {
         #expect(
             try model.errors() == [
                 "kubernetes/all.yaml:5:10: bytes that are not UTF-8 (the first is 246): the file is saved in an older "
-                    + "code page, and which letters they are can't be told; save the file as UTF-8, or write these "
+                    + "code page, and the characters can't be identified; save the file as UTF-8, or write these "
                     + "letters in comments only"
             ])
     }
@@ -148,7 +148,8 @@ struct SavedFileTests {
         try model.write(text, to: "kubernetes/all.yaml")
         #expect(
             try model.errors().map { $0.prefix { $0 != ";" } } == [
-                "kubernetes/all.yaml:33:2: a tab beside spaces: how deep the line is indented, and so what it belongs "
+                "kubernetes/all.yaml:33:2: tabs mixed with spaces: how deep the line is indented, and so what it "
+                    + "belongs "
                     + "to, differs from editor to editor"
             ])
     }
@@ -239,9 +240,11 @@ struct SavedFileTests {
         let why = "it is read as what it looks like, but redis-server and shells take it for a letter"
         #expect(remarks.count == 2)
         #expect(
-            remarks.first?.hasPrefix("kubernetes/all.yaml:20:25: U+00A0, a space or mark of a web page: \(why)") == true
+            remarks.first?.hasPrefix(
+                "kubernetes/all.yaml:20:25: U+00A0, a special space or invisible character from a web page: \(why)")
+                == true
         )
-        #expect(remarks.last?.hasPrefix("kubernetes/all.yaml:21:9: U+201C, a round quote: \(why)") == true)
+        #expect(remarks.last?.hasPrefix("kubernetes/all.yaml:21:9: U+201C, a curly quote: \(why)") == true)
     }
 
     // MARK: JSON

@@ -65,7 +65,7 @@ struct WarningTests {
         let loaded = try ninePods().read()
         #expect(loaded.model.shape == ClusterShape(masters: 3, replicasPerMaster: 2).asCreatedByRedisCLI)
         let warning = try #require(loaded.warnings.first?.description)
-        #expect(warning.contains("9 pods are taken for 3 masters with 2 replicas each"))
+        #expect(warning.contains("9 pods are assumed to be 3 masters with 2 replicas each"))
         #expect(warning.contains("cluster: {masters: 3, replicasPerMaster: 2}"))
         // All of its durations are built in, and nobody measured them.
         #expect(loaded.guessed.count > 20)

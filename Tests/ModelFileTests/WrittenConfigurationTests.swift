@@ -75,7 +75,7 @@ struct WrittenConfigurationTests {
             let text = "cp /conf/redis.conf /data/redis.conf; \(script); exec redis-server /data/redis.conf"
             return try model(text).read().findings.map(\.sentence).first { $0.contains("not followed") }
         }
-        let start = "the start script changes /data/redis.conf in a way that is not followed: "
+        let start = "the start script changes /data/redis.conf in a way that is not modelled: "
         #expect(try finding("perl -pi -e s/4/5/ /data/redis.conf") == start + "perl -pi -e s/4/.../ /data/redis.conf")
         #expect(try finding("echo \"$EXTRA\" >> /data/redis.conf") == start + "it adds $EXTRA")
         #expect(try finding("echo \"requirepass $PASSWORD\" >> /data/redis.conf") == nil)

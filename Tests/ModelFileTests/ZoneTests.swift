@@ -133,7 +133,7 @@ struct ZoneTests {
         #expect(problems.map(\.object) == ["zone/eu-1a"])
         #expect(
             problems.first?.sentence
-                == "as placed it holds redis-0 and its only replica, redis-4: slots 0-5460 are lost with it")
+                == "it holds redis-0 and its only replica, redis-4: slots 0-5460 are lost with it")
         #expect(
             problems.first?.advice
                 == "let redis-4 follow redis-1 and redis-5 follow redis-0 instead (rehearse advise has the commands)")
@@ -143,7 +143,7 @@ struct ZoneTests {
     func majorityInOneZone() throws {
         let problems = try problems(model(pods: [1, 4, 3, 2, 5, 6]))
         #expect(problems.map(\.object) == ["zone/eu-1a"])
-        #expect(problems.first?.sentence.hasPrefix("as placed it holds too many masters") == true)
+        #expect(problems.first?.sentence.hasPrefix("it holds too many masters") == true)
         #expect(problems.first?.advice.contains("CLUSTER FAILOVER") == true)
     }
 

@@ -28,7 +28,7 @@ struct WordTests {
     @Test func aCommaOfTwoMeanings() {
         #expect(
             throws: DurationText.Refusal(
-                why: "the comma may end the thousands or begin the decimals", instead: "write 1234ms or 1.234ms")
+                why: "the comma may be a thousands or a decimal separator", instead: "write 1234ms or 1.234ms")
         ) { try DurationText.parse("1,234ms") }
     }
 

@@ -7,8 +7,8 @@ extension ConfiguredCluster {
         return [
             Finding(
                 .note, "environment",
-                "the dataset is taken to be empty: a server that starts again is back at once, whatever it has to load",
-                advice: "add a demand.yaml with keys and sizes, or say under process how long loading takes",
+                "the dataset is assumed to be empty: a restarted server is back at once, with no time to load its data",
+                advice: "add a demand.yaml with keys and sizes, or set the loading time under process",
                 isCommon: true)
         ]
     }

@@ -10,7 +10,7 @@ extension ConfiguredCluster {
                 .note, "redis.conf",
                 "cluster-require-full-coverage yes\(origin("cluster-require-full-coverage")): while one shard has no "
                     + "master, every node refuses commands on keys",
-                advice: "write no where the other shards should go on serving", isCommon: true)
+                advice: "set it to no if the other shards should keep serving", isCommon: true)
         ]
     }
 }

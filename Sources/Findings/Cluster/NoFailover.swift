@@ -7,8 +7,8 @@ extension ConfiguredCluster {
         return [
             Finding(
                 .problem, "redis.conf",
-                "cluster-replica-no-failover yes: no replica ever stands for election by itself",
-                advice: "write no, unless failovers are done by hand")
+                "cluster-replica-no-failover yes: no replica ever starts a failover by itself",
+                advice: "set it to no, unless failovers are done by hand")
         ]
     }
 }

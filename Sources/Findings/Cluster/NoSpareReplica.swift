@@ -9,7 +9,7 @@ extension ConfiguredCluster {
                 .warning, "redis.conf",
                 "min-replicas-to-write \(replicasForWrites) leaves no replica to spare: after a failover the new "
                     + "master refuses writes until the old one is back and in sync",
-                advice: "have more replicas, or accept the refusals")
+                advice: "add replicas, or accept the refused writes")
         ]
     }
 }

@@ -11,7 +11,7 @@ extension ConfiguredCluster {
         return [
             Finding(
                 .problem, "redis.conf",
-                "min-replicas-to-write \(replicasForWrites) with \(shape.replicasPerMaster) replicas a master: every "
+                "min-replicas-to-write \(replicasForWrites) with \(shape.replicasPerMaster) replicas per master: every "
                     + "write is refused",
                 advice: "write \(shape.replicasPerMaster) or less")
         ]

@@ -7,9 +7,9 @@ extension ConfiguredCluster {
         return [
             Finding(
                 .problem, "cluster",
-                "\(shape.masters == 1 ? "one master" : "two masters"): without the one that fails there is no "
-                    + "majority to promote a replica",
-                advice: "have three masters at least")
+                "\(shape.masters == 1 ? "one master" : "two masters"): if one fails, there is no majority to promote a "
+                    + "replica",
+                advice: "use at least three masters")
         ]
     }
 }

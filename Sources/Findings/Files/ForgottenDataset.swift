@@ -10,9 +10,9 @@ extension ServerSet {
         return [
             Finding(
                 .problem, object,
-                "nodes.conf is on a volume that stays, and the AOF and snapshots are not: a master that is back "
-                    + "before it is replaced is empty, and its replicas copy that",
-                advice: "let dir lead to the same volume as cluster-config-file", isFundamental: true)
+                "nodes.conf is on a persistent volume, but the AOF and snapshots are not: a master that restarts "
+                    + "before a failover comes back empty, and its replicas lose their data too",
+                advice: "put dir on the same volume as cluster-config-file", isFundamental: true)
         ]
     }
 }

@@ -9,10 +9,10 @@ extension ServerSet {
         let when: String
         switch data.files.identity {
         case .container: when = "in the container's own file system: it is gone after every crash of the server"
-        case .memory: when = "in an emptyDir in memory\(place): it goes with the pod, and when its worker boots"
-        case .pod: when = "on a volume that goes with the pod\(place)"
+        case .memory: when = "in an emptyDir in memory\(place): it is lost with the pod, and when its worker reboots"
+        case .pod: when = "on a volume that is deleted with the pod\(place)"
         case .worker, .volume:
-            when = "in a directory of the worker\(place): a pod that comes to another does not find it"
+            when = "in a directory of the worker\(place): a pod that moves to another worker does not find it"
         }
         let kept =
             data.files.dataset > data.files.identity
@@ -21,10 +21,10 @@ extension ServerSet {
             Finding(
                 // Pods may be kept from going elsewhere.
                 data.files.identity == .worker ? .warning : .problem, object,
-                "\(data.identityPath), which says who a server is, is \(when). What starts without it is a stranger "
-                    + "with a new id that never joins by itself: its shard stays a server short, and the next loss "
-                    + "there is an outage without end\(kept)",
-                advice: "keep it on a claim of each pod's own (rehearse advise has the lines)", isFundamental: true)
+                "\(data.identityPath), which holds a server's identity, is \(when). Without it a server starts with a "
+                    + "new id and never rejoins by itself: its shard stays one server short, and the next loss there "
+                    + "is a permanent outage\(kept)",
+                advice: "keep it on a separate claim for each pod (rehearse advise has the lines)", isFundamental: true)
         ]
     }
 }

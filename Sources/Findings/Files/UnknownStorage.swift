@@ -8,9 +8,9 @@ extension ServerSet {
         return [
             Finding(
                 .warning, object,
-                "its files are on \(name), whose delays and locks are not modelled: forecasts take it for a disk as "
+                "its files are on \(name), whose delays and locks are not modelled: forecasts treat it as a disk as "
                     + "fast as environment.yaml says",
-                advice: "measure an fsync there and write it under disk; Redis wants a disk, or NFS at the least",
+                advice: "measure an fsync there and write it under disk; Redis needs a disk, or at least NFS",
                 isFundamental: true)
         ]
     }

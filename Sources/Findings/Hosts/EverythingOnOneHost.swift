@@ -8,8 +8,8 @@ extension HostedCluster {
         return [
             Finding(
                 .note, "host/\(deployment.hosts[0])",
-                "all processes run on this host: its loss is the loss of the cluster",
-                advice: "use several hosts where machines may fail")
+                "all processes run on this host: losing it takes down the whole cluster",
+                advice: "use several hosts if machines can fail")
         ]
     }
 }

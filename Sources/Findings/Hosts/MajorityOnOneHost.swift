@@ -11,7 +11,7 @@ extension HostedCluster {
                 .problem, "host/\(deployment.hosts[host])",
                 "it holds \(held) of \(shape.masters) masters: when it is lost, less than a majority is left and "
                     + "nothing is promoted",
-                advice: "spread the masters over three hosts at least")
+                advice: "spread the masters over at least three hosts")
         }
     }
 }

@@ -10,8 +10,8 @@ extension PlacementOdds {
         return roster.sets.filter { !$0.template.spec.topologySpreadConstraints.isEmpty }.map { set in
             Finding(
                 .warning, set.reference,
-                "topologySpreadConstraints are not followed: the rules are those of v1.17, where their gate is off",
-                advice: "use anti-affinity; --set kubernetes=current follows them")
+                "topologySpreadConstraints are ignored: the rules of v1.17 apply, where their feature gate is off",
+                advice: "use anti-affinity; --set kubernetes=current applies them")
         }
     }
 }

@@ -13,7 +13,7 @@ extension AlikeDomains {
                     .problem, "cluster",
                     "one of the \(domains.count) \(kind)s always holds at least \((masters + 1) / 2) of the \(masters) "
                         + "masters: when it is lost, less than a majority is left and nothing is promoted",
-                    advice: "have a third \(kind) with a master in it, or practise CLUSTER FAILOVER TAKEOVER")
+                    advice: "add a third \(kind) with a master in it, or practise CLUSTER FAILOVER TAKEOVER")
             ]
         }
         return [

@@ -8,7 +8,7 @@ extension PresentPlaces {
         return grave.map { place in
             Finding(
                 .problem, place.object,
-                "as placed it holds too many masters: when it is lost, nothing is promoted (it has "
+                "it holds too many masters: when it is lost, nothing is promoted (it has "
                     + "\(place.verdict.mastersLost.count) of the \(shape.masters))",
                 advice: spreadingAdvice(place))
         }
@@ -21,7 +21,7 @@ extension PresentPlaces {
                 + "CLUSTER FAILOVER (rehearse advise has the commands)"
         }
         return place.count < 3
-            ? "spread the masters over three \(place.kind)s at least"
+            ? "spread the masters over at least three \(place.kind)s"
             : "spread the pods evenly: topologySpreadConstraints over \(place.key)"
     }
 }

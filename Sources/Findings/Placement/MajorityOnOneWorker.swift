@@ -16,7 +16,7 @@ extension PlacementOdds {
                 Finding(
                     .problem, "cluster",
                     "\(whole): when it is lost, less than a majority is left and nothing is promoted",
-                    advice: "spread the masters over three workers at least")
+                    advice: "spread the masters over at least three workers")
             ]
         }
         let chance = holdsMajority { $0 }

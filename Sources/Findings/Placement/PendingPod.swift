@@ -16,13 +16,13 @@ extension PlacementOdds {
             let isOrdered = set.podManagementPolicy == .orderedReady && next < set.replicas
             let rest =
                 isOrdered
-                ? ", and under OrderedReady \(set.podName(ordinal: next)) and all above are never created" : ""
+                ? ", and under OrderedReady \(set.podName(ordinal: next)) and all later pods are never created" : ""
             return [
                 Finding(
                     .problem, "pod/\(roster.name(of: pod))",
                     "\(isPending > 0.999 ? "it stays Pending" : "it may stay Pending")\(rest): "
-                        + "\(reason ?? "no node takes it")",
-                    advice: "give it a node and a volume that fit, or demand less")
+                        + "\(reason ?? "no node accepts it")",
+                    advice: "give it a node and a volume that fit, or lower its requests")
             ]
         }
         return []

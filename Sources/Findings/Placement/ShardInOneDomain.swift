@@ -17,7 +17,7 @@ extension AlikeDomains {
                     + "does, and its slots are lost with that \(kind)",
                 advice: sets >= odds.shape.masters && sets > 2
                     ? "write required anti-affinity over \(domains[0].key) between the pods of each shard"
-                    : "once the pods are placed, let replicas follow masters of other \(kind)s (rehearse advise has "
+                    : "once the pods are placed, let replicas follow masters in other \(kind)s (rehearse advise has "
                         + "the commands)")
         ]
     }

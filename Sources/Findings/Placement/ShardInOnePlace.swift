@@ -24,7 +24,7 @@ extension PresentPlaces {
         let names = replicas.map(roster.name).joined(separator: ", ")
         return Finding(
             .problem, place.object,
-            "as placed it holds \(roster.name(of: master)) and \(whom), \(names): \(slots(of: master)) lost with it",
+            "it holds \(roster.name(of: master)) and \(whom), \(names): \(slots(of: master)) lost with it",
             advice: partingAdvice(place))
     }
 
@@ -38,7 +38,7 @@ extension PresentPlaces {
     private func partingAdvice(_ place: FailureDomain) -> String {
         guard let apart, let after = place.verdictApart, after.shardsWithoutCopy.isEmpty else {
             return place.count < 2
-                ? "have a second \(place.kind)"
+                ? "add a second \(place.kind)"
                 : "spread the pods evenly first: topologySpreadConstraints over \(place.key)"
         }
         return "let \(apart.spoken(roster.name)) instead (rehearse advise has the commands)"

@@ -29,7 +29,7 @@ extension PlacementOdds {
         if roster.sets.count >= shape.masters, roster.sets.count > 2 {
             return "write required anti-affinity between the pods of each shard"
         }
-        return "once the pods are placed, let replicas follow masters of other workers (rehearse advise has the "
+        return "once the pods are placed, let replicas follow masters on other workers (rehearse advise has the "
             + "commands), or give each shard a StatefulSet of its own with required anti-affinity"
     }
 
@@ -45,7 +45,7 @@ extension PlacementOdds {
             }
             let places = Set(labels.compactMap { $0[term.topologyKey] }).count
             guard places > 0, pods > places else { continue }
-            return "preferred anti-affinity over \(term.topologyKey) can't hold: \(pods) pods, \(places) "
+            return "preferred anti-affinity over \(term.topologyKey) can't be satisfied: \(pods) pods, \(places) "
                 + (places == 1 ? "place" : "places")
         }
         return nil

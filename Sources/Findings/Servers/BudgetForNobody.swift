@@ -15,7 +15,7 @@ extension ServerSet {
         guard allowsNone else { return [] }
         return [
             Finding(
-                .warning, "poddisruptionbudget/\(budget.name)", "it never allows an eviction: drains don't end",
+                .warning, "poddisruptionbudget/\(budget.name)", "it never allows an eviction: kubectl drain will hang",
                 advice: "write maxUnavailable: 1")
         ]
     }

@@ -17,8 +17,8 @@ extension ServerSet {
         return [
             Finding(
                 .problem, object,
-                "before a full copy a replica frees its old keys, and answers nobody for \(Self.text(seconds)); its "
-                    + "liveness probe stops it after \(Self.text(probe.patience)), again and again",
+                "before a full copy a replica frees its old keys, and does not respond for \(Self.text(seconds)); its "
+                    + "liveness probe restarts it after \(Self.text(probe.patience)), again and again",
                 advice: "write replica-lazy-flush yes in redis.conf")
         ]
     }

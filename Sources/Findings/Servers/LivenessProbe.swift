@@ -9,19 +9,18 @@ extension ServerSet {
         guard probe.demand != .connection, probe.countsSilence(under: deployment.version) else {
             let why =
                 probe.demand == .connection
-                ? "is content with a connection, which the kernel takes in the server's stead"
-                : "waits for an answer for as long as there is none, which counts as no failure before Kubernetes 1.20"
+                ? "only opens a connection, which the kernel accepts even if the server does not respond"
+                : "waits forever for an answer, which does not count as a failure before Kubernetes 1.20"
             return [
                 note(
                     "its liveness probe \(why): a server that hangs is not restarted",
-                    advice: "count on the cluster's failover alone, or let the probe ask redis-cli ping under timeout")
+                    advice: "rely on the cluster's failover alone, or let the probe run redis-cli ping under timeout")
             ]
         }
         return [
             note(
-                "of a server that does not answer for \(Self.text(probe.patience)) the kubelet stops the container, "
-                    + "and starts it again",
-                advice: "let that be longer than a failover takes, so that a replica is master by then")
+                "if a server does not answer for \(Self.text(probe.patience)), the kubelet restarts its container",
+                advice: "make that longer than a failover takes, so that a replica is master by then")
         ]
     }
 

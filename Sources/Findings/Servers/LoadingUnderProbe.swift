@@ -9,12 +9,12 @@ extension ServerSet {
         let probes = [("startup", startupProbe), ("liveness", container.livenessProbe)]
         guard case (let name, let probe?)? = probes.first(where: { $0.1?.wantsDataset == true }) else { return [] }
         let allowed =
-            "its \(name) probe takes -LOADING for a failure, and stops a container after "
+            "its \(name) probe treats -LOADING as a failure, and stops a container after "
             + "\(Self.text(probe.patienceAtStart))"
         guard !model.environment.isDatasetUnknown else {
             return [
                 Finding(
-                    .note, object, "\(allowed): a server that loads its dataset for longer never comes up",
+                    .note, object, "\(allowed): a server that needs longer to load its dataset never comes up",
                     advice: remedy(name, probe, seconds: nil))
             ]
         }
@@ -25,8 +25,8 @@ extension ServerSet {
         return [
             Finding(
                 isUsual ? .problem : .warning, object,
-                "\(allowed), and loading the dataset takes up to \(Self.text(rare)): a server that starts again "
-                    + (isUsual ? "never comes up" : "may have to begin anew several times"),
+                "\(allowed), and loading the dataset takes up to \(Self.text(rare)): a restarted server "
+                    + (isUsual ? "never comes up" : "may have to start over several times"),
                 advice: remedy(name, probe, seconds: rare))
         ]
     }
@@ -34,7 +34,7 @@ extension ServerSet {
     /// - Parameter seconds: what a server needs; nil where nobody knows.
     private func remedy(_ name: String, _ probe: LivenessProbe, seconds: Double?) -> String {
         guard let seconds else {
-            return "let LOADING pass for an answer, or add a startupProbe that outlasts the longest load"
+            return "accept LOADING as an answer, or add a startupProbe that outlasts the longest load"
         }
         guard deployment.version != .v117 else { return "write initialDelaySeconds: \(Int(seconds.rounded(.up)))" }
         let isThere = name == "startup"
@@ -42,6 +42,6 @@ extension ServerSet {
         let failures = Int(((seconds - Double(delay)) / Double(period)).rounded(.up)) + 1
         return isThere
             ? "write failureThreshold: \(failures) there"
-            : "add a startupProbe that asks the same, with failureThreshold: \(failures)"
+            : "add a startupProbe with the same check, with failureThreshold: \(failures)"
     }
 }

@@ -7,7 +7,8 @@ extension ServerSet {
         guard !container.image.isEmpty, container.asksForLatest, ImagePull(of: container) == .always else { return [] }
         return [
             note(
-                "image \(container.image) has no fixed tag: each start asks the registry, fails while it is away, "
+                "image \(container.image) has no fixed tag: each start contacts the registry, fails while the registry "
+                    + "is down, "
                     + "and may run another version",
                 advice: "write a tag, such as \(container.taggedImage.prefix { $0 != "@" }.dropLast(":latest".count))"
                     + ":\(model.engine.release)")

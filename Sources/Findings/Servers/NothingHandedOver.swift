@@ -10,7 +10,7 @@ extension ServerSet {
         }
         return [
             note(
-                "no preStop hook: \(model.engine.server) hands nothing over on SIGTERM, so each master that is stopped "
+                "no preStop hook: \(model.engine.server) does no handover on SIGTERM, so each master that is stopped "
                     + "for longer than the node timeout costs a failover",
                 advice: "let preStop send CLUSTER FAILOVER to a replica and wait for it"
                     + (model.engine.rules.handsOverAtShutdown ? ", or set shutdown-on-sigterm failover" : ""))

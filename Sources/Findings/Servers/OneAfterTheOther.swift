@@ -7,7 +7,7 @@ extension ServerSet {
         return [
             note(
                 "OrderedReady: a pod that is stuck on a dead worker keeps every pod of a higher ordinal from being "
-                    + "re-created",
+                    + "recreated",
                 advice: "know the runbook (delete the Node object, or force-delete the pod), or use Parallel")
         ]
     }

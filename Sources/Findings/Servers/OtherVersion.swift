@@ -14,7 +14,7 @@ extension ServerSet {
                 .warning, object,
                 "its image holds \(product.rawValue) \(written), and the forecasts follow \(model.engine.rawValue)",
                 advice: "write engine: \(nearest.rawValue) under spec in environment.yaml"
-                    + (isExact ? "" : ", the nearest that has rules here"))
+                    + (isExact ? "" : ", the nearest modelled version"))
         ]
     }
 }

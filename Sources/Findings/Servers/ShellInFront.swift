@@ -8,8 +8,8 @@ extension ServerSet {
         return [
             Finding(
                 .warning, object,
-                "a shell is the first process of the container and stays while the server runs: SIGTERM never "
-                    + "reaches it, and each stop takes the whole grace period and ends with SIGKILL",
+                "a shell stays the container's first process while the server runs: SIGTERM never reaches the server, "
+                    + "and each stop takes the whole grace period and ends with SIGKILL",
                 advice: "write exec before the server's command")
         ]
     }

@@ -15,7 +15,7 @@ extension ServerSet {
                 "terminationGracePeriodSeconds is \(grace)\(slept) and shutdown-timeout "
                     + "\(model.conf.shutdownTimeoutSeconds): a server that waits for a lagging replica is killed "
                     + "before it has flushed its AOF",
-                advice: "make the grace period some seconds longer than "
+                advice: "make the grace period a few seconds longer than "
                     + (sleep > 0 ? "both together" : "shutdown-timeout"))
         ]
     }

@@ -13,10 +13,10 @@ extension ServerSet {
                 isOfState ? .problem : .warning, object,
                 isOfState
                     ? "its liveness probe asks for cluster_state: when the cluster is down for \(wait) the kubelet "
-                        + "stops every server, also those that would bring it back"
-                    : "its liveness probe asks for master_link_status: replicas are stopped when their master is away "
-                        + "for \(wait), while they are to take over",
-                advice: "ask that in the readinessProbe, and let the livenessProbe be redis-cli ping")
+                        + "stops every server, including those that would bring it back"
+                    : "its liveness probe asks for master_link_status: replicas are stopped when their master is down "
+                        + "for \(wait), just when they should take over",
+                advice: "check that in the readinessProbe, and use redis-cli ping as the livenessProbe")
         ]
     }
 }

@@ -18,9 +18,9 @@ extension ServerSet {
         return [
             Finding(
                 .warning, object,
-                "NFS may let its servers wait for \(Self.text(longest)), as long as it waits for a lost client, and "
-                    + "their liveness probe bears with \(Self.text(probe.patience)): the kubelet stops servers that "
-                    + "only wait",
+                "NFS may block its servers for \(Self.text(longest)) while it waits for a lost client, but their "
+                    + "liveness probe tolerates only \(Self.text(probe.patience)): the kubelet stops servers that are "
+                    + "only waiting",
                 advice: "write failureThreshold: \(failures) for the livenessProbe")
         ]
     }

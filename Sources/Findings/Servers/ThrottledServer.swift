@@ -10,9 +10,9 @@ extension ServerSet {
         let factor = tenths % 10 == 0 ? "\(tenths / 10)" : "\(tenths / 10).\(tenths % 10)"
         return [
             note(
-                "limits.cpu is \(limit)m: while a server loads its data or copies them to a replica it stands still "
-                    + "for \(100 - limit / 10) ms of each 100 ms, and takes \(factor) times as long",
-                advice: "limit it to a core at least, or leave limits.cpu out and write requests.cpu")
+                "limits.cpu is \(limit)m: while a server loads its data or copies it to a replica, it is throttled for "
+                    + "\(100 - limit / 10) ms of each 100 ms, and takes \(factor) times as long",
+                advice: "raise the limit to at least one core, or remove limits.cpu and set requests.cpu")
         ]
     }
 }

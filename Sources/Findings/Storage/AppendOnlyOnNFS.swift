@@ -7,8 +7,8 @@ extension ConfiguredCluster {
         return [
             Finding(
                 .warning, "redis.conf",
-                "appendonly on NFS: where an fsync hangs, the next write freezes the whole server after about two "
-                    + "seconds, and it answers nobody until the storage is back",
+                "appendonly on NFS: if an fsync hangs, the next write freezes the whole server after about two "
+                    + "seconds, and it does not respond until the storage is back",
                 advice: "keep the AOF on a local disk, or rehearse an NFS stall under load")
         ]
     }

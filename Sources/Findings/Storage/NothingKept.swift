@@ -8,7 +8,7 @@ extension ConfiguredCluster {
             Finding(
                 .warning, "redis.conf",
                 "nothing is persisted: a master that restarts before it is failed over comes back empty, and its "
-                    + "replicas copy that",
+                    + "replicas lose their data too",
                 advice: "write appendonly yes, or keep save points")
         ]
     }

@@ -4,7 +4,7 @@ import RedisCluster
 extension ConfiguredCluster {
     var savePoints: [Finding] {
         guard conf.savePoints else { return [] }
-        let also = conf.appendOnly ? " beside the AOF" : ""
+        let also = conf.appendOnly ? " in addition to the AOF" : ""
         return [
             Finding(
                 .note, "redis.conf",

@@ -18,7 +18,7 @@ extension ClusterVolumes {
                 .problem, "persistentvolumeclaim/\(claim.name)",
                 "\(users.count) pods use this one claim (\(names)): two servers in one directory damage each other's "
                     + "files",
-                advice: "give each pod a claim of its own")
+                advice: "give each pod its own claim")
         }
     }
 }

@@ -11,7 +11,7 @@ extension ClusterVolumes {
                 .problem, claim,
                 "all \(pods) pods of \(sets.names) keep nodes.conf and the AOF on this one \(kind): the first locks "
                     + "nodes.conf, and the others exit",
-                advice: "use volumeClaimTemplates, which give each pod a claim of its own", causing: .oneDirectory)
+                advice: "use volumeClaimTemplates, which give each pod its own claim", causing: .oneDirectory)
         }
     }
 }

@@ -18,10 +18,10 @@ extension ClusterVolumes {
         let also =
             node.isControlPlane
             ? "the control plane's machine: losing it stops repair and storage at once"
-            : "a worker: losing it takes its pods and everybody's storage"
+            : "a worker: losing it takes down its pods and the storage of all pods"
         return [
             Finding(
-                .warning, "nfs/\(first)", "the one server of all volumes is node \(host), \(also)",
+                .warning, "nfs/\(first)", "the only server for all volumes is node \(host), \(also)",
                 advice: "move the exports to a machine of their own")
         ]
     }

@@ -22,7 +22,8 @@ extension ClusterVolumes {
                 .warning, set.reference,
                 "volumes tie pods to \(alone.count == 1 ? "one worker" : "single workers") (\(names)): while such a "
                     + "worker is drained or lost, its pods stay Pending",
-                advice: "have replicas on other workers before you drain one; volumes of a zone need two workers there")
+                advice: "have replicas on other workers before you drain one; zonal volumes need two workers in their "
+                    + "zone")
         ]
     }
 

@@ -43,7 +43,7 @@ struct AnnouncedAddressReader {
         case nil where !written.contains("POD_IP") && !written.contains("hostname"):
             notes.assume(
                 "cluster-announce-ip",
-                "\(PrintableText.line(of: written)), known in the pods only, is taken for the pod's present address"
+                "\(PrintableText.line(of: written)), known in the pods only, is assumed to be the pod's current address"
             )
         default: break
         }
@@ -60,9 +60,8 @@ struct AnnouncedAddressReader {
         notes.findings.append(
             Finding(
                 .problem, object,
-                "its pods use their workers' network, and the container does not name port \(port): two may "
-                    + "come to one "
-                    + "worker, where the second can't start",
+                "its pods use their workers' network, and the container does not name port \(port): two may land on "
+                    + "one worker, where the second can't start",
                 advice: "list containerPort \(port) and \(port + 10_000) among its ports"))
     }
 
@@ -76,8 +75,8 @@ struct AnnouncedAddressReader {
         notes.findings.append(
             Finding(
                 .problem, object,
-                "all its \(set.replicas) pods announce the address \(PrintableText.line(of: known)): the others look "
-                    + "for each of them there, and find one at most",
+                "all its \(set.replicas) pods announce the address \(PrintableText.line(of: known)): the other servers "
+                    + "can reach at most one of them there",
                 advice: "announce each pod's own: --cluster-announce-ip $(POD_IP), from fieldRef status.podIP",
                 causing: .oneAddress))
     }
@@ -85,8 +84,8 @@ struct AnnouncedAddressReader {
     private func literal(_ text: String) -> Finding {
         Finding(
             .problem, object,
-            "its servers announce the text \(PrintableText.line(of: text)), for redis-server fills in no variables: "
-                + "the others find none of them",
+            "its servers announce the text \(PrintableText.line(of: text)), because redis-server does not expand "
+                + "variables: the other servers can't reach them",
             advice: "give it on the command line: --cluster-announce-ip $(POD_IP)", causing: .unreachableAddress)
     }
 
@@ -97,9 +96,9 @@ struct AnnouncedAddressReader {
         notes.findings.append(
             Finding(
                 .problem, object,
-                "its pods announce their worker's address, and nothing leads from its port \(closed) to them"
-                    + (closed == busPort ? ", where the cluster's bus is looked for" : "")
-                    + ": the others look in vain",
+                "its pods announce their worker's address, but nothing forwards its port \(closed) to them"
+                    + (closed == busPort ? ", where the cluster bus is expected" : "")
+                    + ": the other servers can't reach them",
                 advice: "announce status.podIP, or give the container hostPort \(port) and \(port + 10_000)",
                 causing: .unreachableAddress))
     }

@@ -14,7 +14,8 @@ struct Caretakers {
         var object: String
     }
 
-    private static let why = "that is not simulated: what it hands back, meets or forgets stays as the servers leave it"
+    private static let why =
+        "that is not simulated: the forecast leaves out its failbacks, CLUSTER MEET and CLUSTER FORGET"
 
     private var all: [Caretaker] { operators + containers }
 
@@ -32,7 +33,7 @@ struct Caretakers {
         all.map { one in
             Finding(
                 .note, one.object, "\(one.name) \(one.does): \(Self.why)",
-                advice: "hold the forecast against what happens before it steps in")
+                advice: "compare the forecast with what happens before it steps in")
         }
     }
 

@@ -26,7 +26,7 @@ struct ConnectionFindings {
         Finding(
             .problem, object,
             "\(PrintableText.line(of: denied.program)) can't be run (\(denied.why)): no server ever starts",
-            advice: "let sh read it, or give its volume defaultMode: 0755", causing: .noStart)
+            advice: "run it with sh, or give its volume defaultMode: 0755", causing: .noStart)
     }
 
     /// The container ends with its first process.
@@ -34,7 +34,8 @@ struct ConnectionFindings {
         guard arguments(of: "daemonize")?.first?.lowercased() == "yes", pods.start.keeper == nil else { return nil }
         return Finding(
             .problem, object,
-            "daemonize yes: the server leaves its container's first process, which ends, and the container with it",
+            "daemonize yes: the server forks into the background, so the container's first process exits and the "
+                + "container stops",
             advice: "write daemonize no", causing: .daemon)
     }
 
@@ -62,9 +63,9 @@ struct ConnectionFindings {
         if !server.engine.engine.rules.protectsBoundServers, arguments(of: "bind") != nil { return nil }
         return Finding(
             .problem, object,
-            "protected-mode yes without a password: its servers refuse whoever is not in their own pod, and nobody can "
-                + "create the cluster",
-            advice: "set requirepass and masterauth; protected-mode no only where nobody else reaches the pods",
+            "protected-mode yes without a password: its servers refuse clients outside their own pod, so the cluster "
+                + "can't be created",
+            advice: "set requirepass and masterauth; use protected-mode no only if nothing else can reach the pods",
             causing: .protectedMode)
     }
 

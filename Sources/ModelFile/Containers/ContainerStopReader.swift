@@ -23,9 +23,9 @@ struct ContainerStopReader {
             notes.findings.append(
                 Finding(
                     .problem, object,
-                    "the server runs in the background of a container that lives on without it: one that crashes is "
-                        + "never started again",
-                    advice: "let exec redis-server be the script's last command"))
+                    "the server runs in the background of a container that keeps running without it: a server that "
+                        + "crashes is never restarted",
+                    advice: "make exec redis-server the script's last command"))
         }
         if let refusal = hook.refusal { notes.findings.append(Self.finding(refusal, access, object)) }
         if let denied = hook.denied {
@@ -34,17 +34,18 @@ struct ContainerStopReader {
                     .problem, object,
                     "its preStop hook does nothing: \(PrintableText.line(of: denied.program)) can't be run "
                         + "(\(denied.why))",
-                    advice: "let sh read it, or give its volume defaultMode: 0755"))
+                    advice: "run it with sh, or give its volume defaultMode: 0755"))
         }
         guard let unmodelled = hook.unmodelled else { return }
         let text =
-            "its preStop hook does what is not modelled, and is taken to need no time for it: "
+            "its preStop hook does something that is not modelled, which is assumed to take no time: "
             + PrintableText.line(of: unmodelled)
         notes.assume(object, text)
         notes.findings.append(
             Finding(
                 .note, object, text,
-                advice: "count on another end of its pods than forecast; sleep and CLUSTER FAILOVER are modelled"))
+                advice: "expect its pods to shut down differently from the forecast; sleep and CLUSTER FAILOVER are "
+                    + "modelled"))
     }
 
     private static func finding(_ refusal: ClientAccess.Refusal, _ access: ClientAccess, _ object: String) -> Finding {
@@ -57,7 +58,7 @@ struct ContainerStopReader {
                 advice: "export REDISCLI_AUTH\(value) before the hook's first redis-cli")
         case .tls:
             return Finding(
-                .problem, object, start + "takes TLS connections only, and redis-cli opens another",
+                .problem, object, start + "takes TLS connections only, and redis-cli connects without TLS",
                 advice: "give redis-cli --tls there, with --cacert")
         }
     }

@@ -80,7 +80,7 @@ struct PodConfigurationReader {
     private mutating func warnOfDefaultTimeout() {
         guard !conf.given.contains(where: { $0.name == "cluster-node-timeout" }) else { return }
         notes.warn(
-            at: place, "cluster-node-timeout is taken to be the default, \(conf.conf.nodeTimeout) ms",
+            at: place, "cluster-node-timeout is assumed to be the default, \(conf.conf.nodeTimeout) ms",
             "the manifests don't show the servers' configuration",
             instead: "compare it with CONFIG GET cluster-node-timeout of a server, and put its redis.conf into "
                 + "kubernetes/, or add --set cluster-node-timeout=MILLISECONDS")
@@ -96,7 +96,7 @@ struct PodConfigurationReader {
             Finding(
                 .warning, object,
                 "\(name) lists \(listed) nodes, and the set\(count == set.replicas ? " has" : "s have") \(count) pods: "
-                    + "that all of them belong to the cluster is taken for granted",
+                    + "all of them are assumed to belong to the cluster",
                 advice: "compare with CLUSTER NODES, and write cluster: {masters: ..., replicasPerMaster: ...} under "
                     + "spec in environment.yaml"))
     }
@@ -120,7 +120,7 @@ struct PodConfigurationReader {
     mutating func readOwnConfiguration() -> Bool {
         guard let written else { return readFile(start.file, in: container) }
         notes.findings += written.findings(start.file ?? "", of: object)
-        if written.isConditional { assume("what the start script writes under a condition is taken to be written") }
+        if written.isConditional { assume("what the start script writes under a condition is assumed to be written") }
         var isTold = start.unseen == nil && written.unfollowed.isEmpty && written.lines.allSatisfy(\.isKnown)
         if let original = written.original {
             isTold = readFile(original.path, in: original.container) && isTold
@@ -185,7 +185,7 @@ struct PodConfigurationReader {
         assume("\(taken); the manifests don't show \(unknown)")
         notes.findings.append(
             Finding(
-                .note, object, "the manifests don't show \(unknown); its configuration is taken to be \(taken)",
+                .note, object, "the manifests don't show \(unknown); its configuration is assumed to be \(taken)",
                 advice: Finding.askingServers))
     }
 
@@ -215,7 +215,7 @@ struct PodConfigurationReader {
         let lines = ServerCommandLine.lines(of: start.options, hasFile: start.file != nil, for: server)
         if let file = misplacedFile(in: lines, server) {
             choice.log.error(
-                at: commandPlace, "the file \(YAMLNode.shortened(file)) behind options",
+                at: commandPlace, "the file \(YAMLNode.shortened(file)) after options",
                 "redis-server takes a configuration file as its first argument only, and would not start",
                 instead: "write redis-server \(YAMLNode.shortened(file)) before the options")
             return
@@ -276,8 +276,8 @@ struct PodConfigurationReader {
             guard !SetFamily(manifests: choice.manifests).speaksOfCluster(set) else { return }
             notes.warn(
                 at: place, "nothing says that these servers are a Redis Cluster",
-                "they are taken for one; servers that stand alone have no failover",
-                instead: "add the redis.conf in which it stands: cluster-enabled yes")
+                "they are assumed to be one; standalone servers have no failover",
+                instead: "add the redis.conf that says so: cluster-enabled yes")
         }
     }
 
@@ -295,6 +295,6 @@ struct PodConfigurationReader {
         else { return }
         choice.log.error(
             at: order.place, order.name, "with cluster-enabled yes redis-server would not start",
-            instead: "delete the line: CLUSTER REPLICATE says whom a server follows")
+            instead: "delete the line: CLUSTER REPLICATE sets a server's master")
     }
 }

@@ -149,7 +149,8 @@ extension ContainerStop.HookStep {
         case .failoverOfItself: "CLUSTER FAILOVER to itself"
         case .awaitTakeover: "waits for the takeover"
         case .sleep(let time, let afterFailover):
-            "sleeps \(DurationText.text(ofNanoseconds: Double(time)))\(afterFailover ? " if it has asked one" : "")"
+            "sleeps "
+                + "\(DurationText.text(ofNanoseconds: Double(time)))\(afterFailover ? " if it has requested a failover" : "")"
         }
     }
 }

@@ -22,8 +22,8 @@ struct ProbeReader {
             if probe.demand == .nothing {
                 notes.assume(
                     object,
-                    "its \(name) asks by \(node["grpc"] == nil ? "HTTP" : "gRPC"), which no server of Redis speaks: "
-                        + "it is taken to succeed always")
+                    "its \(name) asks by \(node["grpc"] == nil ? "HTTP" : "gRPC"), which Redis does not speak: it is "
+                        + "assumed to always succeed")
             }
             return probe
         }
@@ -35,8 +35,8 @@ struct ProbeReader {
         if let unseen = asked.unseen {
             notes.assume(
                 object,
-                "its \(name) runs \(PrintableText.line(of: unseen)), which the manifests don't show: it is taken to "
-                    + "ask the server for any answer")
+                "its \(name) runs \(PrintableText.line(of: unseen)), which the manifests don't show: it is assumed to "
+                    + "accept any answer from the server")
         }
         return probe
     }

@@ -4,7 +4,7 @@ import SavedText
 extension Finding {
     /// Where manifests don't tell the servers' configuration, servers do.
     static let askingServers =
-        "compare it with CONFIG GET * of a server; a redis.conf in kubernetes/, or --set, tells better"
+        "compare it with CONFIG GET * of a server; a redis.conf in kubernetes/, or --set, is more reliable"
 }
 
 extension WrittenFile {
@@ -17,7 +17,7 @@ extension WrittenFile {
         let added = nameless.map { ["it adds \(YAMLNode.shortened($0))"] } ?? []
         return (unfollowed + added).map { command in
             Finding(
-                .warning, object, "the start script changes \(path) in a way that is not followed: \(command)",
+                .warning, object, "the start script changes \(path) in a way that is not modelled: \(command)",
                 advice: Finding.askingServers)
         }
             + refused.map { command in

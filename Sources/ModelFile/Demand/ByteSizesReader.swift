@@ -92,7 +92,7 @@ struct ByteSizesReader {
         if let bytes = node.text.flatMap(UnitText.bytes), bytes <= Self.largest { return bytes }
         if let (thousands, decimals) = node.text.flatMap(UnitText.thousandsOrDecimals) {
             log.error(
-                at: node.place, "\(node.spoken) as \(noun)", "the point may end the thousands or begin the decimals",
+                at: node.place, "\(node.spoken) as \(noun)", "the point may be a thousands or a decimal separator",
                 instead: "write \(thousands) or \(decimals)")
             return nil
         }

@@ -49,8 +49,8 @@ extension LoadedModel {
         loaded.assumed.insert(
             CheckReport.Line(
                 "dataset",
-                "it is taken to be empty, so that a server is back as soon as it starts; demand.yaml tells its "
-                    + "size, or environment.process.loading how long it takes to read"),
+                "it is assumed to be empty, so a server is back as soon as it starts; demand.yaml gives its "
+                    + "size, or environment.process.loading its loading time"),
             // After the reader's other decisions, before what is merely left at its default.
             at: max(0, assumed.count - Understanding.defaults(of: model).count))
         return loaded

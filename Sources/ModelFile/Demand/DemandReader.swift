@@ -100,7 +100,8 @@ package enum DemandReader {
         if present?["value"] != nil { path.append("value") }
         if let replaced = root.replacing((["spec"] + path)[...], by: value) { return replaced }
         log.error(
-            at: .option(text), "the path \(path.joined(separator: "."))", "it runs through a single value",
+            at: .option(text), "the path \(path.joined(separator: "."))",
+            "it goes through a value that is not a mapping",
             instead: "name the value itself")
         return root
     }

@@ -123,7 +123,7 @@ struct QuantityReader {
             if let text = parts.value.text, let (thousands, decimals) = UnitText.thousandsOrDecimals(text) {
                 log.error(
                     at: parts.value.place, "\(parts.value.spoken) as \(prefix)\(key)",
-                    "the point may end the thousands or begin the decimals",
+                    "the point may be a thousands or a decimal separator",
                     instead: "write \(thousands) or \(decimals)")
                 return nil
             }

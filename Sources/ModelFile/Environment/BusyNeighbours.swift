@@ -26,7 +26,7 @@ extension LoadedModel {
             "beside busy pods a server gets \(percent) % of a core while it works, "
             + (areListed
                 ? "by the requests of the pods on its worker"
-                : "as if pods that the files don't show had requested all that is left of its worker")
+                : "assuming that pods which the files don't show request the rest of its worker")
         loaded.assumed.append(CheckReport.Line("processors", text))
         return loaded
     }

@@ -132,7 +132,7 @@ struct DistributionReader {
                 (0...100).contains(percent)
             else {
                 refuse(
-                    argument.value, "\"\(YAMLNode.shortened(argument.name))\" is no quantile",
+                    argument.value, "\"\(YAMLNode.shortened(argument.name))\" is not a quantile",
                     "name quantiles from p0 to p100, such as p50 or p99.9")
                 return nil
             }

@@ -69,7 +69,7 @@ extension EnvironmentFile {
         guard let count = racksPerZone ?? zones else { return nil }
         if let host = hosts.first, ![zones, racksPerZone].contains(where: { $0?.isOption ?? false }) {
             log.error(
-                at: count.place, "zones or racks beside a list of hosts", "each host says itself where it stands",
+                at: count.place, "zones or racks beside a list of hosts", "each host names its own zone and rack",
                 instead: "write zone: and rack: for host \(host.name) and the others, or delete the hosts")
             return nil
         }

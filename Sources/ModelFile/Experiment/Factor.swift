@@ -71,7 +71,7 @@ package struct Factor: Sendable, Equatable {
         if product > mostAlternatives, let last = factors.indices.last {
             log.error(
                 at: place(last), "more than \(mostAlternatives) alternatives",
-                "every value of each factor meets every value of the others",
+                "every value of each factor is combined with every value of the others",
                 instead: "take fewer values, or vary fewer keys")
         }
     }
@@ -134,7 +134,7 @@ package struct Factor: Sendable, Equatable {
                 "a range from \(spoken(from)) down to \(spoken(to))", "ranges go up", "write the lower end first")
         }
         guard isMultiple ? by > 1 && from > 0 : by > 0 else {
-            throw Refusal("a step that leads nowhere", "the range would never end", example)
+            throw Refusal("a step that does not advance", "the range would never end", example)
         }
         var values: [String] = []
         // A last step may miss the end by what rounding costs.

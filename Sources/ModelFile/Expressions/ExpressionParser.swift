@@ -154,7 +154,9 @@ struct ExpressionParser {
         }
         let negated = word.text.lowercased() == "not"
         if negated {
-            guard let following = take() else { throw missing("a name", "not is said of something", "not recovered") }
+            guard let following = take() else {
+                throw missing("a name", "not must be followed by a name", "not recovered")
+            }
             word = following
         }
         let (quantity, suffix) = try quantity(of: word)
@@ -230,7 +232,7 @@ struct ExpressionParser {
 
     private mutating func comparison(after what: String, for kind: Quantity.Kind) throws(Diagnostic) -> Comparison {
         let example = "\(what) < \(ExpressionParser.example(of: kind))"
-        guard let token = take() else { throw missing("a comparison", "it is held to a limit", example) }
+        guard let token = take() else { throw missing("a comparison", "it is compared with a limit", example) }
         let written = ["≤": "<=", "≥": ">="][token.text] ?? token.text
         if let comparison = Comparison(rawValue: written) { return comparison }
         throw error(

@@ -18,7 +18,7 @@ struct ClientRefusal {
             complaint.first { line in entry.signs.contains { line.contains($0) } }.map { (entry, String($0)) }
         }.first
         if let (entry, line) = known {
-            what = "what \(entry.client) was told instead of an answer: \(PrintableText.line(of: line))"
+            what = "what \(entry.client) received instead of an answer: \(PrintableText.line(of: line))"
             (why, instead) = (entry.why, entry.instead)
         } else if lines.prefix(3).contains(where: { $0.hasPrefix("redis_version:") || $0.hasPrefix("cluster_state:") })
         {
@@ -59,9 +59,9 @@ struct ClientRefusal {
             instead: "set REDISCLI_AUTH to it, and ask again: redis-cli cluster nodes | rehearse run -"),
         Entry(
             client: "redis-cli", signs: ["NOPERM"], why: "the user may not do that",
-            instead: "ask as one who may run CLUSTER NODES: redis-cli --user NAME cluster nodes"),
+            instead: "connect as a user who may run CLUSTER NODES: redis-cli --user NAME cluster nodes"),
         Entry(
-            client: "redis-cli", signs: ["Could not connect to Redis"], why: "nobody listens there",
+            client: "redis-cli", signs: ["Could not connect to Redis"], why: "no server is listening there",
             instead: "name a server that runs: redis-cli -h HOST -p PORT cluster nodes | rehearse run -"),
         Entry(
             client: "redis-cli", signs: ["cluster support disabled"], why: "the server belongs to no cluster",
@@ -87,6 +87,6 @@ struct ClientRefusal {
             instead: "correct its name, or leave it out: \(kubectl)"),
         Entry(
             client: "kubectl", signs: ["Error from server", "error: "], why: "there is no object in it",
-            instead: "mend the command, and ask again: \(kubectl)"),
+            instead: "fix the command, and ask again: \(kubectl)"),
     ]
 }

@@ -32,7 +32,7 @@ struct ClusterListing {
         var roles = ListedRoles(view)
         guard !roles.owners.isEmpty else {
             log.error(
-                at: place, "no master owns slots", "a rehearsal begins with a cluster that is made",
+                at: place, "no master owns slots", "a rehearsal begins with a cluster that is already created",
                 instead: "paste what CLUSTER NODES prints once redis-cli --cluster create has ended")
             return nil
         }
@@ -45,7 +45,7 @@ struct ClusterListing {
                     other.isOfSameCluster ? "two views of one cluster that differ" : "a second cluster in one text",
                     other.isOfSameCluster
                         ? "from here on nodes are listed again, with other roles or slots"
-                        : "from here on another node speaks of itself, and both own the same slots",
+                        : "from here on another node is flagged myself, and both own the same slots",
                     instead: "keep the lines of one of them")
                 return nil
             }
@@ -74,13 +74,13 @@ struct ClusterListing {
             warnings.append(
                 Diagnostic(
                     at: text.place(ofLine: other.line, column: 1), "a second view of the cluster, which differs",
-                    "of each node the line with the latest epoch counts",
-                    instead: "keep the lines of one view if they are of different times"))
+                    "for each node, the line with the latest epoch counts",
+                    instead: "keep the lines of one view if they were taken at different times"))
         }
         if view.isLonely {
             warnings.append(
                 Diagnostic(
-                    at: place, "the node that says this is connected to none of the others",
+                    at: place, "the node that printed this is connected to none of the others",
                     "it has just started, loads its data or is cut off, and does not know what has happened meanwhile",
                     instead: "ask another node"))
         }
@@ -88,7 +88,7 @@ struct ClusterListing {
             warnings.append(
                 Diagnostic(
                     at: place, "\(node.id.text.prefix(8)) is flagged nofailover",
-                    "it never stands for election, and here it does",
+                    "it never starts a failover, but in the simulation it does",
                     instead: "read the answer as that without cluster-replica-no-failover"))
         }
         return warnings
@@ -101,14 +101,14 @@ struct ClusterListing {
         var doubts = members.filter { $0.flags.has(.pfail) }.map { node in
             Diagnostic(
                 at: place, "\(PrintableText.line(of: "\(node.address.ip):\(node.address.port)")) is flagged fail?",
-                "whoever says this gets no answer from it; a rehearsal begins with all servers running",
+                "the node that printed this gets no answer from it; a rehearsal begins with all servers running",
                 instead: "look at that server, and read the answer as that of the cluster once it is back")
         }
         if shape.masters == 2 {
             doubts.append(
                 Diagnostic(
-                    at: place, "two masters", "when one fails the other is no majority, and nobody is promoted",
-                    instead: "have three masters at least"))
+                    at: place, "two masters", "when one fails the other is not a majority, and no replica is promoted",
+                    instead: "use at least three masters"))
         }
         return doubts
     }
@@ -264,6 +264,6 @@ private struct ListedSlots {
             ranges.append(count == 0 ? nil : next...(next + count - 1))
             next += count
         }
-        remark = "masters own slots in several ranges: each has as many here, in one"
+        remark = "masters own slots in several ranges: here each has the same number of slots in one range"
     }
 }

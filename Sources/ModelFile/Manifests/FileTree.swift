@@ -34,7 +34,7 @@ struct FileTree {
         self.limit = limit
         guard let names = Self.names(in: root) else {
             problem = Diagnostic(
-                at: .start(of: root), "can't be listed", "it is no directory, or may not be read",
+                at: .start(of: root), "can't be listed", "it is not a directory, or not readable",
                 instead: "make it a readable directory")
             return
         }

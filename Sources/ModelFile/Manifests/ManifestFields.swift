@@ -41,7 +41,7 @@ final class ManifestNotes {
             Diagnostic(
                 at: place, "an unknown field \(YAMLNode.shortened(path))",
                 isSameWord
-                    ? "Kubernetes minds the letter case of fields: it is ignored, and its rule with it"
+                    ? "Kubernetes field names are case-sensitive: it is ignored, and its rule with it"
                     : "it is ignored, and its rule with it",
                 instead: "did you mean \"\(meant)\"?"))
     }
@@ -63,7 +63,7 @@ final class ManifestNotes {
         all.warnings.append(
             Diagnostic(
                 at: place, "an object of kind \(YAMLNode.shortened(kind))",
-                "Kubernetes has no such kind, and minds the letter case: the object is ignored",
+                "Kubernetes has no such kind, and is case-sensitive: the object is ignored",
                 instead: "write kind: \(meant)"))
     }
 }

@@ -62,7 +62,7 @@ enum NodeManifest {
         }
         fields.notes.log.error(
             at: fields.node["kubeletVersion"]?.place ?? fields.node.place,
-            "the kubeletVersion \"\(YAMLNode.shortened(text))\"", "it is no release of Kubernetes",
+            "the kubeletVersion \"\(YAMLNode.shortened(text))\"", "it is not a Kubernetes release",
             instead: "write one such as v1.29.3, or leave it out")
         return nil
     }

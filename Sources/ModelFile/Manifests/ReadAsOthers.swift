@@ -42,7 +42,7 @@ enum ReadAsOthers {
                 Diagnostic(
                     at: node.place, "DeploymentConfig \(YAMLNode.shortened(name))",
                     "such objects are read as Deployments; what triggers their rollouts, and their hooks, are not",
-                    instead: "hold forecasts of rollouts against what OpenShift does"))
+                    instead: "compare forecasts of rollouts with what OpenShift does"))
         }
         var spec = (node["spec"]?.entries ?? []).filter { !["triggers", "strategy", "test"].contains($0.key) }
         if let index = spec.firstIndex(where: { $0.key == "selector" }), spec[index].value["matchLabels"] == nil {

@@ -25,9 +25,9 @@ struct UnrenderedManifests {
             name: "Helm chart \(directory)",
             refusal: Diagnostic(
                 at: .start(of: directory + "/Chart.yaml"), "a Helm chart that is not rendered",
-                "its templates become manifests with its values only",
+                "its templates need its values to become manifests",
                 instead: "run \(first)helm template \(release) \(path) > \(target), with the -f and --set of your "
-                    + "installation; of an installed release helm get manifest RELEASE prints them"))
+                    + "installation; for an installed release, helm get manifest RELEASE prints them"))
     }
 
     /// - Parameter folders: those whose kustomizations nothing else includes; the first is rendered.
@@ -48,7 +48,7 @@ struct UnrenderedManifests {
         UnrenderedManifests(
             name: "template \(tree.path(file))",
             refusal: Diagnostic(
-                at: place, "a template that is not rendered", "only helm fills in what stands in {{ }}",
+                at: place, "a template that is not rendered", "only helm fills in {{ }}",
                 instead: "run helm template NAME CHART > \(ShellArgument.quoted(freeFile("rendered", tree))), with the "
                     + "directory of the chart that it is from"))
     }
@@ -59,7 +59,7 @@ struct UnrenderedManifests {
         let target = path == SourceFile.standardInput ? "FOLDER" : ShellArgument.quoted(folder)
         return Diagnostic(
             at: place, "a Helm chart that is not rendered",
-            "its templates become manifests with its values only",
+            "its templates need its values to become manifests",
             instead: "run helm template NAME \(target) | rehearse run -, with the -f and --set of your installation")
     }
 

@@ -36,8 +36,8 @@ struct EngineChoice {
             }
             notes.warn(
                 at: place, image,
-                "\(stranger.name) is another product: it is taken for \(engine.rawValue), which it began as a copy of",
-                instead: "hold forecasts against what your servers do")
+                "\(stranger.name) is another product: it is simulated as \(engine.rawValue), from which it was forked",
+                instead: "compare forecasts with what your servers do")
         } else if let (version, source) = server.told {
             guard !isExact else {
                 let releases = engine.version.lastRelease == nil ? "" : ", the rules of releases up to that one"
@@ -46,14 +46,14 @@ struct EngineChoice {
             }
             notes.warn(
                 at: place, image,
-                "\(server.product.spoken) \(version) has no rules of its own here: it is taken for "
+                "\(server.product.spoken) \(version) is not modelled: it is simulated as "
                     + "\(engine.rawValue), the nearest to the image's \(version)",
                 instead: "write engine: under spec in environment.yaml if another is nearer")
         } else {
             notes.warn(
                 at: place, image,
-                "it tells no version: it is taken for \(engine.rawValue), the newest \(server.product.spoken) that has "
-                    + "rules here",
+                "it names no version: it is simulated as \(engine.rawValue), the newest \(server.product.spoken) that "
+                    + "is modelled",
                 instead: "write the version that runs as its tag, or engine: under spec in environment.yaml")
         }
     }

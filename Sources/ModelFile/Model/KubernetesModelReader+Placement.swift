@@ -32,7 +32,7 @@ extension KubernetesModelReader {
         } else if known > 0 {
             notes.assume(
                 "placement",
-                "\(known) of \(nodes.count) pods are on a node; the scheduler places all of them anew")
+                "\(known) of \(nodes.count) pods are on a node; the scheduler places all of them again")
         }
         return nil
     }
@@ -41,13 +41,14 @@ extension KubernetesModelReader {
         let isOfSet = roster.sets.contains { $0.ordinal(ofPod: pin.pod) != nil }
         if !isOfSet || roster.number(ofPod: pin.pod) == nil && !file.isResized {
             log.error(
-                at: pin.place, "\(YAMLNode.shortened(pin.pod)) is no pod of \(roster.sets.spoken)",
+                at: pin.place, "\(YAMLNode.shortened(pin.pod)) is not a pod of \(roster.sets.spoken)",
                 "only \(roster.sets.count == 1 ? "its" : "their") pods are placed",
                 instead: "write \(roster.name(of: 0)) to \(roster.name(of: roster.count - 1))")
         }
         if !isNode(pin.node) {
             log.error(
-                at: pin.place, "\(YAMLNode.shortened(pin.node)) is no node", "the manifests have no Node of that name",
+                at: pin.place, "\(YAMLNode.shortened(pin.node)) is not a node",
+                "the manifests have no Node of that name",
                 instead: "write one of " + nodes.map(\.name).joined(separator: ", "))
         }
     }

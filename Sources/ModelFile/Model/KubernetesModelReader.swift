@@ -115,8 +115,8 @@ struct KubernetesModelReader {
             notes.findings.append(
                 Finding(
                     .problem, "statefulset/\(pods.set.name)",
-                    "its scripts delete \(data.identityPath), which says who a server is, before each start: what "
-                        + "comes back is a stranger with a new id, and its shard stays a server short",
+                    "its scripts delete \(data.identityPath), which holds a server's identity, before each start: the "
+                        + "server comes back with a new id, and its shard stays one server short",
                     advice: "leave the file alone", isFundamental: true))
             return files
         }
@@ -128,7 +128,7 @@ struct KubernetesModelReader {
             notes.assume("namespaces", "objects without one are in \(namespace), where their pods are")
         }
         for owner in manifests.takeInServers(named: file.statefulSets.map(\.name)) {
-            notes.assume("pods", "\(owner), which makes them, is not among the manifests: it is as they tell")
+            notes.assume("pods", "\(owner), which makes them, is not among the manifests: it is inferred from the pods")
         }
     }
 
@@ -158,7 +158,7 @@ struct KubernetesModelReader {
         if objects.namespaces.isEmpty, templates.contains(where: \.needsNamespaces) {
             notes.assume(
                 "namespaces",
-                "no Namespace object tells their labels, by which affinity selects them: they have none "
+                "no Namespace object gives their labels, by which affinity selects them: they have none "
                     + "but their names; kubectl get ns -o yaml prints them")
         }
         let implied = ImpliedClasses(manifests)
@@ -200,7 +200,7 @@ struct KubernetesModelReader {
         notes.findings.append(
             Finding(
                 .note, "nodes",
-                "what \(names) can hold is not among the manifests: taken to be enough "
+                "what \(names) can hold is not among the manifests: assumed to be enough "
                     + "for all pods",
                 advice: "run \(command("nodes", "nodes")), or add status: {allocatable: {cpu: \"2\", memory: 4Gi}}"))
     }

@@ -12,10 +12,10 @@ extension LoadedModel {
         let layout = HostLayout.usual(model.shape)
         loaded.warnings.append(
             Diagnostic(
-                at: .start(of: directoryPath), "nobody says where the servers stand",
-                "they are taken to be on hosts of their own, in \(layout.spoken)",
+                at: .start(of: directoryPath), "the files don't say where the servers run",
+                "each is assumed to run on its own host, in \(layout.spoken)",
                 instead: "write --set cluster.zones=\(layout.zones) "
-                    + "--set cluster.racks-per-zone=\(layout.racksPerZone ?? 1), or what is true"))
+                    + "--set cluster.racks-per-zone=\(layout.racksPerZone ?? 1), or the real numbers"))
         return loaded
     }
 
@@ -43,7 +43,7 @@ extension LoadedModel {
         }
         let why =
             switch deployment.places.count(where: { $0.kind == place.dropLast() }) {
-            case 0: "nobody says in which \(place) the servers stand"
+            case 0: "the files don't say in which \(place) the servers run"
             case 1: "there is one, with all servers"
             default: "each of the \(place) has one server"
             }

@@ -19,9 +19,9 @@ enum LooseConfiguration {
             guard written != counting else { continue }
             return [
                 Diagnostic(
-                    at: given.place, "\(given.name) \(written) is left aside",
+                    at: given.place, "\(given.name) \(written) is ignored",
                     "the servers' own configuration counts, which has \(counting)",
-                    instead: "name this file too where it is the one that counts")
+                    instead: "name this file too if it is the one that counts")
             ]
         }
         return []

@@ -197,7 +197,7 @@ struct ModelDirectory {
         guard SourceFile.exists(directory) else { return nil }
         guard let found = try? FileManager.default.contentsOfDirectory(atPath: directory) else {
             log.error(
-                at: .start(of: directory), "can't be listed", "it is no directory, or may not be read",
+                at: .start(of: directory), "can't be listed", "it is not a directory, or not readable",
                 instead: "make it a readable directory")
             return nil
         }

@@ -83,7 +83,8 @@ package enum ModelReader {
                 root = replaced
             } else {
                 log.error(
-                    at: override.place, "the path \(path.joined(separator: "."))", "it runs through a single value",
+                    at: override.place, "the path \(path.joined(separator: "."))",
+                    "it goes through a value that is not a mapping",
                     instead: "name the value itself")
             }
         }

@@ -95,7 +95,7 @@ extension ModelDirectory {
     private mutating func addDocuments(of file: SourceFile, _ log: DiagnosticLog) {
         if let place = UnrenderedManifests.templateAction(in: file) {
             log.error(
-                at: place, "a template that is not rendered", "only helm fills in what stands in {{ }}",
+                at: place, "a template that is not rendered", "only helm fills in {{ }}",
                 instead: "run helm template NAME CHART | rehearse run -")
             return
         }

@@ -89,13 +89,13 @@ struct ProcessModelReader {
     private mutating func warnOfWhatIsOpen(_ listing: ClusterListing) {
         if !file.engineIsGiven {
             notes.warn(
-                at: listing.place, "the servers are taken for \(file.engine.rawValue)",
+                at: listing.place, "the servers are assumed to be \(file.engine.rawValue)",
                 "CLUSTER NODES does not say it", instead: "write --set engine=..., as INFO server has it")
         }
         // A redis.conf that leaves it out means the default.
         if directory.redisConf?.isWhole != true, !conf.given.contains(where: { $0.name == "cluster-node-timeout" }) {
             notes.warn(
-                at: listing.place, "cluster-node-timeout is taken for \(conf.conf.nodeTimeout) ms",
+                at: listing.place, "cluster-node-timeout is assumed to be \(conf.conf.nodeTimeout) ms",
                 "CLUSTER NODES does not say it, and every failover waits for it",
                 instead: "write --set cluster-node-timeout=..., as CONFIG GET has it, or add redis.conf")
         }
@@ -110,7 +110,7 @@ struct ProcessModelReader {
     private mutating func laidOut(_ shape: ClusterShape) -> ProcessDeployment? {
         guard let layout = file.layout(shape, log) else { return nil }
         if !file.hosts.isEmpty || directory.listing != nil {
-            notes.assume("hosts", "those of the files are left aside: each server has one of its own in the zones")
+            notes.assume("hosts", "those of the files are ignored: each server has one of its own in the zones")
         }
         return layout.deployment(shape, file.storage?.value ?? .local)
     }

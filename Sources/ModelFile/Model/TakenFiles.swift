@@ -120,9 +120,9 @@ extension ModelDirectory {
                 continue
             }
             notes.warn(
-                at: .start(of: other.path), "a second \(what), which is left aside",
+                at: .start(of: other.path), "a second \(what), which is ignored",
                 "\(relative(winner.path)) has the name that such a file has",
-                instead: "name it behind the directory if it is meant: rehearse run \(ShellArgument.quoted(path)) "
+                instead: "name it after the directory if it is meant: rehearse run \(ShellArgument.quoted(path)) "
                     + ShellArgument.quoted(other.path))
         }
     }
@@ -137,7 +137,7 @@ extension ModelDirectory {
             at: place ?? .start(of: second), "a second \(what)",
             "a model has one, and \(relative(first)) is it already",
             instead: isFolder
-                ? "name the one that counts behind the directory, or move the other away" : "name one of the two files")
+                ? "name the one that counts after the directory, or move the other away" : "name one of the two files")
     }
 
     private mutating func settleListing(_ log: DiagnosticLog) {

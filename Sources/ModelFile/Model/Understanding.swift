@@ -117,7 +117,7 @@ enum Understanding {
         // What a dozen sets of one server have in common is said once.
         var alike: [(sets: [StatefulSet], text: String)] = []
         for set in roster.sets {
-            let policy = set.controller == .deployment ? "made anew at once" : set.podManagementPolicy.rawValue
+            let policy = set.controller == .deployment ? "recreated at once" : set.podManagementPolicy.rawValue
             let text =
                 "\(policy), grace period \(set.template.spec.terminationGraceSeconds) s, data "
                 + "\(deployment.dataOnNFS ? "" : "not ")on NFS"

@@ -27,13 +27,13 @@ struct UnsyncedReplicas {
                     at: .start(of: info.path),
                     "a replica of \(master) has lost its master (master_link_status:down)",
                     "no replica of that master is among the servers here, and the answer counts it as one in sync",
-                    instead: "name CLUSTER NODES of today beside it")
+                    instead: "add the current output of CLUSTER NODES")
                 continue
             }
             replicas.insert(found)
             notes.warn(
                 at: .start(of: info.path), "a replica of \(master) has lost its master (master_link_status:down)",
-                "it is taken to stay so, and can't be promoted",
+                "it is assumed to stay disconnected, and can't be promoted",
                 instead: "look into its log: masterauth, a firewall, or a copy that never ends")
         }
     }

@@ -151,7 +151,7 @@ struct RedisConfReader {
         if isLiteral, name == "dir", !ShellText.isKnown(value) {
             return log.error(
                 at: valuePlace, "dir \(quoted(value))",
-                "redis-server fills in no variables, and ends where there is no such directory",
+                "redis-server does not expand variables, and exits if there is no such directory",
                 instead: "give it on the command line: --dir /data/$(POD_NAME)")
         }
         do throws(ValueRefusal) {
@@ -186,7 +186,7 @@ struct RedisConfReader {
         else { return arguments }
         remark(
             at: place, "save \(quoted(arguments.joined(separator: " ")))",
-            "\(release.server) takes one pair a line, and passes over this one", instead: "write a line for each pair")
+            "\(release.server) takes one pair a line, and ignores this one", instead: "write a line for each pair")
         return given.contains { $0.name == "save" } ? nil : [""]
     }
 
@@ -249,7 +249,7 @@ struct RedisConfReader {
         }
         if name == "sentinel" {
             return log.error(
-                at: place, "sentinel", "a Sentinel is no node of a Redis Cluster",
+                at: place, "sentinel", "a Sentinel is not a node of a Redis Cluster",
                 instead: "delete it, or name the StatefulSet of the cluster in environment.yaml")
         }
         // Settings of modules have a dot: `search.timeout`.
@@ -306,7 +306,7 @@ struct RedisConfReader {
                 at: first.place, "unknown directive\(isOne ? "" : "s") \(names.joined(separator: ", "))",
                 "\(server) may know \(isOne ? "it" : "them"); the model does not, and leaves "
                     + "\(isOne ? "it" : "them") out",
-                instead: meant.map { "did you mean \"\($0)\"?" } ?? "look for a slip if the server does not start")
+                instead: meant.map { "did you mean \"\($0)\"?" } ?? "look for a typo if the server does not start")
         ]
     }
 }

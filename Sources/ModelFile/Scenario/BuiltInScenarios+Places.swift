@@ -7,7 +7,7 @@ extension BuiltInScenarios {
 
     /// - Parameter layout: in words, where nobody has said how the servers stand.
     func ofPlaces(taking layout: String? = nil) -> [ScenarioFile] {
-        let taken = layout.map { " Taken: \($0)." } ?? ""
+        let taken = layout.map { " Assumed: \($0)." } ?? ""
         let (zones, racks) = (names.places("zone"), names.places("rack"))
         var files: [ScenarioFile] = []
         if racks.count > 1 { files.append(loss("rack", of: racks, taken)) }
@@ -27,7 +27,7 @@ extension BuiltInScenarios {
             parameters: [
                 "\(kind): {type: \(kind), default: \(StarterEnvironment.quoted(riskiest(of: places).name)), "
                     + "description: \(isHalf ? "which one loses half of its machines" : "the \(kind)")}",
-                "for: {type: duration, default: forever, description: how long it is away}",
+                "for: {type: duration, default: forever, description: how long it is down}",
             ], steps: ["crash: {\(kind): $\(kind), \(isHalf ? "share: 50%, " : "")for: $for}"])
     }
 
@@ -58,7 +58,7 @@ extension BuiltInScenarios {
         }
         return file(
             "rolling-restart",
-            "All servers are restarted in turn, replicas first. How long are slots without a master on the way?",
+            "All servers are restarted in turn, replicas first. How long are slots without a master meanwhile?",
             parameters: parameters, steps: ["rollingRestart: {\(step)}"])
     }
 }

@@ -17,19 +17,19 @@ extension BuiltInScenarios {
                     steps: ["terminate: {target: all, restartAfter: $restart}"]),
             file(
                 "lose-power", "All machines lose power at once. \(ending)",
-                parameters: ["for: {type: duration, default: 5min, description: how long there is none}"],
+                parameters: ["for: {type: duration, default: 5min, description: how long the power is off}"],
                 steps: ["crash: {node: all, for: $for}"]),
         ]
         files.append(
             file(
                 "full-disk", "A master's volume is full: it refuses writes, and stays master. For how long?",
-                parameters: ["for: {type: duration, default: 5min, description: until somebody makes room}"],
+                parameters: ["for: {type: duration, default: 5min, description: until space is freed}"],
                 steps: ["fillDisk: {role: master, for: $for}"]))
         if names.isKubernetes {
             files.append(
                 file(
                     "lose-pod",
-                    "A master's pod never gets up again (CrashLoopBackOff). Who takes over, and what is left?",
+                    "A master's pod never starts again (CrashLoopBackOff). Who takes over, and what is left?",
                     steps: ["outOfMemory: {role: master, when: loaded}"]))
         }
         return files

@@ -55,7 +55,7 @@ struct BuiltInScenarios {
                 steps: ["delete: {role: master}"]),
             file(
                 "rolling-restart",
-                "kubectl rollout restart replaces all pods. How long are slots without a master on the way?",
+                "kubectl rollout restart replaces all pods. How long are slots without a master meanwhile?",
                 steps: ["rollout: restart"]),
         ]
             + machineFile(
@@ -72,7 +72,7 @@ struct BuiltInScenarios {
                 steps: ["kill: {role: master}"]),
             file(
                 "freeze-master", "A master stops for a while without closing its connections. Is its replica promoted?",
-                parameters: ["for: {type: duration, default: 30s, description: how long it does nothing}"],
+                parameters: ["for: {type: duration, default: 30s, description: how long it is frozen}"],
                 steps: ["freeze: {role: master, for: $for}"]),
         ]
         files.append(outOfMemory)
@@ -108,13 +108,13 @@ struct BuiltInScenarios {
     private var outOfMemory: ScenarioFile {
         let when =
             "when: {type: choice, choices: [now, loaded], default: now, description: 'killed once, or again whenever "
-            + "its data are loaded'}"
+            + "its data is loaded'}"
         let restart = "restart: {type: duration, default: 1s, description: when systemd starts it again}"
         return file(
             "out-of-memory",
             names.isKubernetes
                 ? "A master needs more memory than its container may have. Is its replica promoted?"
-                : "The kernel kills a master for want of memory. Is its replica promoted?",
+                : "A master is OOM-killed by the kernel. Is its replica promoted?",
             parameters: names.isKubernetes ? [when] : [when, restart],
             steps: ["outOfMemory: {role: master, when: $when\(names.isKubernetes ? "" : ", restartAfter: $restart")}"])
     }
@@ -125,7 +125,8 @@ struct BuiltInScenarios {
         let then = names.isKubernetes ? Self.force : nil
         return machineFile(
             "lose-\(noun)", "A \(noun) loses power. Which slots survive, and what comes back?", "crash", then: then)
-            + machineFile("cut-\(noun)", "A \(noun) is cut off from all clients. What goes on?", "cut", then: then)
+            + machineFile(
+                "cut-\(noun)", "A \(noun) is cut off from all clients. What keeps working?", "cut", then: then)
     }
 
     /// What an operator does some time after the fault, where a parameter says when.
@@ -168,7 +169,7 @@ struct BuiltInScenarios {
     ) -> [ScenarioFile] {
         guard let machine else { return [] }
         var parameters = ["node: {type: node, default: \(StarterEnvironment.quoted(machine)), description: which one}"]
-        if lasts { parameters.append("for: {type: duration, default: forever, description: how long it is away}") }
+        if lasts { parameters.append("for: {type: duration, default: forever, description: how long it is down}") }
         if let intervention {
             parameters.append(
                 "\(intervention.name): {type: duration, default: never, description: '\(intervention.description)'}")

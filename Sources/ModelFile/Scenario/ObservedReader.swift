@@ -32,7 +32,7 @@ struct ObservedReader {
 
     private func fact(_ node: YAMLNode) -> ObservedFact? {
         guard let fields = Fields(node, "an observation", log) else { return nil }
-        let subject = fields.require("quantity", "a value is one of something", instead: "add quantity: outage.anySlot")
+        let subject = fields.require("quantity", "it says what was measured", instead: "add quantity: outage.anySlot")
             .flatMap(subject)
         let seen = fields.require("seen", "it is what is compared", instead: "add seen: with the value, yes or no")
         let range = fields.take("range")
@@ -124,7 +124,7 @@ struct ObservedReader {
             guard trials == nil, count > 0, times <= count, count <= Self.trialLimit else {
                 log.error(
                     at: trials?.place ?? seen.place, "\((trials ?? seen).spoken) beside \(seen.spoken)",
-                    "so many of so many trials, at most all of them, say it once",
+                    "give the number of trials once, and no more occurrences than trials",
                     instead: "write seen: 2 of 9, without trials")
                 return nil
             }

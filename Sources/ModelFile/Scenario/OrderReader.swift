@@ -117,7 +117,7 @@ struct OrderReader {
     private func areApart(_ target: Target, _ other: Target, _ node: YAMLNode) -> Bool {
         guard let shared = extent.overlap(target, other) else { return true }
         log.error(
-            at: node.place, "\(shared) on both sides", "a server has no business with itself",
+            at: node.place, "\(shared) on both sides", "a server can't be both",
             instead: "name another one")
         return false
     }

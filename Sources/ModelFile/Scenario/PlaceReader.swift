@@ -21,7 +21,7 @@ struct PlaceReader {
         let places = names.places(label.text ?? "")
         if places.isEmpty, names.isKubernetes {
             log.error(
-                at: label.place, "no node has the label \(label.spoken)", "nobody would be hit",
+                at: label.place, "no node has the label \(label.spoken)", "the step would affect no server",
                 instead: Suggestion.sentence(for: label.text ?? "", among: names.labels, noun: "label"))
             return nil
         }
@@ -75,7 +75,7 @@ struct PlaceReader {
         guard !known.isEmpty else {
             log.error(
                 at: node.place, "no \(kind) \(shown)",
-                names.isKubernetes ? "no node has a label \(label)" : "nobody says in which \(kind) a host stands",
+                names.isKubernetes ? "no node has a label \(label)" : "the files don't say which \(kind) a host is in",
                 instead: names.isKubernetes
                     ? "add it to the Nodes in kubernetes/, or write a step for each node" : HostPlaces.advice(kind))
             return nil

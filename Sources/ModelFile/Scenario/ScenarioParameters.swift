@@ -80,7 +80,7 @@ struct ScenarioParameters {
         let texts = node?.elements?.compactMap(\.text) ?? []
         if texts.isEmpty {
             log.error(
-                at: entry.keyPlace, "the choice \(entry.key) without choices", "any value would do",
+                at: entry.keyPlace, "the choice \(entry.key) without choices", "any value would be accepted",
                 instead: "add choices: [one, all]")
         }
         return texts

@@ -131,7 +131,7 @@ struct StepReader {
         let after = restartAfter(fields)
         if need == .now, let lasting {
             log.error(
-                at: lasting.place, "for with a server that runs out of memory once", "it is killed, and that is all",
+                at: lasting.place, "for, but the server is OOM-killed only once", "it is killed, and that is all",
                 instead: "add when: loaded, or copying, to have it killed again, or leave it out")
         }
         return targets.read(fields).map { .outOfMemory($0, need, duration: duration, restartAfter: after) }
@@ -147,7 +147,7 @@ struct StepReader {
         let cordoned = targets.earlier.drained + names.cordoned
         guard let free = target.machines.first(where: { !cordoned.contains($0) }) else { return .uncordon(target) }
         log.error(
-            at: place, "uncordon of \(free), which nobody has cordoned", "it takes pods all the time",
+            at: place, "uncordon of \(free), which is not cordoned", "it already accepts pods",
             instead: "write a step before it: drain: {node: \(free)}")
         return nil
     }
@@ -189,7 +189,7 @@ struct StepReader {
         let handsOver = failover.flatMap { Scalars.boolean($0, "failover", log) } ?? false
         if handsOver, !model.shape.isReplicated, let failover {
             log.error(
-                at: failover.place, "failover where nobody has a replica", "nobody could take the slots over",
+                at: failover.place, "failover in a cluster without replicas", "no replica could take over the slots",
                 instead: "write failover: false, or set cluster.replicas-per-master")
         }
         guard let atOnce, let downtime else { return nil }
@@ -267,7 +267,7 @@ struct StepReader {
             let duration = Scalars.duration(node, "for", log)
         else { return nil }
         if duration == 0 {
-            log.error(at: node.place, "for 0s", "a fault that lasts no time is none", instead: "write 1s, or forever")
+            log.error(at: node.place, "for 0s", "a fault must last longer than 0s", instead: "write 1s, or forever")
         }
         return duration
     }
@@ -291,7 +291,7 @@ struct StepReader {
                 guard let shared = extent.overlap(group, other), position < elements.count else { continue }
                 log.error(
                     at: elements[position].place, "\(shared) in two groups", "nothing can be cut off from itself",
-                    instead: "name everybody in one group only")
+                    instead: "name each member in one group only")
                 return nil
             }
         }
@@ -309,7 +309,7 @@ struct StepReader {
         }
         guard isOfMasters else { return .failover(target, mode) }
         log.error(
-            at: place, "failover of a master", "CLUSTER FAILOVER is sent to the replica that shall take over",
+            at: place, "failover of a master", "CLUSTER FAILOVER is sent to the replica that should take over",
             instead: !model.shape.isReplicated
                 ? "give the masters replicas: cluster.replicasPerMaster"
                 : "write replicasOf: {role: master}, or role: replica")

@@ -24,7 +24,8 @@ struct TargetReader {
         let present = fields.keys.filter { Self.keys.contains($0) }
         guard let entry = fields.firstKey(among: Self.keys) else {
             log.error(
-                at: fields.node.place, "\(fields.noun) without a target", "it must hit somebody", instead: Self.example)
+                at: fields.node.place, "\(fields.noun) without a target", "it needs at least one target",
+                instead: Self.example)
             return nil
         }
         guard present.count == 1 else {
@@ -79,7 +80,8 @@ struct TargetReader {
         if let elements = node.elements {
             let targets = elements.compactMap { alone($0) }
             if targets.isEmpty {
-                log.error(at: node.place, "an empty list of targets", "it must hit somebody", instead: Self.example)
+                log.error(
+                    at: node.place, "an empty list of targets", "it needs at least one target", instead: Self.example)
                 return nil
             }
             return targets.count == elements.count ? .union(targets) : nil
@@ -151,14 +153,14 @@ struct TargetReader {
     private func replicasOf(_ node: YAMLNode) -> Target? {
         guard shape.isReplicated else {
             log.error(
-                at: node.place, "replicasOf where nobody has a replica", "the step would hit nobody",
+                at: node.place, "replicasOf in a cluster without replicas", "the step would hit no server",
                 instead: "set cluster.replicas-per-master, or hit a master")
             return nil
         }
         guard let target = alone(node) else { return nil }
         guard !isOfReplicas(target, isFirst: earlier.isEmpty) else {
             log.error(
-                at: node.place, "replicasOf a replica", "it has none itself, and the step would hit nobody",
+                at: node.place, "replicasOf a replica", "it has none itself, and the step would hit no server",
                 instead: "name a master")
             return nil
         }
@@ -187,7 +189,7 @@ struct TargetReader {
     private func successorOf(_ node: YAMLNode) -> Target? {
         guard shape.isReplicated else {
             log.error(
-                at: node.place, "successorOf where nobody has a replica", "nobody could take the slots over",
+                at: node.place, "successorOf in a cluster without replicas", "no replica could take over the slots",
                 instead: "set cluster.replicas-per-master, or write sameAs")
             return nil
         }
@@ -199,8 +201,8 @@ struct TargetReader {
         if case .replicasOf = victims { isOfReplicas = true }
         guard victims == nil || isOfReplicas else { return .successorOf(step: step) }
         log.error(
-            at: node.place, "successorOf a step that hits \(victims == nil ? "nobody" : "replicas")",
-            "only masters have slots that somebody takes over", instead: "name a step that hits a master")
+            at: node.place, "successorOf a step that hits \(victims == nil ? "no server" : "replicas")",
+            "only masters have slots to take over", instead: "name a step that hits a master")
         return nil
     }
 

@@ -65,7 +65,7 @@ struct ImpliedClasses {
             Finding(
                 .problem, "storageclass/\(name)",
                 "claims ask for it, and it is not among the StorageClasses of the manifests: without it their pods "
-                    + "stay Pending; here it is taken to exist",
+                    + "stay Pending; here it is assumed to exist",
                 advice: Suggestion.nearest(to: name, among: known).map { "did you mean \($0)?" }
                     ?? "add it, or name one of \(known.prefix(5).joined(separator: ", "))")
         }
@@ -106,7 +106,7 @@ struct ImpliedClasses {
         switch made.reach {
         case .everywhere:
             if isShown { return nil }
-            return line(claim, "\(name) is not among the manifests: every node is taken to reach its volumes")
+            return line(claim, "\(name) is not among the manifests: every node is assumed to reach its volumes")
         case .node: place = "on the worker"
         case .zone:
             let isKnown = objects.nodes.contains { made.reach.affinity(to: $0) != nil }
@@ -115,9 +115,9 @@ struct ImpliedClasses {
         let kept = "its volumes keep a pod \(place) where it is first placed"
         guard isShown else {
             return line(
-                claim, "\(name) is not among the manifests, and is taken for one of \(made.provisioner): \(kept)")
+                claim, "\(name) is not among the manifests, and is assumed to use \(made.provisioner): \(kept)")
         }
-        return line(claim, "\(name) is one of \(made.provisioner): \(kept)")
+        return line(claim, "\(name) uses \(made.provisioner): \(kept)")
     }
 
     private func line(_ claim: PersistentVolumeClaim, _ text: String) -> CheckReport.Line {

@@ -121,7 +121,7 @@ struct ImpliedNodes {
                 Diagnostic(
                     at: place, "no Node object says which workers there are",
                     "\(invented) \(kind) assumed, \(room)\(turns)",
-                    instead: "run \(command); where you may not, the pods of a running cluster tell their workers")
+                    instead: "run \(command); if you lack permission, the pods of a running cluster name their workers")
             ])
         }
         let unknown =
@@ -132,7 +132,7 @@ struct ImpliedNodes {
                 "no Node object is among the manifests: the workers are those that pods and volumes name "
                     + "(\(names)), "
                     + "\(room)\(turns); their \(unknown) are unknown",
-                advice: "run \(command) if you may")
+                advice: "run \(command) if you have permission")
         ])
     }
 

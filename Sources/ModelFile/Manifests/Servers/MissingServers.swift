@@ -31,7 +31,7 @@ struct MissingServers {
         if let pod = ServerWorkloads(manifests: choice.manifests).barePods.first {
             log.error(
                 at: pod.node.place, "pod \(pod.name) runs Redis, and nothing owns it",
-                "nobody makes another when it goes, so that each loss is for ever",
+                "nothing recreates it, so each loss is permanent",
                 instead: "write a StatefulSet with volumeClaimTemplates for such pods")
             return true
         }

@@ -49,7 +49,7 @@ struct PodsThatAreDown {
                 .problem, "pod/\(reason.pods.joined(separator: ", "))",
                 "\(reason.pods.count == 1 ? "it does" : "they do") not run (\(reason.why)): every forecast begins "
                     + "without \(reason.pods.count == 1 ? "it" : "them")",
-                advice: "mend that first (kubectl describe pod \(reason.pods[0])), and list the pods again",
+                advice: "fix that first (kubectl describe pod \(reason.pods[0])), and list the pods again",
                 isFundamental: true)
         }
     }

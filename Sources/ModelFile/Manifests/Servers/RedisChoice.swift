@@ -31,7 +31,7 @@ struct RedisChoice {
         }
         let names = (best > 0 ? candidates : sets).map(spoken).joined(separator: ", ")
         log.error(
-            at: .start(of: directory.manifestRoot), "which \([sets[0]].kind) runs Redis can't be told",
+            at: .start(of: directory.manifestRoot), "it is unclear which \([sets[0]].kind) runs Redis",
             "it could be any of \(names)",
             instead: "add --set environment.redis.statefulSet=NAME, or write redis: {statefulSet: NAME} under spec in "
                 + "environment.yaml; [NAME, NAME] for those that are one cluster")

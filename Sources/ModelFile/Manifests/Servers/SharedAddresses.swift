@@ -19,8 +19,7 @@ extension KubernetesDeployment {
             let sets = one.sets.map { roster.sets[$0] }
             return Finding(
                 .problem, sets.reference,
-                "they announce one address, \(PrintableText.line(of: one.address.replacing(" port 0", with: ""))): the "
-                    + "others look for each of them there, and find one at most",
+                "they announce one address, \(PrintableText.line(of: one.address.replacing(" port 0", with: ""))): the other servers can reach at most one of them there",
                 advice: "give each an address or a port of its own: cluster-announce-ip, cluster-announce-port",
                 causing: .oneAddress)
         }

@@ -27,7 +27,7 @@ struct SharedDirectories {
             return Finding(
                 isCertain ? .problem : .warning, sets.reference,
                 "its pods keep nodes.conf in one directory of their worker (hostPath): of two on a worker the second "
-                    + "exits, for the first has locked it",
+                    + "exits, because the first has locked it",
                 advice: "keep them apart by required podAntiAffinity, or give each a claim of its own",
                 causing: isCertain ? .oneDirectory : nil)
         }

@@ -15,6 +15,7 @@ enum UpdateGate {
         deployment.changeRoster { roster in roster.changeSets { if isConcerned($0) { $0.maxUnavailable = 1 } } }
         let patch = release.patch.map { ".\($0)" } ?? ""
         notes.assume(
-            "maxUnavailable", "\(release)\(patch) updates one pod after another, unless the gate \(gate) is open")
+            "maxUnavailable",
+            "\(release)\(patch) updates one pod after another, unless the feature gate \(gate) is enabled")
     }
 }

@@ -190,7 +190,7 @@ struct ShapeReader {
             if count == 6, shape.masters == 3, creation == nil { return }
         }
         notes.warn(
-            at: place, "\(count) pods are taken for \(shape.spoken)",
+            at: place, "\(count) pods are assumed to be \(shape.spoken)",
             "nothing in the files says it",
             instead: "write cluster: {masters: \(shape.masters), replicasPerMaster: \(shape.replicasPerMaster)} "
                 + "under spec in environment.yaml, or other numbers there")
@@ -229,7 +229,7 @@ struct ShapeReader {
         if !strangers.isEmpty {
             notes.warn(
                 at: creation.place, "nothing adds \(strangers.joined(separator: ", ")) to the cluster",
-                "they are taken for replicas of the masters that have the fewest",
+                "they are assumed to be replicas of the masters that have the fewest",
                 instead:
                     "write masters and follows under spec.cluster in environment.yaml, as CLUSTER NODES has them")
         }
