@@ -22,7 +22,7 @@ struct FindingTests {
             "one of the 2 workers always holds at least 2 of the 3 masters",
             "a master can share a worker with its only replica (such as redis-app-0 and redis-app-3): with "
                 + "probability 75.0 %",
-            "preferred anti-affinity over kubernetes.io/hostname can't hold: 6 pods, 2 places",
+            "preferred anti-affinity over kubernetes.io/hostname can't be satisfied: 6 pods, 2 places",
             "the only server for all volumes is node master, the control plane's machine", "appendonly on NFS",
             "no PodDisruptionBudget", "MOVED then sends it to pod addresses", "save points are on",
             "no readiness probe",
@@ -43,7 +43,7 @@ struct FindingTests {
         let pins = nodes.enumerated().map { "      redis-app-\($0.offset): \($0.element)\n" }.joined()
         try model.replace(
             "    version: \"1.17\"\n", by: "    version: \"1.17\"\n    placement:\n\(pins)", in: "environment.yaml")
-        let present = try findings(model).filter { $0.sentence.hasPrefix("as placed") }.map {
+        let present = try findings(model).filter { $0.sentence.hasPrefix("it holds") }.map {
             "\($0.object) \($0.sentence)"
         }
         #expect(
@@ -222,7 +222,7 @@ struct FindingTests {
     @Test(arguments: [
         ("min-replicas-to-write=2", "every write is refused"),
         ("min-replicas-to-write=1", "leaves no replica to spare"),
-        ("cluster-replica-no-failover=yes", "no replica ever stands"), ("appendonly=no", "nothing is persisted"),
+        ("cluster-replica-no-failover=yes", "no replica ever starts"), ("appendonly=no", "nothing is persisted"),
         ("cluster.replicas-per-master=0", "no master has a replica"), ("cluster.masters=2", "no majority to promote"),
         ("hz=5", "every 200 ms instead of 100"),
     ])
@@ -246,10 +246,10 @@ struct FindingTests {
             "          resources:\n            requests:",
             by: "          livenessProbe: {exec: {command: [redis-cli, ping]}, periodSeconds: 3}\n"
                 + "          resources:\n            requests:", in: "kubernetes/redis.yaml")
-        #expect(has(try findings(model), "its liveness probe waits for an answer for as long as there is none"))
+        #expect(has(try findings(model), "its liveness probe waits forever for an answer"))
         let current = try findings(model, ["kubernetes=current"])
-        #expect(has(current, "of a server that does not answer for 7s the kubelet stops the container"))
-        #expect(has(current, "NFS may let its servers wait for 105s, as long as it waits for a lost client"))
+        #expect(has(current, "if a server does not answer for 7s, the kubelet restarts its container"))
+        #expect(has(current, "NFS may block its servers for 105s while it waits for a lost client"))
     }
 
     /// Nodes written by hand often have no labels; each kubelet gives its node this one.

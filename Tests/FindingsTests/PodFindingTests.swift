@@ -41,8 +41,8 @@ struct PodFindingTests {
         let words = "node own, which is tainted, counts as an empty domain of kubernetes.io/hostname: maxSkew 1"
         #expect(try told(model(""), words)?.object == "statefulset/redis")
         #expect(try told(model(", nodeTaintsPolicy: Honor"), words) == nil)
-        #expect(try told(model(""), "topologySpreadConstraints are not followed") == nil)
-        #expect(try told(model(""), "topologySpreadConstraints are not followed", "kubernetes=1.17") != nil)
+        #expect(try told(model(""), "topologySpreadConstraints are ignored") == nil)
+        #expect(try told(model(""), "topologySpreadConstraints are ignored", "kubernetes=1.17") != nil)
     }
 
     @Test func aClaimThatAnotherPodHasToo() throws {
@@ -66,8 +66,8 @@ struct PodFindingTests {
             container: "command: [redis-server, --cluster-enabled, 'yes', --dir, /tmp, --cluster-config-file, "
                 + "/data/nodes.conf], \(Self.mount)")
         let findings = try model.read().findings
-        #expect(findings.first?.sentence.hasPrefix("nodes.conf is on a volume that stays, and the AOF and") == true)
-        #expect(try told(SmallManifests.model(container: Self.server), "on a volume that stays") == nil)
+        #expect(findings.first?.sentence.hasPrefix("nodes.conf is on a persistent volume, but the AOF and") == true)
+        #expect(try told(SmallManifests.model(container: Self.server), "on a persistent volume") == nil)
     }
 
     /// A minute of loading under a probe that wants PONG; a startup probe may bear with it.
@@ -78,7 +78,7 @@ struct PodFindingTests {
         #expect(try told(plain, words)?.severity == .note)
         #expect(try told(plain, words, "environment.process.loading=1s") == nil)
         let finding = try told(plain, words, "environment.process.loading=60s")
-        #expect(finding?.severity == .problem && finding?.sentence.hasSuffix("starts again never comes up") == true)
+        #expect(finding?.severity == .problem && finding?.sentence.hasSuffix("restarted server never comes up") == true)
         #expect(finding?.advice == "add a startupProbe with the same check, with failureThreshold: 8")
         let patient = try SmallManifests.model(
             container: "\(Self.server), livenessProbe: {\(pong)}, startupProbe: {\(pong), failureThreshold: 30}")
@@ -98,7 +98,7 @@ struct PodFindingTests {
         func model(_ limit: String) throws -> ScratchModel {
             try SmallManifests.model(container: Self.server + ", resources: {limits: {cpu: \(limit)}}")
         }
-        #expect(try told(model("400m"), "stands still for 60 ms of each 100 ms, and takes 2.5 times as long") != nil)
+        #expect(try told(model("400m"), "is throttled for 60 ms of each 100 ms, and takes 2.5 times as long") != nil)
         #expect(try told(model("'1'"), "limits.cpu") == nil)
     }
 }

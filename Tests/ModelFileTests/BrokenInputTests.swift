@@ -106,7 +106,7 @@ struct BrokenInputTests {
     }
 
     @Test func undefinedAlias() throws {
-        #expect(try firstError("a: *b\n").hasPrefix("environment.yaml:1:4: not YAML: an alias stands for a value"))
+        #expect(try firstError("a: *b\n").hasPrefix("environment.yaml:1:4: not YAML: an alias refers to an anchor"))
     }
 
     @Test func manyDocuments() throws {

@@ -37,7 +37,7 @@ struct ClaimedVolumeTests {
         let loaded = try model.read()
         #expect(
             said(loaded)
-                == "StorageClass fast is not among the manifests, and is taken for one of ebs.csi.aws.com: its "
+                == "StorageClass fast is not among the manifests, and is assumed to use ebs.csi.aws.com: its "
                 + "volumes keep a pod in the zone where it is first placed")
         let tied = loaded.findings.first { $0.sentence.hasPrefix("volumes tie pods") }
         #expect(tied?.sentence.hasPrefix("volumes tie pods to one worker (w1)") == true)

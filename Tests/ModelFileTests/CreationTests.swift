@@ -77,7 +77,7 @@ struct CreationTests {
     func once(script: String) throws {
         let loaded = try load(job(script))
         #expect(try pairs(loaded) == Self.inOrder)
-        #expect(!loaded.warnings.contains { $0.description.contains("taken for") })
+        #expect(!loaded.warnings.contains { $0.description.contains("are assumed to be") })
         #expect(loaded.assumed.contains { $0.text.hasSuffix("as --cluster-replicas says") && $0.place != nil })
     }
 
@@ -175,7 +175,9 @@ struct CreationTests {
 
     @Test func othersServers() throws {
         let loaded = try load(job("\(Self.create) other-{0..8}.other:6379 --cluster-replicas 2"))
-        #expect(loaded.model.shape.masters == 3 && loaded.warnings.contains { $0.description.contains("taken for") })
+        #expect(
+            loaded.model.shape.masters == 3 && loaded.warnings.contains { $0.description.contains("are assumed to be") }
+        )
     }
 
     @Test func podsThatNobodyAdds() throws {

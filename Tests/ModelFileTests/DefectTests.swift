@@ -108,7 +108,7 @@ struct DefectTests {
         #expect(try defect(model("cluster-announce-ip ${POD_IP}", written)) == nil)
         #expect(try defect(model("cluster-announce-ip ${POD_IP}", replaced)) == nil)
         #expect(
-            try model("dir /data/${POD_NAME}", direct).errors().first?.contains("fills in no variables") == true)
+            try model("dir /data/${POD_NAME}", direct).errors().first?.contains("does not expand variables") == true)
     }
 
     /// A ConfigMap's files can be read and not run, unless somebody says so.

@@ -77,7 +77,7 @@ struct DeploymentChoiceTests {
               nfs: {server: 192.168.56.102, path: /films}
             """, to: "kubernetes/a-films.yaml")
         #expect(try deployment(model).nfsServerNode == "master")
-        #expect(try model.read().findings.contains { $0.sentence.hasPrefix("the one server of all") })
+        #expect(try model.read().findings.contains { $0.sentence.hasPrefix("the only server for all") })
     }
 
     /// What trials found is said as what they found.

@@ -134,7 +134,7 @@ struct EngineTests {
         #expect(newer.warnings[0].hasSuffix("\(newest.rawValue), the nearest to the image's 19.2"))
         let untold = try said("valkey/valkey")
         #expect(untold.engine == Engine.newest(of: .valkey) && untold.assumed == [] && untold.findings == [])
-        #expect(untold.warnings.count == 1 && untold.warnings[0].hasPrefix("it tells no version"))
+        #expect(untold.warnings.count == 1 && untold.warnings[0].hasPrefix("it names no version"))
         let latest = try said("redis:latest")
         #expect(latest.engine == newest && latest.warnings.count == 1)
         let stack = try said("redis/redis-stack-server")

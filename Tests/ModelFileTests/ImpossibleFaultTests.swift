@@ -36,7 +36,7 @@ struct ImpossibleFaultTests {
         ("kill: {role: replica}", "kill: {successorOf: first}", "successorOf a step that hits replicas"),
         ("kill: {process: 4}", "kill: {successorOf: first}", "successorOf a step that hits replicas"),
         ("kill: {replicasOf: {process: 0}}", "kill: {successorOf: first}", "successorOf a step that hits replicas"),
-        ("partition: [node/a, node/b]", "kill: {successorOf: first}", "successorOf a step that hits nobody"),
+        ("partition: [node/a, node/b]", "kill: {successorOf: first}", "successorOf a step that hits no server"),
         ("kill: {role: master}", "failover: {successorOf: first}", "failover of a master"),
         ("kill: {role: master}", "kill: {successorOf: first}", nil),
         ("kill: {process: 0}", "freeze: {replicasOf: {successorOf: first}, for: 5s}", nil),

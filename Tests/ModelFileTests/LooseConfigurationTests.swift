@@ -13,14 +13,14 @@ struct LooseConfigurationTests {
             container: "command: [redis-server, /conf/redis.conf], volumeMounts: [{name: c, mountPath: /conf}]",
             pod: "volumes: [{name: c, configMap: {name: \(container)}}]", objects: objects)
         try model.write(Self.loose, to: "redis.conf")
-        return try model.read(overrides).warnings.map(\.what).filter { $0.contains("left aside") }
+        return try model.read(overrides).warnings.map(\.what).filter { $0.contains("is ignored") }
     }
 
     @Test func anotherOneCounts() throws {
         let map =
             "kind: ConfigMap\nmetadata: {name: own}\n"
             + "data: {redis.conf: \"cluster-enabled yes\\ncluster-node-timeout 5000\\n\"}\n"
-        #expect(try warnings("own", objects: [map]) == ["cluster-node-timeout 2000 is left aside"])
+        #expect(try warnings("own", objects: [map]) == ["cluster-node-timeout 2000 is ignored"])
     }
 
     /// Nothing is said of the file that counts, whatever one command changes.

@@ -120,7 +120,7 @@ struct ManifestTests {
         try model.write(text.replacingOccurrences(of: "redis-app", with: "redis-too"), to: "kubernetes/second.yaml")
         #expect(
             try model.errors() == [
-                "kubernetes:1:1: which StatefulSet runs Redis can't be told: it could be any of redis-app, "
+                "kubernetes:1:1: it is unclear which StatefulSet runs Redis: it could be any of redis-app, "
                     + "redis-too; add --set environment.redis.statefulSet=NAME, or write "
                     + "redis: {statefulSet: NAME} under spec in environment.yaml; [NAME, NAME] for those that are "
                     + "one cluster"
@@ -169,6 +169,6 @@ struct ManifestTests {
             in: "kubernetes/redis.yaml")
         let loaded = try model.read()
         #expect(loaded.model.conf.nodeTimeout == 6000 && loaded.model.conf.appendOnly)
-        #expect(loaded.findings.contains { $0.sentence.hasPrefix("a shell is the first process") })
+        #expect(loaded.findings.contains { $0.sentence.hasPrefix("a shell stays the container's first process") })
     }
 }

@@ -67,7 +67,7 @@ struct NamedCountsTests {
         #expect(plain.warnings.contains { $0.what == "a second environment, which is ignored" })
         let named = try ModelReader.read([model.path, "\(model.path)/staging.yaml"])
         #expect(named.model.environment.network.betweenHosts.mean == 9_000_000)
-        #expect(!named.warnings.contains { $0.what.contains("left aside") })
+        #expect(!named.warnings.contains { $0.what.contains("is ignored") })
         let both = ["environment", "staging"].map { "\(model.path)/\($0).yaml" }
         #expect(first(["\(model.path)/kubernetes/all.yaml"] + both) == "a second environment")
     }

@@ -51,7 +51,7 @@ struct OrderReaderTests {
         ("forget: {process: 4, by: process/4}", "forget by itself: no server can forget itself"),
         ("reset: {process: 0}", "reset of a master: it refuses as long as it has keys"),
         ("meet: {process: 4, with: process/4}", "process 4 on both sides"),
-        ("outOfMemory: {process: 0, for: 5min}", "for, but the server is OOM-killed only once"),
+        ("outOfMemory: {process: 0, for: 5min}", "a duration (for) on a single OOM kill"),
         ("moveSlots: {from: process/0}", "no \"to\" in moveSlots"),
         ("moveSlots: {from: process/3, to: process/0}", "\"process/3\", which is a replica: only masters have slots"),
         ("moveSlots: {from: process/0, to: process/1, slots: 0}", "a whole number from 1 to 16384 is needed"),

@@ -31,7 +31,7 @@ struct PackagedServerTests {
                 "the manifests don't show what /opt/run.sh does; its configuration is assumed to be redis.conf "
                     + "of ConfigMap conf, which the pods mount"
             ])
-        #expect(!loaded.findings.contains { $0.sentence.hasPrefix("a shell is the first process") })
+        #expect(!loaded.findings.contains { $0.sentence.hasPrefix("a shell stays the container's first process") })
     }
 
     /// Nothing among the manifests looks like a redis.conf: that is no reason to refuse them.
@@ -39,7 +39,7 @@ struct PackagedServerTests {
         let script = SmallManifests.configMap("scripts", ("run.sh", "set -e\nport=1\n/opt/x"), ("ca.crt", "-----BEGIN"))
         let model = try SmallManifests.model(container: "command: [/bin/bash, -c, /opt/run.sh]", objects: [script])
         #expect(try model.read().model.conf.clusterEnabled)
-        #expect(try notes(model).first?.contains("taken to be the defaults of redis-server 7.2") == true)
+        #expect(try notes(model).first?.contains("assumed to be the defaults of redis-server 7.2") == true)
         // One that no pod mounts is better than none.
         let other = try SmallManifests.model(
             container: "command: [/bin/bash, -c, /opt/run.sh]", objects: [script, Self.conf])

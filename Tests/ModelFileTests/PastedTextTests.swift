@@ -136,7 +136,7 @@ struct PastedTextTests {
     func info(text: String, engine: Engine) throws {
         let loaded = try read([Self.six.joined(separator: "\n"), "# Server\n\(text)\n# Persistence\naof_enabled:1\n"])
         #expect(loaded.model.engine == engine && loaded.model.conf.appendOnly)
-        #expect(loaded.warnings.contains { $0.what.hasPrefix("cluster-node-timeout is taken") })
+        #expect(loaded.warnings.contains { $0.what.hasPrefix("cluster-node-timeout is assumed") })
     }
 
     /// What `jq .items` leaves of a listing.

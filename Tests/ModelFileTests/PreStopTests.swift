@@ -234,7 +234,7 @@ struct PreStopTests {
         let loaded = try model.read()
         guard case .kubernetes(let deployment) = loaded.model.deployment else { return }
         #expect(deployment.stops[0].signalReachesServer == reaches)
-        let isSaid = loaded.findings.contains { $0.sentence.hasPrefix("a shell is the first process") }
+        let isSaid = loaded.findings.contains { $0.sentence.hasPrefix("a shell stays the container's first process") }
         #expect(isSaid != reaches)
     }
 }

@@ -93,7 +93,7 @@ struct RefusedInputTests {
             "    version: \"1.17\"\n", by: "    version: \"1.17\"\n    placement:\n\(pins)", in: "environment.yaml")
         #expect(
             try model.errors().map { $0.prefix { $0 != ";" } } == [
-                "environment.yaml:19:20: redis-app-6 is no pod of StatefulSet redis-app: only its pods are placed"
+                "environment.yaml:19:20: redis-app-6 is not a pod of StatefulSet redis-app: only its pods are placed"
             ])
         // `--set` asks for a size that the list was not written for.
         let larger = try model.read(["cluster.masters=4"])

@@ -149,8 +149,7 @@ struct SavedFileTests {
         #expect(
             try model.errors().map { $0.prefix { $0 != ";" } } == [
                 "kubernetes/all.yaml:33:2: tabs mixed with spaces: how deep the line is indented, and so what it "
-                    + "belongs "
-                    + "to, differs from editor to editor"
+                    + "belongs to, differs from editor to editor"
             ])
     }
 
@@ -237,7 +236,7 @@ struct SavedFileTests {
         let loaded = try model.read()
         #expect(loaded.model.conf.nodeTimeout == 7000 && loaded.model.conf.directory == "/data")
         let remarks = loaded.warnings.map(model.relative).filter { $0.contains("looks like") }
-        let why = "it is read as what it looks like, but redis-server and shells take it for a letter"
+        let why = "it is read as what it looks like, but redis-server and shells treat it as a letter"
         #expect(remarks.count == 2)
         #expect(
             remarks.first?.hasPrefix(
@@ -350,7 +349,7 @@ struct SavedFileTests {
         #expect(
             warnings.contains {
                 $0.hasPrefix("kubernetes/all.yaml:35:7: an unknown field StatefulSet.spec.template.spec.")
-                    && $0.contains("minds the letter case")
+                    && $0.contains("are case-sensitive")
                     && $0.contains("did you mean \"terminationGracePeriodSeconds\"")
             }, "\(warnings)")
     }

@@ -98,7 +98,7 @@ struct ServerOptionTests {
     /// The server takes the file for a second value of the option.
     @Test func filesBehindOptions() throws {
         let errors = try model("redis-server, --port, '7000', /conf/redis.conf").errors()
-        #expect(errors.count == 1 && errors[0].contains("the file /conf/redis.conf behind options"), "\(errors)")
+        #expect(errors.count == 1 && errors[0].contains("the file /conf/redis.conf after options"), "\(errors)")
         #expect(errors[0].contains("write redis-server /conf/redis.conf before the options"))
     }
 

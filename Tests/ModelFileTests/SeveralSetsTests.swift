@@ -163,7 +163,7 @@ struct SeveralSetsTests {
         let model = try ScratchModel(copyOf: "three-shards")
         try model.replace(
             old, by: new, in: old.hasPrefix("replicas") ? "kubernetes/redis.yaml" : "kubernetes/nodes.yaml")
-        #expect(try model.errors().first?.contains("which StatefulSet runs Redis can't be told") == true)
+        #expect(try model.errors().first?.contains("it is unclear which StatefulSet runs Redis") == true)
     }
 
     @Test("Labels and owners tie sets together, or keep them apart")

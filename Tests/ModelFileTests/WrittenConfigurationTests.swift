@@ -73,7 +73,9 @@ struct WrittenConfigurationTests {
     @Test func whatIsNotFollowedIsSaid() throws {
         func finding(_ script: String) throws -> String? {
             let text = "cp /conf/redis.conf /data/redis.conf; \(script); exec redis-server /data/redis.conf"
-            return try model(text).read().findings.map(\.sentence).first { $0.contains("not followed") }
+            return try model(text).read().findings.map(\.sentence).first {
+                $0.contains("in a way that is not modelled")
+            }
         }
         let start = "the start script changes /data/redis.conf in a way that is not modelled: "
         #expect(try finding("perl -pi -e s/4/5/ /data/redis.conf") == start + "perl -pi -e s/4/.../ /data/redis.conf")

@@ -102,7 +102,7 @@ struct ZoneTests {
         let hosts = try ScratchModel(copyOf: "two-hosts")
         try scenario("crash: {zone: a}", hosts)
         let bare = try hosts.errors()
-        #expect(bare.contains { $0.contains("nobody says in which zone a host stands") }, "\(bare)")
+        #expect(bare.contains { $0.contains("the files don't say which zone a host is in") }, "\(bare)")
     }
 
     @Test("A parameter may be a zone, with those there are as its choices")
