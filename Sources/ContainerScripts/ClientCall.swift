@@ -18,7 +18,7 @@ package struct ClientCall {
 
     package static let names = ["redis-cli", "valkey-cli", "redis-trib.rb", "redis-trib"]
 
-    /// Options with a value that says nothing here.
+    /// Options that take a value which does not matter here.
     private static let valued: Set<String> = [
         "-p", "-t", "-s", "-r", "-i", "-n", "--user", "-d", "-D", "--pattern", "--count", "--eval", "--sni",
         "--cacert", "--cacertdir", "--cert", "--key", "--tls-ciphers", "--tls-ciphersuites", "--show-pushes",
@@ -35,7 +35,7 @@ package struct ClientCall {
         var others: [String] = []
         while let word = rest.popFirst() {
             guard word.hasPrefix("-"), word.count > 1 else {
-                // redis-cli reads no options behind the first word that is none, but for its manager's.
+                // redis-cli stops parsing options at the first other word, except in cluster manager mode.
                 if !isOld, manager.isEmpty {
                     // `redis-cli $OPTIONS cluster failover`
                     if word.hasPrefix("$"), !rest.isEmpty {
@@ -86,7 +86,7 @@ package struct ClientCall {
         }
     }
 
-    /// `CLUSTER FAILOVER`; nil where it sends none.
+    /// `CLUSTER FAILOVER`; nil if it sends none.
     package var failover: [String]? {
         orders.lazy.map { $0.map { $0.lowercased() } }.first { $0.starts(with: ["cluster", "failover"]) }
     }
@@ -101,7 +101,7 @@ package struct ClientCall {
         "info", "nodes", "replicas", "slaves", "myid", "myshardid", "shards", "slots", "keyslot", "links",
     ]
 
-    /// It only asks.
+    /// Whether the call only reads.
     package var isQuestion: Bool {
         guard manager.isEmpty else { return ["check", "info", "help"].contains(manager[0]) }
         return orders.allSatisfy { order in

@@ -1,24 +1,24 @@
 package import Kubernetes
 package import SavedText
 
-/// The environment variables of a container whose values manifests tell.
+/// The environment variables of a container, as far as the manifests give them.
 package struct ContainerVariables {
     private var values: Labels = [:]
-    /// Those that have a value, whether it is known or not.
+    /// The variables that are set, whether their value is known or not.
     private var names: Set<String> = []
-    /// What those hold that the pod itself is asked for: `metadata.name`, `status.podIP`.
+    /// The pod fields that variables take their value from: `metadata.name`, `status.podIP`.
     private var fields: Labels = [:]
-    /// No Secret or ConfigMap that is not among the manifests may set others.
+    /// False if a Secret or ConfigMap that is missing from the manifests may set more variables.
     package private(set) var isComplete: Bool
 
-    /// Bytes that a text may gain by what it names: `a=$a$a` forty times would fill any memory.
+    /// The most bytes that substitution may add to a text: `a=$a$a` forty times would exhaust memory.
     private static let longestGain = 65_536
 
     /// - Parameters:
     ///   - node: the container as the manifest has it, which tells what variables hold whose values are not known.
-    ///   - secret: whether the values of a Secret are empty, by key; nil where it is not among the manifests. What they
+    ///   - secret: whether the values of a Secret are empty, by key; nil if it is not among the manifests. What they
     ///     are is never asked, so that no output can show it.
-    ///   - configMap: of the pod's namespace, by its name; nil where it is not among the manifests.
+    ///   - configMap: of the pod's namespace, by its name; nil if it is not among the manifests.
     package init(
         of container: Container, node: YAMLNode? = nil, secret: (String) -> [String: Bool]? = { _ in nil },
         configMap: (String) -> ConfigMap?
@@ -81,7 +81,7 @@ package struct ContainerVariables {
         return text.hasPrefix("$(") ? name == "hostname" : isOfPod(name)
     }
 
-    /// Whether it holds the pod's own name or address, as far as its own name tells it where the manifest doesn't.
+    /// Whether a variable holds the pod's own name or address. Guessed from its name if the manifest doesn't say.
     private func isOfPod(_ name: String) -> Bool {
         if let field = fields[name] { return ["metadata.name", "status.podIP", "status.podIPs"].contains(field) }
         return ["HOSTNAME", "POD_IP", "POD_NAME", "PODIP", "MY_POD_IP", "MY_POD_NAME"].contains(name)

@@ -1,7 +1,6 @@
 import Glibc
 
-/// A command of sed that looks at one line after the other: `s/PATTERN/TEXT/`, `d` or `c TEXT`, for all lines or for
-/// those behind `/PATTERN/`.
+/// A line-by-line sed command: `s/PATTERN/TEXT/`, `d` or `c TEXT`, for all lines or for those that match `/PATTERN/`.
 package struct LineEdit: Equatable {
     fileprivate enum Command: Equatable {
         case substitute(LinePattern, by: [Piece], isKnown: Bool, everywhere: Bool)
@@ -49,11 +48,11 @@ private struct LinePattern: Equatable {
     var isExtended: Bool
     var ignoresCase = false
 
-    /// Nil where the pattern is known in the pods only, or costs more than one that people write.
+    /// Nil if the pattern is known only in the pods, or is too expensive to match.
     init?(_ word: String, isExtended: Bool) {
         text = ShellText.plain(word)
         self.isExtended = isExtended
-        // Repetitions by number multiply the memory that a pattern takes, and references back the time.
+        // Counted repetitions multiply a pattern's memory, and back-references its time.
         let repetition = isExtended ? /(?:^|[^\\])\{/ : /\\\{/
         guard ShellText.isKnown(word), word.utf8.count <= 200, !text.contains(repetition),
             !text.contains(/\\[1-9]/), CompiledPattern(self).isValid
@@ -61,12 +60,12 @@ private struct LinePattern: Equatable {
     }
 }
 
-/// glibc's own regular expressions are those of sed.
+/// Uses glibc's regular expressions, as sed does.
 private final class CompiledPattern {
     let isValid: Bool
     private var expression = regex_t()
 
-    /// Longer lines are none of a redis.conf.
+    /// A redis.conf has no longer lines.
     private static let longestLine = 10_000
 
     init(_ pattern: LinePattern) {
@@ -78,7 +77,7 @@ private final class CompiledPattern {
 
     func matches(_ line: String) -> Bool { match(in: line.utf8CString, from: 0) != nil }
 
-    /// Where the expression and its groups match first behind a place of the line; nil where it does not.
+    /// The ranges of the first match and its groups, from an offset on; nil if there is no match.
     private func match(in line: ContiguousArray<CChar>, from start: Int) -> [Range<Int>]? {
         guard isValid, line.count <= Self.longestLine else { return nil }
         var found = [regmatch_t](repeating: regmatch_t(), count: 10)
@@ -89,7 +88,7 @@ private final class CompiledPattern {
         return found.map { $0.rm_so < 0 ? 0..<0 : (start + Int($0.rm_so))..<(start + Int($0.rm_eo)) }
     }
 
-    /// Nil where nothing matches.
+    /// Nil if nothing matches.
     func replacing(in text: String, by pieces: [LineEdit.Piece], _ everywhere: Bool) -> String? {
         let line = text.utf8CString
         let end = line.count - 1
@@ -107,7 +106,7 @@ private final class CompiledPattern {
             }
             isChanged = true
             next = found[0].upperBound
-            // After an empty match it goes on behind the next sign.
+            // After an empty match, continue after the next character.
             if found[0].isEmpty {
                 result += bytes(next..<min(next + 1, end))
                 next += 1
@@ -123,7 +122,7 @@ struct LineEditReader {
     private var rest: Substring.UnicodeScalarView
     private let isExtended: Bool
 
-    /// Nil where one of the commands is another than those that are followed.
+    /// Nil if one of the commands is not supported.
     static func edits(in script: String, isExtended: Bool) -> [LineEdit]? {
         var reader = LineEditReader(rest: Substring(script).unicodeScalars, isExtended: isExtended)
         var edits: [LineEdit] = []
@@ -178,7 +177,7 @@ struct LineEditReader {
         return .substitute(pattern, by: pieces, isKnown: ShellText.isKnown(new), everywhere: everywhere)
     }
 
-    /// Up to the next delimiter, which loses its backslash where it is meant itself.
+    /// The text up to the next delimiter. An escaped delimiter loses its backslash.
     private mutating func part(to delimiter: Unicode.Scalar) -> String? {
         var part = String.UnicodeScalarView()
         while let next = rest.popFirst() {
@@ -193,7 +192,7 @@ struct LineEditReader {
         return nil
     }
 
-    /// Nil where the case of letters is changed.
+    /// Nil if the replacement converts letter case.
     private static func pieces(of replacement: String) -> [LineEdit.Piece]? {
         var pieces: [LineEdit.Piece] = []
         var text = ""

@@ -1,9 +1,9 @@
 /// What `echo` and `printf` print. Expansions stay as written.
 enum PrintedText {
-    /// Signs: `printf '%s\n'` repeats its format for every argument.
+    /// The limit in characters: `printf '%s\n'` repeats its format for every argument.
     private static let longest = 100_000
 
-    /// - Parameter shell: Debian's takes `\n` for a line's end without being asked.
+    /// - Parameter shell: Debian's dash expands `\n` even without `-e`.
     static func echo(_ arguments: [String], _ shell: Shell) -> String {
         let options = arguments.prefix { $0.first == "-" && $0.count > 1 && $0.dropFirst().allSatisfy("neE".contains) }
         let text = arguments[options.count...].joined(separator: " ")
@@ -11,11 +11,11 @@ enum PrintedText {
         return (interprets ? unescaped(text) : text) + (options.contains { $0.contains("n") } ? "" : "\n")
     }
 
-    /// Nil where the format asks for more than texts and whole numbers as they are.
+    /// Nil if the format needs more than plain strings and integers.
     static func printf(_ words: [String]) -> String? {
         let words = words.first == "--" ? words.dropFirst() : words[...]
         guard let format = words.first else { return nil }
-        // Between two `%%` are no conversions: `50%% of %s`.
+        // `%%` is not a conversion: `50%% of %s`.
         let parts = format.split(separator: "%%", omittingEmptySubsequences: false).map {
             $0.split(separator: "%", omittingEmptySubsequences: false)
         }

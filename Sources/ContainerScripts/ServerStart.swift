@@ -1,23 +1,23 @@
 package import Kubernetes
 
-/// How a container comes to run its server, as far as manifests tell.
+/// How a container starts its server, as far as the manifests show.
 package struct ServerStart {
     /// The configuration file that the server's command names.
     package var file: String?
     /// What follows it: `--name value`.
     package var options: [String] = []
-    /// The last command that can be followed, where it isn't the server's: a script of the image, or the image's own
-    /// command. Nil where the server's is seen.
+    /// The last command that can be traced, if it isn't the server's: a script of the image, or the image's own
+    /// command. Nil if the server's command is visible.
     package var unseen: String?
     /// The shell that stays the container's first process while the server runs, if one does.
     package var keeper: String?
     /// What the scripts on the way to the server write into its configuration file.
     package var written: WrittenFile?
-    /// Where a script goes before it starts the server; empty for the container's own directory.
+    /// The directory that a script changes to before it starts the server; empty for the container's working directory.
     package var directory = ""
-    /// The server is in the background, and something else goes on for ever.
+    /// The server runs in the background while another command keeps the container alive.
     package var isUnwatched = false
-    /// What scripts delete before the server starts: by themselves, or in containers that run before it.
+    /// The files that scripts delete before the server starts, in this container or in earlier ones.
     package var deleted = WrittenFiles.Deletions()
     /// A program on the way that can't be run.
     package var denied: ShellRun.Denial?
@@ -33,7 +33,7 @@ package struct MountedScript {
     /// What messages call it: `start.sh of ConfigMap redis`.
     package var name: String
     package var text: String
-    /// Its volume gives it a mode with which it can be run by its name, and not only by a shell that reads it.
+    /// Whether its file mode lets it run directly, not only through a shell.
     package var isExecutable: Bool
 
     package init(name: String, text: String, isExecutable: Bool = true) {
@@ -45,14 +45,14 @@ package struct MountedScript {
 package struct ServerStartReader {
     let image: String
     let variables: ContainerVariables
-    /// The script that is mounted at a path; nil where that is not known.
+    /// The script that is mounted at a path; nil if that is not known.
     let script: (String) -> MountedScript?
-    /// What containers before this one have written is there already.
+    /// Starts with the files that earlier containers have written.
     package var files = WrittenFiles()
-    /// Tells the file at a path of the container from all others of the pod.
+    /// Maps a path in the container to a key that is unique in the pod.
     package var identity: (String) -> String = { $0 }
 
-    /// Programs that may be told the server's name without starting it.
+    /// Programs that may take the server's name as an argument without starting it.
     private static let others: Set<String> = [
         "echo", "printf", "grep", "egrep", "pgrep", "pidof", "pkill", "killall", "which", "command", "type", "ps", "cp",
         "mv", "rm", "ls", "chmod", "chown", "cat", "sed", "awk", "[", "[[", "test", "trap", "kill", "export",
@@ -75,7 +75,7 @@ package struct ServerStartReader {
         let commands = run.commands.filter { !$0.isSubstituted && $0.pod == nil }
         let starts = commands.indices.filter { Self.server(in: commands[$0]) != nil }
         let last = starts.last { !commands[$0].isInBackground } ?? starts.last
-        // What comes before is followed for the files that it writes.
+        // Earlier commands are traced for the files that they write.
         for command in run.commands(before: last.map { commands[$0] }) {
             files.run(command, Shell(words[0], image: image) ?? .bash)
         }
@@ -99,7 +99,7 @@ package struct ServerStartReader {
         }
     }
 
-    /// Where the server's name stands in a command that starts it.
+    /// The index of the server's name in a command that starts it.
     private static func server(in command: ShellRun.Command) -> Int? {
         others.contains(command.name) ? nil : command.words.firstIndex(where: ServerStart.isServer)
     }
@@ -109,7 +109,7 @@ package struct ServerStartReader {
         return ServerStart(file: line.file, options: line.options, keeper: keeper)
     }
 
-    /// The last command that leads on: a script of the image, or else the last of all.
+    /// The last command that may start the server: a script of the image, or else the very last.
     private func unseen(_ commands: [ShellRun.Command], _ run: ShellRun) -> ServerStart {
         let end = commands.last { $0.words[0].contains("/") && !Self.others.contains($0.name) } ?? commands.last
         guard run.denial == nil || end != nil else {
@@ -148,14 +148,14 @@ struct ShellCall {
         }
         let first = rest.first
         if isCommand { script = first } else { file = first }
-        // After a script comes what it calls itself.
+        // With `-c`, the word after the script is its `$0`.
         arguments = Array(rest.dropFirst(isCommand ? 2 : 1))
     }
 }
 
 /// What redis-server makes of its arguments: a configuration file, and options.
 package struct ServerCommandLine {
-    /// Nil where none is named: it can only be the first argument.
+    /// Nil if none is named: it can only be the first argument.
     package private(set) var file: String?
     package private(set) var options: [String]
 

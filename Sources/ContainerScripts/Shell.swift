@@ -1,16 +1,16 @@
-/// Which program a shell is. What matters of it is whether it makes room for the last command that `-c` gives it: one
-/// that stays is the container's first process, and SIGTERM ends with it.
+/// The kind of shell. What matters is whether it execs the last command of `-c`. A shell that doesn't stays the
+/// container's first process, and SIGTERM never reaches the server.
 enum Shell {
     /// execute_cmd.c, optimize_connection_fork; zsh and ksh are like it.
     case bash
-    /// Of busybox, as in Alpine Linux.
+    /// busybox's shell, as in Alpine Linux.
     case ash
-    /// Of Debian, whose build leaves the optimisation out.
+    /// Debian's shell, whose build leaves the optimisation out.
     case dash
 
-    /// Nil where the word names no shell.
+    /// Nil if the word names no shell.
     ///
-    /// - Parameter image: says what `sh` is.
+    /// - Parameter image: determines which shell `sh` is.
     init?(_ word: String, image: String) {
         switch word.split(separator: "/").last ?? "" {
         case "bash", "zsh", "ksh": self = .bash
@@ -21,14 +21,14 @@ enum Shell {
         }
     }
 
-    /// Of a script that is run by its name.
+    /// The shell that a script's shebang line names.
     init(interpreterOf text: String, image: String) {
         let line = text.hasPrefix("#!") ? text.prefix { $0 != "\n" }.dropFirst(2) : "sh"
         self = line.split(separator: " ").lazy.compactMap { Shell(String($0), image: image) }.first ?? .bash
     }
 
-    /// Whether the script's last command takes the shell's place without `exec`: measured with bash 5.2, busybox 1.35
-    /// and Debian's dash 0.5.12.
+    /// Whether the script's last command replaces the shell without `exec`: measured with bash 5.2, busybox 1.35 and
+    /// Debian's dash 0.5.12.
     func makesRoom(forLastOf script: ShellScript) -> Bool {
         guard let last = script.last, last.isAlone, script.traps.isEmpty else { return false }
         switch self {

@@ -1,11 +1,11 @@
-/// What stands in `$((...))`.
+/// Evaluates the expression in `$((...))`.
 struct ShellArithmetic {
     private var rest: [UInt8]
     private var index = 0
     private var depth = 0
-    /// Nil where only the pod knows it.
+    /// Nil if only the pod knows it.
     private let variable: (String) -> Int?
-    /// Variables that it has set, in order; nil where the value is not known.
+    /// Variables that it has set, in order; nil if the value is not known.
     private(set) var assigned: [(name: String, value: Int?)] = []
 
     private static let binary: [(marks: [String], level: Int)] = [
@@ -18,7 +18,7 @@ struct ShellArithmetic {
         self.variable = variable
     }
 
-    /// Nil where it is not known, or no arithmetic.
+    /// Nil if the value is unknown or the expression is invalid.
     mutating func value() -> Int? {
         if rest.isEmpty { return 0 }
         let value = conditional()
@@ -56,7 +56,7 @@ struct ShellArithmetic {
         return value
     }
 
-    /// Nil for what no number can hold.
+    /// Nil if the result can't be represented.
     private static func result(_ one: Int, _ mark: String, _ other: Int) -> Int? {
         func checked(_ result: (partialValue: Int, overflow: Bool)) -> Int? {
             result.overflow ? nil : result.partialValue

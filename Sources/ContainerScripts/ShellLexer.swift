@@ -1,7 +1,7 @@
 /// Words, redirections and what separates commands.
 struct ShellLexer {
     enum Token {
-        /// Bare words may be reserved ones.
+        /// An unquoted word may be a reserved word.
         case word(String, isBare: Bool)
         case redirection(ShellScript.Redirection)
         /// `((i++))`, without its brackets.
@@ -14,7 +14,7 @@ struct ShellLexer {
     private var index = 0
     private var looked = 0
     private(set) var documents: [ShellScript.HereDocument] = []
-    /// How many of them have been read; the others begin with the next line.
+    /// How many here-documents have been read; the others begin on the next line.
     private var documentsRead = 0
 
     init(_ script: String) { text = Array(script.unicodeScalars) }
@@ -41,9 +41,9 @@ struct ShellLexer {
         }
     }
 
-    /// Nil where two groups begin here.
+    /// Nil if `((` opens two nested groups instead.
     private mutating func arithmetic() -> Token? {
-        // Groups within groups are looked at again and again.
+        // Bounds the work, because nested groups are scanned repeatedly.
         guard looked <= 10 * text.count else { return nil }
         let start = index
         var group = String.UnicodeScalarView()
@@ -133,7 +133,7 @@ struct ShellLexer {
         return .word(word, isBare: isBare)
     }
 
-    /// The text of a word; bare is one without quotes.
+    /// The text of a word, and whether it is unquoted.
     private mutating func characters() -> (text: String, isBare: Bool) {
         var word = String.UnicodeScalarView()
         var isBare = true
@@ -171,7 +171,7 @@ struct ShellLexer {
         return (String(word), isBare)
     }
 
-    /// What a shell leaves alone, whatever other shells may read of the word.
+    /// Marks `$` and backticks as literal, so that no later shell expands them.
     private func literal(_ scalar: Unicode.Scalar) -> Unicode.Scalar {
         scalar == "$" || scalar == "`" ? ShellText.inert(scalar) : scalar
     }
@@ -190,7 +190,7 @@ struct ShellLexer {
         index += 1
     }
 
-    /// Whether the dollar here is followed by what it could expand.
+    /// Whether the `$` at the current position begins an expansion.
     private var beginsExpansion: Bool {
         guard index + 1 < text.count else { return false }
         let next = text[index + 1]
@@ -218,7 +218,7 @@ struct ShellLexer {
         index += 1
     }
 
-    /// What stands in double quotes, without them; expansions stay as written, behind a mark.
+    /// Copies the content of double quotes. Expansions stay as written, after a marker.
     private mutating func copyQuoted(to word: inout String.UnicodeScalarView) {
         index += 1
         copy(upTo: "\"", to: &word)
@@ -266,7 +266,7 @@ struct ShellLexer {
         index = end
     }
 
-    /// Behind the bracket that closes the one at an index, or the end of the text.
+    /// The index after the bracket that closes the one at `start`, or the end of the text.
     static func endOfGroup(in text: [Unicode.Scalar], from start: Int) -> Int {
         let open = text[start]
         let close: Unicode.Scalar = open == "{" ? "}" : ")"

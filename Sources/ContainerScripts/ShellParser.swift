@@ -1,5 +1,4 @@
-/// Builds a script's statements from its tokens. What is no script becomes one all the same, in time that grows with
-/// the text.
+/// Builds a script's statements from its tokens. It accepts any input, in linear time.
 struct ShellParser {
     private var lexer: ShellLexer
     private var next: ShellLexer.Token?
@@ -8,7 +7,7 @@ struct ShellParser {
     private(set) var linesAfterLast = 0
     private(set) var traps: [[String]] = []
 
-    /// Nobody nests deeper, and each level takes a part of the stack.
+    /// Limits stack use; real scripts don't nest this deep.
     private static let deepest = 60
 
     var documents: [ShellScript.HereDocument] { lexer.documents }
@@ -22,7 +21,7 @@ struct ShellParser {
         var statements: [ShellScript.Statement] = []
         while next != nil {
             statements += list(until: [])
-            // What closes something that nobody has opened.
+            // Skip an unmatched closing token.
             advance()
         }
         return statements
@@ -117,7 +116,7 @@ struct ShellParser {
         return redirections.isEmpty ? statement : .redirected(statement, redirections)
     }
 
-    /// Nil where a command begins.
+    /// Nil if a simple command begins here.
     private mutating func compound() -> ShellScript.Statement? {
         switch next {
         case .separator("("):

@@ -1,23 +1,23 @@
-/// What is known of common programs: what they print, and whether they ask or do.
+/// What is known of common programs: what they print, and whether they test something or change something.
 enum ShellPrograms {
-    /// They print nothing, and leave what files hold.
+    /// Programs that print nothing and don't change the contents of files.
     private static let silent: Set<String> = [
         "", ":", "true", "false", "test", "[", "[[", "export", "local", "set", "cd", "sleep", "chown", "chmod", "chgrp",
         "mkdir", "touch", "sync", "trap", "wait", "kill", "unset",
     ]
-    /// They change files, and print nothing.
+    /// Programs that change files and print nothing.
     private static let movers: Set<String> = ["cp", "mv", "ln", "rm"]
-    /// They print what they are told, or what they read.
+    /// Programs that print their arguments or their input.
     private static let printers: Set<String> = [
         "echo", "printf", "cat", "tee", "sed", "date", "seq", "umask", "ulimit",
     ]
-    /// Their success is an answer; what they print is of the files that they read.
+    /// Programs whose exit status is a test result, and whose output depends on the files that they read.
     private static let seekers: Set<String> = ["grep", "egrep", "fgrep", "cmp", "diff", "awk"]
-    /// They read files too, and succeed unless there are none.
+    /// Programs that read files and succeed unless the files are missing.
     private static let readers: Set<String> = [
         "ls", "head", "tail", "wc", "stat", "find", "cut", "sort", "md5sum", "sha256sum",
     ]
-    /// Their success is an answer, and they know nothing of files.
+    /// Programs whose exit status is a test result, and that read no files.
     private static let askers: Set<String> = [
         "pgrep", "pidof", "which", "command", "type", "nc", "ping", "getent", "dig", "nslookup", "host", "curl", "wget",
         "kubectl", "hash", "is_boolean_yes",
@@ -26,7 +26,7 @@ enum ShellPrograms {
     /// Whether it prints nothing.
     static func isSilent(_ name: String) -> Bool { silent.contains(name) || movers.contains(name) }
 
-    /// Whether it prints something of the files that it is given, and leaves them as they are.
+    /// Whether it prints something from the given files without changing them.
     static func reads(_ name: String) -> Bool { seekers.contains(name) || readers.contains(name) }
 
     /// Whether it changes something, and seldom fails.
@@ -34,10 +34,10 @@ enum ShellPrograms {
         silent.contains(name) || movers.contains(name) || printers.contains(name)
     }
 
-    /// Whether its success is an answer.
+    /// Whether its exit status is a test result.
     static func asks(_ name: String) -> Bool { seekers.contains(name) || askers.contains(name) }
 
-    /// What a program prints; nil where that is not known. Texts are as `ShellText` has them.
+    /// What a program prints; nil if that is not known. Texts are as `ShellText` has them.
     static func output(
         of words: ArraySlice<String>, input: String?, hostname: String?, file: (String) -> String?, _ shell: Shell
     ) -> String? {
@@ -116,7 +116,7 @@ enum ShellPrograms {
         case "xargs": return ShellText.split(input).joined(separator: " ") + "\n"
         default: break
         }
-        // The others take lines apart, of which all must be known.
+        // The other filters split lines, so the whole input must be known.
         guard ShellText.isKnown(input) else { return nil }
         switch name {
         case "sort" where arguments.isEmpty: return text(rows.sorted())

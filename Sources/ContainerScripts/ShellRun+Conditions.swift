@@ -1,7 +1,7 @@
 import Glibc
 import Kubernetes
 
-/// What `if`, `case` and loops make of their commands, as far as their conditions can be told.
+/// Runs `if`, `case` and loops, as far as their conditions can be evaluated.
 extension ShellRun {
     mutating func branch(
         _ arms: [(condition: [ShellScript.Statement], body: [ShellScript.Statement])],
@@ -35,7 +35,7 @@ extension ShellRun {
         return .question
     }
 
-    /// What variables are after one of several ways was gone.
+    /// Merges the variables of several possible branches.
     struct Ways {
         private var before: [String: String]
         private var ends: [[String: String]] = []
@@ -47,13 +47,13 @@ extension ShellRun {
         /// Conditions set variables too.
         mutating func begin(_ process: Process) { before = process.variables }
 
-        /// From the end of one way back to where all begin.
+        /// Records the end of one branch and restores the variables for the next.
         mutating func turn(_ process: inout Process) {
             ends.append(process.variables)
             process.variables = before
         }
 
-        /// What one way alone has set is taken; what several have set otherwise is not known.
+        /// A variable that only one branch sets keeps that value; one that branches set differently becomes unknown.
         mutating func end(_ process: inout Process) {
             ends.append(process.variables)
             var merged = before
@@ -90,7 +90,7 @@ extension ShellRun {
 
     // MARK: Loops
 
-    /// A round of a loop; false where it was the last.
+    /// Runs one iteration; false if it was the last.
     mutating func round(_ body: [ShellScript.Statement], isOpen: Bool) -> Bool {
         let before = context
         defer { context = before }
@@ -114,7 +114,7 @@ extension ShellRun {
             guard goesOn() else { return .other }
             let goesOn = isUntil ? exitStatus.inverted : exitStatus
             if goesOn == .failure { return .success }
-            // Only variables bring a loop to an end that can be told.
+            // The end of a loop can be determined only if its condition uses variables.
             guard goesOn == .success, !mayLeave, ShellScript.hasVariables(condition) else {
                 for index in commandsBefore..<commands.count { commands[index].loops += 1 }
                 break

@@ -1,14 +1,14 @@
-/// What a shell does itself, and which programs lead on to others.
+/// Shell builtins, and programs that run other programs.
 extension ShellRun {
     /// A command with its words expanded.
     struct Call {
         var words: ArraySlice<String>
         var redirections: [Command.Redirection] = []
-        /// What is printed goes to nobody who reads it.
+        /// Its output is discarded.
         var isSilent = false
-        /// The script ends with it, and its shell may make room.
+        /// It is the script's last command, so the shell may exec it.
         var isLast = false
-        /// It takes the shell's place.
+        /// It replaces the shell.
         var isExec = false
         /// Variables that are set for it alone.
         var variables: [(name: String, value: String)] = []
@@ -25,7 +25,7 @@ extension ShellRun {
             if call.words.isEmpty, let (name, value) = assignment(word.text) {
                 call.variables.append((name, value))
             } else if isOfShell, ShellScript.isAssignment(word.text) {
-                // `export A=$B` has one word there.
+                // In `export A=$B` the value is not split into words.
                 call.words.append(value(of: word.text))
             } else {
                 call.words += fields(of: word)
@@ -54,7 +54,7 @@ extension ShellRun {
                 return list.words.flatMap { fields(of: $0) }
             }.joined(separator: " ")
         } else {
-            // `HOSTS="$HOSTS $host"` begins with nothing.
+            // In `HOSTS="$HOSTS $host"` an unset variable starts out empty.
             let isNew = isSet(name) == false && process.variables[name] == nil
             if isNew { process.variables[name] = "" }
             value = self.value(of: written)
@@ -129,7 +129,7 @@ extension ShellRun {
         return exitStatus
     }
 
-    /// What a call's own redirections mean for all that it runs.
+    /// Applies a call's redirections to everything that it runs.
     mutating func redirectAll(_ call: Call) {
         context.input?.isOfCommand = false
         if call.isSilent { context.isSilent = true }
@@ -143,7 +143,7 @@ extension ShellRun {
         }
     }
 
-    /// A way out that is certain; one behind a condition leaves a doubt.
+    /// Takes an unconditional exit. A conditional one only marks what follows as doubtful.
     mutating func leave(_ way: Exit) {
         let isDoubtful =
             switch way {
@@ -209,7 +209,7 @@ extension ShellRun {
         return .success
     }
 
-    /// In the same shell.
+    /// Runs a text in the current shell.
     mutating func nested(_ text: String) -> ExitStatus {
         guard goesOn(20 + text.utf8.count / 100) else { return .other }
         let script = ShellScript(text)
@@ -277,7 +277,7 @@ extension ShellRun {
         add(command)
     }
 
-    /// That of its options wins over that of its environment.
+    /// A password in the options overrides one in the environment.
     func password(of command: Command) -> String? {
         if let given = ClientCall(command.words[...], input: nil).password {
             return isEmpty(given) == true ? nil : given
@@ -286,7 +286,7 @@ extension ShellRun {
         return names.lazy.compactMap { password($0) }.first
     }
 
-    /// What a program finds in a variable, if it may find anything.
+    /// The value of a variable, if a child program can see it.
     func password(_ name: String) -> String? {
         guard process.variables[name] == nil || process.exported.contains(name) || environment.isSet(name) else {
             return nil
@@ -322,7 +322,7 @@ extension ShellRun {
 
 /// Programs that end by running what follows on their command line.
 enum ShellRunners {
-    /// With how many arguments of their own, and which of their options have a value.
+    /// For each: the number of its own arguments, and its options that take a value.
     private static let all: [String: (arguments: Int, valued: [String])] = [
         "exec": (0, ["-a"]), "env": (0, ["-u", "-C"]), "nice": (0, ["-n"]), "ionice": (0, ["-c", "-n"]),
         "nohup": (0, []), "ruby": (0, []), "setsid": (0, []), "stdbuf": (0, []), "command": (0, []), "builtin": (0, []),
@@ -338,7 +338,7 @@ enum ShellRunners {
     ) -> (words: ArraySlice<String>, variables: [(name: String, value: String)])? {
         guard let first = words.first, let runner = all[ShellRun.name(of: first)] else { return nil }
         var rest = words.dropFirst()
-        // It asks whether there is such a program.
+        // `command -v` only tests whether a program exists.
         if first == "command", let option = rest.first, option == "-v" || option == "-V" { return nil }
         while let option = rest.first, option.hasPrefix("-") {
             rest = rest.dropFirst(runner.valued.contains(option) ? 2 : 1)

@@ -1,6 +1,7 @@
-/// Questions of hooks about the role of their pod's server: only a master has something to hand over.
+/// Role checks in hooks: only a master has anything to hand over.
 extension ShellRun {
-    /// Whether grep looks for another role in what a master says of its own: what stands behind it never runs there.
+    /// Whether grep searches the server's role output for a role other than master. What depends on it never runs on a
+    /// master.
     func isNoMasters(_ name: String, _ call: Call) -> Bool {
         guard ["grep", "egrep", "fgrep"].contains(name), let input = context.input, input.text == nil else {
             return false

@@ -1,4 +1,4 @@
-/// Programs that run others: `exec`, `env`, `kubectl exec`, `xargs` and their like.
+/// Programs that run others, such as `exec`, `env`, `kubectl exec` and `xargs`.
 extension ShellRun {
     /// Nil for a program that runs no other.
     mutating func lead(_ first: String, _ call: Call) -> ExitStatus? {
@@ -110,7 +110,7 @@ extension ShellRun {
         return self.call(Call(words: rest, redirections: call.redirections, isSilent: call.isSilent))
     }
 
-    /// `xargs COMMAND`, with what it reads behind.
+    /// `xargs COMMAND`, with its input appended as arguments.
     mutating func runWithInput(_ call: Call) -> ExitStatus? {
         var rest = call.arguments
         var place: String?

@@ -1,12 +1,12 @@
-/// What a shell makes of words: variables, what commands print, arithmetic, braces.
+/// Word expansion: variables, command substitution, arithmetic, braces.
 extension ShellRun {
-    /// Bytes that a word may gain by what it names: `a=$a$a` forty times would fill any memory.
+    /// The most bytes that expansion may add to a word: `a=$a$a` forty times would exhaust memory.
     private static let longestGain = 65_536
 
     /// What an expansion stands for.
     private enum Expansion {
         case text(String)
-        /// Words of their own, even in quotes: `"$@"`.
+        /// Separate words, even in quotes: `"$@"`.
         case list([String])
     }
 
@@ -25,7 +25,7 @@ extension ShellRun {
         if ShellText.isKnown(text) { return text.isEmpty && !keepsEmpty ? [] : [text] }
         let scalars = Array(text.unicodeScalars)
         let separators = splits ? self.separators : ""
-        // `"$@"` is no word where there are no arguments.
+        // `"$@"` expands to no word if there are no arguments.
         var words = Words(isOpen: keepsEmpty && text != "\(ShellText.quoted)$@")
         var isQuoted = false
         var gained = 0
@@ -54,7 +54,7 @@ extension ShellRun {
         return words.finished
     }
 
-    /// What stands between words.
+    /// The field separators (`IFS`).
     private var separators: String {
         guard let told = process.variables["IFS"], ShellText.isKnown(told) else { return " \t\n" }
         return told
@@ -107,7 +107,7 @@ extension ShellRun {
 
     // MARK: Expansions
 
-    /// Moves the index behind what it returns.
+    /// Advances the index past the expansion.
     private mutating func expansion(_ text: [Unicode.Scalar], _ index: inout Int) -> Expansion {
         let start = index
         index += 1
@@ -143,7 +143,7 @@ extension ShellRun {
         }
     }
 
-    /// Nil where only the pod knows its value.
+    /// Nil if only the pod knows its value.
     private func variable(_ name: String) -> Expansion? {
         switch name {
         case "@": return .list(process.arguments)
@@ -164,7 +164,7 @@ extension ShellRun {
         return environment[name].map(ShellText.literal)
     }
 
-    /// Whether a variable has a value, known or not; nil where nobody can say.
+    /// Whether a variable has a value, known or not; nil if that can't be determined.
     func isSet(_ name: String) -> Bool? {
         if let value = process.variables[name] {
             return ShellText.isKnown(value) ? !value.isEmpty : isEmpty(value).map { !$0 }
@@ -181,12 +181,12 @@ extension ShellRun {
             || ["_HOST", "_PORT", "_VERSION"].contains(where: name.hasSuffix) || name.contains("_PORT_")
     }
 
-    /// Whether a text with variables that only the pod knows is empty there; nil where nobody can say.
+    /// Whether a text with unknown variables is empty in the pod; nil if that can't be determined.
     func isEmpty(_ text: String) -> Bool? {
         guard !ShellText.isKnown(text) else { return text.isEmpty }
         let name = text.drop { $0 == "$" }.drop { $0 == "{" }.prefix { $0 != "}" }
         guard ShellScript.isName(name), text == "$\(name)" || text == "${\(name)}" else { return nil }
-        // A variable that stands for itself was set in several ways.
+        // A variable whose value is its own name was set differently in several branches.
         if process.variables[String(name)] == text { return nil }
         return isSet(String(name)).map { !$0 }
     }
@@ -196,7 +196,7 @@ extension ShellRun {
         if Self.settingNames.contains(name) { settings[name] = value }
     }
 
-    /// What commands print, or the commands where that is not known.
+    /// The output of a command substitution, or its source text if the output is unknown.
     mutating func substitution(_ text: String) -> String {
         guard depth < 30, goesOn(20 + text.utf8.count / 100) else { return ShellText.unknown("$(\(text))") }
         depth += 1
@@ -246,7 +246,7 @@ extension ShellRun {
         return operated(operation, String(rest), name, found).map { .text($0) } ?? asWritten
     }
 
-    /// Nil where the result is not known.
+    /// Nil if the result is not known.
     private mutating func operated(
         _ operation: Character, _ rest: String, _ name: String, _ value: String?
     ) -> String? {
@@ -286,7 +286,7 @@ extension ShellRun {
         }
     }
 
-    /// - Parameter value: nil where the variable is empty or not known.
+    /// - Parameter value: nil if the variable is empty or not known.
     private mutating func alternative(_ kind: Character, _ rest: String, _ name: String, _ value: String?) -> String? {
         let isThere = value != nil ? true : isSet(name)
         let text = ShellLexer.quoted(rest.filter { $0 != "\"" && $0 != "'" })
@@ -316,7 +316,7 @@ extension ShellRun {
 
     // MARK: Numbers
 
-    /// The value of an arithmetic expression; nil where only the pod knows it.
+    /// The value of an arithmetic expression; nil if only the pod knows it.
     mutating func number(_ expression: String) -> Int? {
         let text = value(of: ShellLexer.quoted(expression))
         guard ShellText.isKnown(text) else { return nil }
@@ -336,7 +336,7 @@ extension ShellRun {
 enum ShellBraces {
     private static let mostWords = 2000
 
-    /// Nil where there is nothing to expand.
+    /// Nil if there is nothing to expand.
     static func expanded(_ text: String) -> [String]? {
         var words = [text]
         var isChanged = false

@@ -1,11 +1,11 @@
 import Glibc
 import Kubernetes
 
-/// Follows what a container runs: the commands that its scripts come to, in order, with what can be known of their
-/// words. Comments, strings and what is printed are no commands; functions run where they are called.
+/// Traces what a container runs: the commands that its scripts reach, in order, with their words as far as they are
+/// known. Comments, strings and printed text are not commands; functions run where they are called.
 ///
-/// Where a condition is known in the pods only, all of its ways are gone, and what stands there is marked. Work and
-/// memory are bounded, whatever the scripts do.
+/// If a condition is known only in the pod, all branches run and their commands are marked. Time and memory are bounded
+/// for any script.
 package struct ShellRun {
     /// A program that is run.
     package struct Command {
@@ -16,24 +16,24 @@ package struct ShellRun {
             case other
         }
 
-        /// In the order of running.
+        /// Its position in execution order.
         fileprivate(set) var number = 0
         /// Its name and its arguments, as `ShellText` has them.
         package var words: [String]
         var redirections: [Redirection] = []
-        /// It stands behind a condition that only the pod knows.
+        /// It depends on a condition that only the pod can evaluate.
         var isConditional = false
-        /// So does it, or something before it may have ended the script.
+        /// It is conditional, or an earlier command may have ended the script.
         package var isDoubtful = false
-        /// It runs only where the pod's server is no master.
+        /// It runs only if the pod's server is not a master.
         package var isOfReplica = false
-        /// How many loops it stands in whose rounds only the pod knows.
+        /// The number of enclosing loops whose iteration count is unknown.
         package var loops = 0
         /// The shell does not wait for it (`&`).
         var isInBackground = false
-        /// What the command before it prints is its input.
+        /// Its input is the output of the previous command.
         var readsCommand = false
-        /// What it reads, where that is known.
+        /// What it reads, if that is known.
         package var input: String?
         /// Its output becomes a part of another command: `$(...)`.
         var isSubstituted = false
@@ -43,10 +43,10 @@ package struct ShellRun {
         var directory = ""
         /// Where `kubectl exec` runs it; nil in the container itself.
         package var pod: String?
-        /// The password that redis-cli sends, as far as it is known; nil where it has none.
+        /// The password that redis-cli sends, as far as it is known; nil if it has none.
         package var password: String?
 
-        /// Where what it prints goes to; nil where that is no file.
+        /// The redirection of its output; nil if that does not go to a file.
         var output: Redirection? { redirections.last { if case .output = $0 { true } else { false } } }
 
         /// Its program without the path.
@@ -58,9 +58,9 @@ package struct ShellRun {
         case success, failure
         /// It does something, and seldom fails.
         case done
-        /// A program that nobody knows.
+        /// An unknown program.
         case other
-        /// It asks for something that only the pod knows.
+        /// It tests something that only the pod knows.
         case question
     }
 
@@ -70,61 +70,61 @@ package struct ShellRun {
         package var why: String
     }
 
-    /// Ways out of what runs.
+    /// What an exit leaves.
     enum Exit { case process, function, loop, round }
 
-    /// A shell, or what is there before one.
+    /// The state of a shell, or of the container before any shell starts.
     struct Process {
         var shell: Shell?
         /// The shell that is the container's first process already.
         var keeper: String?
-        /// Of its last command, which may take its place.
+        /// The number of its last command, which may replace the shell.
         var last: Int?
         var makesRoom = false
         var handlesTermination = false
         var documents: [ShellScript.HereDocument] = []
         var arguments: [String] = []
         var variables: [String: String] = [:]
-        /// Variables that programs see.
+        /// The variables that child programs see.
         var exported: Set<String> = []
         var functions: [String: (body: ShellScript.Statement, documents: [ShellScript.HereDocument])] = [:]
         var directory = ""
-        /// A way out before here may have been taken.
+        /// An earlier conditional exit may have been taken.
         var mayBeOver = false
-        /// It has read scripts that nobody shows: they may set any variable.
+        /// It has sourced scripts that the manifests don't show, which may set any variable.
         var readsUnseenScripts = false
         var pod: String?
     }
 
     struct Context {
         var isConditional = false
-        /// Behind a condition since the process, the function, the loop began.
+        /// Whether an unknown condition was entered since the process, the function or the loop began.
         var doubts: (process: Bool, function: Bool, loop: Bool) = (false, false, false)
         var loops = 0
-        /// Behind a question that no master answers with yes.
+        /// Inside a condition that is never true on a master.
         var isOfReplica = false
         var isInBackground = false
-        /// Not on the script's own level, whose last command may take the shell's place.
+        /// Not at the script's top level, where the last command may replace the shell.
         var isInner = false
         var isSubstituted = false
         var input: Input?
         /// The file that all output goes to.
         var output: String?
-        /// Output goes to no file, and to nobody who reads it.
+        /// Output is discarded.
         var isSilent = false
     }
 
-    /// What is to be read.
+    /// The standard input of a command.
     struct Input {
         /// As far as it is known.
         var text: String?
         /// The commands that it comes from.
         var origin = ""
-        /// One command prints it, which is the one before.
+        /// It is the output of the previous command alone.
         var isOfCommand = false
     }
 
-    /// What is printed while somebody reads it.
+    /// Output that is being captured.
     struct Output {
         var text = ""
         var isKnown = true
@@ -133,19 +133,19 @@ package struct ShellRun {
 
     let image: String
     package let environment: ContainerVariables
-    /// The script that is mounted at a path; nil where that is not known.
+    /// The script that is mounted at a path; nil if that is not known.
     let script: (String) -> MountedScript?
     /// The pod's own name, where one pod is followed.
     package var hostname: String?
 
     package var commands: [Command] = []
-    /// The last question was one that no master answers with yes.
+    /// The last condition is never true on a master.
     var asksForReplica = false
-    /// The first program that can't be run, whatever the pod is like.
+    /// The first program that can't be run in any pod.
     package var denial: Denial?
-    /// Scripts that call each other in circles were left, while this shell was the first process.
+    /// Whether tracing stopped at scripts that call each other in a cycle, and which shell was then the first process.
     var circle: (keeper: String?, isFound: Bool) = (nil, false)
-    /// What the scripts of Bitnami's images are told, whoever tells it last.
+    /// The last values of the variables that the scripts of Bitnami's images read.
     package var settings: [String: String] = [:]
     static let settingNames: Set<String> = [
         "REDIS_CLUSTER_REPLICAS", "VALKEY_CLUSTER_REPLICAS", "REDIS_NODES", "VALKEY_NODES",
@@ -154,14 +154,14 @@ package struct ShellRun {
     var context = Context()
     var exit: Exit?
     var output: Output?
-    /// Statements that may still be run.
+    /// The remaining budget of statements.
     var steps = 120_000
-    /// Bytes that words may still take.
+    /// The remaining budget of bytes for words.
     var room = 64 << 20
-    /// Each level takes a part of the stack.
+    /// The nesting depth, limited to protect the stack.
     var depth = 0
     private static let deepest = 40
-    /// More rounds than these say nothing new.
+    /// The most iterations that a loop is traced for.
     static let mostRounds = 2000
 
     package init(
@@ -174,7 +174,7 @@ package struct ShellRun {
 
     static func name(of path: String) -> String { path.split(separator: "/").last.map(String.init) ?? path }
 
-    /// Runs what a container is told to run.
+    /// Runs a container's command.
     package mutating func run(container words: [String]) { _ = call(Call(words: words[...])) }
 
     mutating func add(_ command: Command) {
@@ -191,7 +191,7 @@ package struct ShellRun {
         return commands[..<index]
     }
 
-    /// False where there has been enough.
+    /// False once the budget is used up.
     mutating func goesOn(_ cost: Int = 1) -> Bool {
         steps -= cost
         return steps > 0 && room > 0 && exit == nil
@@ -238,7 +238,7 @@ package struct ShellRun {
         }
     }
 
-    /// Not on the script's own level.
+    /// The context for statements below the script's top level.
     func inner(_ context: Context) -> Context {
         var inner = context
         inner.isInner = true
@@ -252,7 +252,7 @@ package struct ShellRun {
         return body(&self)
     }
 
-    /// In a process of its own, which leaves nothing behind.
+    /// Runs in a subshell, whose state is discarded.
     mutating func apart(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
         let before = (process, context)
         context = inner(context)
@@ -278,7 +278,7 @@ package struct ShellRun {
         var exitStatus = run(first)
         for (onSuccess, statement) in rest {
             guard goesOn() else { break }
-            // `redis-cli ... && break` is there because it may fail.
+            // `redis-cli ... && break` implies that the command may fail.
             if onSuccess, exitStatus == .done || exitStatus == .other, ShellScript.isWayOut(statement) {
                 exitStatus = .question
             }
@@ -326,7 +326,7 @@ package struct ShellRun {
         for redirection in redirections.map({ expanded($0) }) {
             switch redirection {
             case .output(let file, let appends):
-                // What follows adds to the file.
+                // Later output is appended to the file.
                 if !appends { add(Command(words: [":"], redirections: [redirection])) }
                 context.output = file
             case .text(let lines): context.input = Input(text: lines.map { $0.text + "\n" }.joined())
@@ -350,7 +350,7 @@ extension ShellRun.ExitStatus {
 }
 
 extension ShellScript {
-    /// Whether a statement may end the loop that it stands in.
+    /// Whether a statement may end its enclosing loop.
     static func leaves(_ statements: [Statement]) -> Bool {
         contains(statements) { ["break", "exit", "return", "exec"].contains($0.words.first?.text) }
     }
@@ -384,10 +384,10 @@ extension ShellScript {
 
 /// Patterns of `case`, of `${NAME%PATTERN}` and of files.
 package enum ShellPattern {
-    /// Whether a text is one, and not only itself.
+    /// Whether a text contains wildcards.
     package static func isOne(_ text: String) -> Bool { text.contains { "*?[".contains($0) } }
 
-    /// Nil where only the pod knows.
+    /// Nil if only the pod knows.
     static func matches(_ text: String, _ pattern: String) -> Bool? {
         guard ShellText.isKnown(text), ShellText.isKnown(pattern) else { return nil }
         let (text, pattern) = (ShellText.plain(text), ShellText.plain(pattern))

@@ -1,4 +1,4 @@
-/// A shell's script, taken apart: what `ShellRun` follows.
+/// A parsed shell script, which `ShellRun` traces.
 struct ShellScript {
     /// A word without its quotes, as `ShellText` has it.
     struct Word: Equatable {
@@ -9,7 +9,7 @@ struct ShellScript {
 
     /// A program or a function with its arguments.
     struct Command {
-        /// Tells it from the script's others.
+        /// Unique within the script.
         var number: Int
         var words: [Word] = []
         var redirections: [Redirection] = []
@@ -42,7 +42,7 @@ struct ShellScript {
     indirect enum Statement {
         case command(Command)
         case pipeline([Statement])
-        /// `a && b || c`: what follows the first, with whether it needs success.
+        /// `a && b || c`: the first statement, then each further one and whether it runs on success.
         case chain(Statement, [(onSuccess: Bool, statement: Statement)])
         case negation(Statement)
         case background(Statement)
@@ -50,7 +50,7 @@ struct ShellScript {
         case branch([(condition: [Statement], body: [Statement])], otherwise: [Statement])
         /// `while`, or `until`.
         case loop([Statement], isUntil: Bool, body: [Statement])
-        /// `for NAME in WORDS`; without words those of the script.
+        /// `for NAME in WORDS`; without words it iterates over the script's arguments.
         case list(name: String, words: [Word]?, body: [Statement])
         /// `for ((i = 0; i < 6; i++))`
         case count(String, body: [Statement])
@@ -62,7 +62,7 @@ struct ShellScript {
 
     let statements: [Statement]
     let documents: [HereDocument]
-    /// Ends of lines after the last command.
+    /// The number of line breaks after the last command.
     let linesAfterLast: Int
     /// The words of each `trap`.
     let traps: [[String]]
@@ -73,7 +73,7 @@ struct ShellScript {
         (documents, linesAfterLast, traps) = (parser.documents, parser.linesAfterLast, parser.traps)
     }
 
-    /// A trap for SIGTERM, or for the shell's end: it is taken to end the server.
+    /// Whether it traps SIGTERM or EXIT. Such a trap is assumed to stop the server.
     var handlesTermination: Bool {
         traps.contains { $0.contains(where: ["TERM", "SIGTERM", "15", "EXIT", "0"].contains) }
     }
@@ -81,7 +81,7 @@ struct ShellScript {
     /// The command at the end of a script.
     struct Last {
         var command: Command
-        /// It stands in an `if`, a loop or a group.
+        /// It is inside an `if`, a loop or a group.
         var isNested = false
         var isRedirected = false
         var isAlone = true

@@ -1,6 +1,6 @@
-/// What `[ ... ]`, `test` and `[[ ... ]]` say, as far as it can be told without the pod.
+/// Evaluates `[ ... ]`, `test` and `[[ ... ]]`, as far as that is possible without the pod.
 struct ShellTest {
-    /// Whether a text is empty in the pod; nil where nobody can say.
+    /// Whether a text is empty in the pod; nil if that can't be determined.
     let isEmpty: (String) -> Bool?
 
     /// - Parameter words: with the program's own name.
@@ -35,7 +35,7 @@ struct ShellTest {
     }
 
     private func compare(_ one: String, _ mark: String, _ other: String, _ isExtended: Bool) -> Bool? {
-        // Something that has a value is not the empty text.
+        // A variable that has a value is not equal to the empty string.
         if other.isEmpty, mark == "=" || mark == "==" { return isEmpty(one) }
         if other.isEmpty, mark == "!=" { return isEmpty(one).map { !$0 } }
         guard ShellText.isKnown(one), ShellText.isKnown(other) else { return nil }

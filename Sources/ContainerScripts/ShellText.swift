@@ -1,21 +1,21 @@
-/// How the words of scripts are kept while a script is followed: what is known stands as it is, and what only the pods
-/// know as the script has it, beginning with a dollar: `$POD_IP`, `$(hostname -i)`.
+/// How words are represented while a script is traced. Known text is stored as it is. Text that only the pod knows
+/// keeps its source form, starting with a dollar: `$POD_IP`, `$(hostname -i)`.
 ///
-/// A sign that means nothing to a shell any more, such as a dollar in single quotes or a blank within something
-/// unknown, stands in Unicode's private use, at its own code from `base` on.
+/// A character that has lost its special meaning, such as a dollar in single quotes or a space inside an unknown value,
+/// is moved to Unicode's private use area, at `base` plus its code.
 package enum ShellText {
     private static let base: UInt32 = 0xF0000
-    /// Stands before an expansion in double quotes, which stays one word.
+    /// Precedes an expansion in double quotes, which stays one word.
     static let quoted: Unicode.Scalar = "\u{F0022}"
 
     static func inert(_ scalar: Unicode.Scalar) -> Unicode.Scalar {
         Unicode.Scalar(base + min(scalar.value, 0x7F)) ?? scalar
     }
 
-    /// UTF-8 of every private sign begins so.
+    /// Every such private-use character begins with this byte in UTF-8.
     private static func isMarked(_ text: String) -> Bool { text.utf8.contains(0xF3) }
 
-    /// What a program gets to see of a word.
+    /// The word as a program receives it.
     package static func plain(_ text: String) -> String {
         guard isMarked(text) else { return text }
         var plain = String.UnicodeScalarView()
@@ -46,13 +46,13 @@ package enum ShellText {
         !text.utf8.contains { $0 == 0x24 || $0 == 0x60 }
     }
 
-    /// The variable or the command that a text begins with: of `$NAME`, `"${NAME}.redis"`, `$(NAME -i)`.
+    /// The variable or command name at the start of `$NAME`, `"${NAME}.redis"` or `$(NAME -i)`.
     package static func name(in text: String) -> String {
         let rest = text.drop { "\"'${(".contains($0) }
         return String(rest.prefix { $0.utf8.allSatisfy(ShellScript.isOfName) })
     }
 
-    /// The parts between blanks.
+    /// The parts between spaces.
     package static func split(_ text: String, at separators: String = " \t\n") -> [String] {
         let separators = Array(separators.unicodeScalars)
         return text.unicodeScalars.split { separators.contains($0) }.map { String(String.UnicodeScalarView($0)) }

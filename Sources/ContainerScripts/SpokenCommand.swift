@@ -1,7 +1,7 @@
-/// A command as messages show it: without what it may hold of passwords, which stand on command lines, in variables
-/// that the kubelet has put there, and in what scripts write into redis.conf.
+/// A command as messages show it, with passwords removed. They may be on command lines, in variables that the kubelet
+/// substituted, and in text that scripts write into redis.conf.
 package enum SpokenCommand {
-    /// What follows one of these is nobody's to read.
+    /// The word after one of these is secret.
     private static let secrets = [
         "-a", "--pass", "--password", "--requirepass", "--masterauth", "--primaryauth", "--user", "requirepass",
         "masterauth", "primaryauth", "auth", "password", "user",
@@ -19,7 +19,7 @@ package enum SpokenCommand {
 
     private static let marks = ["pass", "auth", "secret", "token", "pwd", "credential", "://"]
 
-    /// Within one word: settings, addresses with a password, and what a text is replaced by.
+    /// Hides secrets inside one word: settings, URLs with a password, and sed's replacement text.
     private static func plain(_ word: String) -> String {
         if word.hasPrefix("s/") {
             return "s/\(word.dropFirst(2).prefix { $0 != "/" })/.../"

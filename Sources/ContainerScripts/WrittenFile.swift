@@ -12,26 +12,26 @@ package struct WrittenFile: Equatable {
     /// A file as it is before any script runs, and what sed does to it then.
     package struct Original: Equatable {
         package var path: String
-        /// In which it has that path.
+        /// The container in which the path applies.
         package var container: Container
         package var edits: [LineEdit] = []
     }
 
-    /// Whose text comes first; nil where the scripts have written all of it.
+    /// The file whose text comes first; nil if the scripts wrote all of it.
     package private(set) var original: Original?
     package private(set) var lines: [Line] = []
-    /// The last line has no end yet: what is appended belongs to it.
+    /// The last line has no line feed yet, so appended text continues it.
     private var isOpen = false
-    /// Commands that change it in a way that is not followed.
+    /// Commands that change it in a way that is not modelled.
     package private(set) var unfollowed: [String] = []
-    /// Commands that try to change it where it can't be changed.
+    /// Commands that try to change it although it is read-only.
     package private(set) var refused: [String] = []
     /// Something in it was written in an `if` or a `case`.
     package var isConditional = false
 
-    /// More commands than these say nothing new.
+    /// The most commands that are listed.
     private static let longestList = 3
-    /// More than these were not written by hand.
+    /// A hand-written script has no more edits than this.
     private static let mostEdits = 50
 
     init(original path: String, in container: Container) { original = Original(path: path, container: container) }
@@ -59,7 +59,7 @@ package struct WrittenFile: Equatable {
         other.unfollowed.forEach { leave($0) }
     }
 
-    /// False where there were too many.
+    /// False if there are too many edits.
     mutating func apply(_ edits: [LineEdit]) -> Bool {
         guard edits.count + (original?.edits.count ?? 0) <= Self.mostEdits else { return false }
         original?.edits += edits
@@ -71,7 +71,7 @@ package struct WrittenFile: Equatable {
 
     mutating func refuse(_ command: @autoclosure () -> String) { Self.add(command(), to: &refused) }
 
-    /// A script may have thousands of them: they are put into words only where there is room.
+    /// A script may have thousands of commands, so they are formatted only while the list has room.
     private static func add(_ command: @autoclosure () -> String, to list: inout [String]) {
         guard list.count < longestList else { return }
         let command = command()
@@ -85,12 +85,12 @@ extension WrittenFile.Line {
 }
 
 extension [LineEdit] {
-    /// What becomes of lines whose text is known: one for each, and nil where it is deleted.
+    /// Applies the edits to known lines. Returns one result per line, nil if it is deleted.
     package func applied(to texts: some Collection<String>) -> [WrittenFile.Line?] {
         applied(to: texts.map { WrittenFile.Line(text: $0, isKnown: true) })
     }
 
-    /// One for each line; nil where it is deleted.
+    /// One for each line; nil if it is deleted.
     func applied(to lines: [WrittenFile.Line]) -> [WrittenFile.Line?] {
         var edited = lines.map(Optional.some)
         for edit in self { edit.apply(to: &edited) }

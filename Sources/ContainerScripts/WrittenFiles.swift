@@ -1,14 +1,14 @@
 import Kubernetes
 import SavedText
 
-/// The files that the scripts of a pod's containers write, as charts and tutorials do it: with echo, printf, cat, tee,
-/// sed, cp and mv. What others do to them is noted.
+/// The files that a pod's scripts write with echo, printf, cat, tee, sed, cp and mv, as charts and tutorials do.
+/// Changes by other programs are only noted.
 package struct WrittenFiles {
-    /// By what tells them from all others of the pod.
+    /// Keyed by the file's identity in the pod.
     private var files: [String: WrittenFile] = [:]
-    /// Patterns of files that are deleted whatever the pod is like, by what tells files apart.
+    /// Patterns of the files that are deleted unconditionally, as file identities.
     package struct Deletions: Equatable {
-        /// By containers that have ended before the present one.
+        /// Deleted by containers that ended before the current one.
         package var before: [String] = []
         package var own: [String] = []
     }
@@ -16,19 +16,19 @@ package struct WrittenFiles {
     package init() {}
 
     private(set) var deletions = Deletions()
-    /// What the last command has printed; nil where that is not known.
+    /// What the last command has printed; nil if that is not known.
     private var printed: WrittenFile?
     /// Bytes that may still be written: scripts could double a file again and again.
     private var budget = 4 << 20
-    /// Whose scripts run.
+    /// The container whose scripts are running.
     private var container = Container()
-    /// The text that a ConfigMap puts at a path of the container; nil where none does.
+    /// The text that a ConfigMap puts at a path of the container; nil if none does.
     private var mounted: (String) -> String? = { _ in nil }
     private var identity: (String) -> String = { $0 }
 
-    /// From now on scripts of another container run.
+    /// Switches to the scripts of another container.
     ///
-    /// - Parameter identity: tells the file at a path from all others of the pod: containers share volumes.
+    /// - Parameter identity: maps a path to a key that is unique in the pod, since containers share volumes.
     mutating func enter(
         _ container: Container, mounted: @escaping (String) -> String?, identity: @escaping (String) -> String
     ) {
@@ -48,14 +48,14 @@ package struct WrittenFiles {
         )
         let output = output(of: call, shell)
         if case .output(let file, let appends) = command.output { write(output, to: file, appends: appends, by: call) }
-        // What becomes a part of another command is not read by the next.
+        // The output of a command substitution is not input for the next command.
         if !command.isSubstituted { printed = output }
     }
 
     /// A command with what it works on.
     private struct Call {
         var name: String
-        /// As a shell's words have them.
+        /// In the representation of `ShellText`.
         var arguments: [String]
         var input: WrittenFile?
         var command: ShellRun.Command
@@ -63,7 +63,7 @@ package struct WrittenFiles {
         /// Without options.
         var files: [String] { arguments.filter { !$0.hasPrefix("-") }.map(ShellText.plain) }
 
-        /// As messages show it: the beginning.
+        /// The start of the command, for messages.
         var text: String {
             var words = Array(command.words.prefix(20))
             if case .output(let file, let appends) = command.output { words += [appends ? ">>" : ">", file] }
@@ -84,7 +84,7 @@ package struct WrittenFiles {
 
     private func content(of path: String) -> WrittenFile { self[path] ?? WrittenFile(original: path, in: container) }
 
-    /// What a command prints; nil where that is not known.
+    /// What a command prints; nil if that is not known.
     private mutating func output(of call: Call, _ shell: Shell) -> WrittenFile? {
         switch call.name {
         case "echo": return WrittenFile(text: PrintedText.echo(call.arguments, shell))
@@ -118,7 +118,7 @@ package struct WrittenFiles {
         return whole
     }
 
-    /// Nil where nobody shows the file that it begins with.
+    /// Nil if the manifests don't show the original file.
     private func withoutOriginal(_ file: WrittenFile) -> WrittenFile? {
         guard let original = file.original else { return file }
         guard original.container == container, let text = mounted(original.path) else { return nil }
@@ -151,13 +151,13 @@ package struct WrittenFiles {
         for path in call.files.dropLast() {
             let text = content(of: path)
             let directory = target.hasSuffix("/") ? target : target + "/"
-            // Nobody knows whether the target is a directory: what is written under the other name is never read.
+            // The target may or may not be a directory, so both paths are written. The wrong one is never read.
             if call.files.count == 2, directory != target { write(text, to: target, appends: false, by: call) }
             write(text, to: directory + (path.split(separator: "/").last ?? ""), appends: false, by: call)
         }
     }
 
-    /// A program that nobody knows may change the files that it is given.
+    /// An unknown program may change the files that it is given.
     private mutating func suspect(_ call: Call) {
         guard !ShellPrograms.reads(call.name), !call.files.contains(where: ServerStart.isServer) else { return }
         for path in call.files where mounted(path) == nil { change(path, by: call) { $0.leave(call.text) } }
@@ -181,7 +181,7 @@ package struct WrittenFiles {
 
     private mutating func change(_ path: String, by call: Call, _ change: (inout WrittenFile) -> Void) {
         var file = content(of: path)
-        // Else each line that is added would copy all others.
+        // Avoids copying all lines for each appended line.
         self[path] = nil
         // The kubelet mounts ConfigMaps read-only.
         if mounted(path) != nil { file.refuse(call.text) } else { change(&file) }
@@ -192,7 +192,7 @@ package struct WrittenFiles {
 
 /// sed's command line.
 struct SedCall {
-    /// Nil where it does more than is followed.
+    /// Nil if the script uses unsupported commands.
     private(set) var edits: [LineEdit]?
     private(set) var files: [String] = []
     private(set) var isInPlace = false
@@ -211,7 +211,7 @@ struct SedCall {
             while let option = options.popFirst() {
                 switch option {
                 case "E", "r": isExtended = true
-                // What follows is the end of a copy's name.
+                // The rest is the suffix of the backup file.
                 case "i":
                     isInPlace = true
                     options = ""

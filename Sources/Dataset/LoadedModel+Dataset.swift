@@ -4,8 +4,7 @@ import RedisCluster
 package import SystemModel
 
 extension LoadedModel {
-    /// What environment.yaml leaves open of the times that a dataset takes follows from the model's own demand, and
-    /// from how much of a core its servers get.
+    /// Derives the dataset times that environment.yaml omits from the model's demand and the servers' CPU share.
     package var withDataset: LoadedModel {
         let busy = model.environment.process.busyNeighbours
         guard case .kubernetes(let deployment) = model.deployment else { return withTimes(cores: nil) }
@@ -27,8 +26,8 @@ extension LoadedModel {
         }
     }
 
-    /// The same model with requests and limits that let its servers load faster, and what they are then; nil where
-    /// nothing does.
+    /// The same model with CPU requests and limits that let its servers load faster, and the new values; nil if no
+    /// change helps.
     package var withMoreProcessor: (model: SystemModel, rise: ProcessorRise)? {
         let busy = model.environment.process.busyNeighbours
         guard case .kubernetes(let deployment) = model.deployment,

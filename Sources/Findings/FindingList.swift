@@ -1,7 +1,7 @@
 import ModelFile
 
-/// Every finding there is. Each is a property of what it looks at, in a file of its own with its condition, its words
-/// and its remedy: one more is one more file, and its name here. Of equals in severity the first is told first.
+/// The list of all findings. Each is a property of the subject that it checks, in its own file with its condition,
+/// message and advice. To add one, add a file and list it here. Findings of equal severity are reported in this order.
 enum FindingList {
     // MARK: Wherever the servers run
 
@@ -27,22 +27,22 @@ enum FindingList {
 
     // MARK: Pods
 
-    /// Told before everything else: who is nobody's node any more is missing in every other answer.
+    /// Reported first: a server that loses its identity affects every other answer.
     static func ofFiles(_ set: ServerSet) -> [[Finding]] {
         [set.lostIdentity, set.forgottenDataset, set.unknownStorage]
     }
 
-    /// Of pods of which the files say where they are.
+    /// Findings about pods whose placement the files give.
     static func ofPresentPlacement(_ places: PresentPlaces) -> [[Finding]] {
         [places.shardInOnePlace, places.majorityInOnePlace]
     }
 
-    /// Of where the scheduler may put pods. Of those that run where they are the first is enough.
+    /// Findings about where the scheduler may put pods. If the pods are already placed, only the first is reported.
     static func ofPossiblePlacement(_ odds: PlacementOdds) -> [[Finding]] {
         [odds.pendingPod, odds.majorityOnOneWorker, odds.shardOnOneWorker, odds.ofFaultDomains]
     }
 
-    /// Of zones, or of racks where there is nothing to say of zones.
+    /// Findings about zones, or about racks if the zones have none.
     static func ofFaultDomains(_ domains: AlikeDomains) -> [[Finding]] {
         [domains.shardInOneDomain, domains.majorityInOneDomain]
     }

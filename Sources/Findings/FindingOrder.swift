@@ -1,7 +1,7 @@
 import ModelFile
 
 extension [Finding] {
-    /// The worst first; within one severity what changes every other answer, and then as they are.
+    /// Sorted by severity. Within one severity, fundamental findings come first and the rest keep their order.
     var worstFirst: [Finding] {
         let merged = merged.map(\.shortened)
         return Finding.Severity.allCases.flatMap { severity in
@@ -10,8 +10,8 @@ extension [Finding] {
         }
     }
 
-    /// What holds for several objects of a kind alike, such as StatefulSets, is said once, of all of them. Machines
-    /// whose loss is fatal are told one by one: with one of them less it must not look as if the other were new.
+    /// Merges identical findings about several objects of one kind, such as StatefulSets. Fatal machines stay separate,
+    /// so that fixing one does not make the finding about the others look new.
     private var merged: [Finding] {
         var merged: [Finding] = []
         for finding in self where !merged.contains(finding) {
@@ -36,7 +36,7 @@ extension Finding {
         severity == .problem && ["node/", "host/", "zone/"].contains(where: object.hasPrefix)
     }
 
-    /// Of many objects the first three are named.
+    /// With more than four objects, only the first three are named.
     fileprivate var shortened: Finding {
         let names = object.split(separator: ", ")
         guard names.count > 4 else { return self }

@@ -4,7 +4,7 @@ import SystemModel
 
 /// What a careful engineer remarks about a model from its files alone.
 extension LoadedModel {
-    /// The reader's own remarks and all of the list, the worst first.
+    /// The reader's own findings and those of `FindingList`, worst first.
     package var findings: [Finding] {
         let configured = ConfiguredCluster(model: model, given: givenDirectives)
         var groups = [readersFindings]
@@ -24,7 +24,7 @@ extension LoadedModel {
         return Array(groups.joined()).worstFirst
     }
 
-    /// Where it is known where the pods are, what else might have come about is a remark at most.
+    /// If the placement is known, other possible placements get at most one note.
     private static func ofPlacement(_ odds: PlacementOdds) -> [[Finding]] {
         let (possible, rules) = (FindingList.ofPossiblePlacement(odds), FindingList.ofPlacementRules(odds))
         guard let present = odds.present else { return possible + rules }
@@ -54,7 +54,7 @@ extension LoadedModel {
 }
 
 extension Finding {
-    /// Of pods that run where they are, and of which it is known where.
+    /// This finding as a note, for pods whose current placement is known.
     fileprivate var ifCreatedAnew: Finding {
         var finding = self
         finding.severity = .note

@@ -3,13 +3,13 @@ import Randomness
 package import SavedText
 package import SystemModel
 
-/// Pods that no worker takes: a rehearsal begins without them, and they are no failure that anybody could notice.
+/// Pods that fit on no worker. A simulation starts without them, so they would not show up as a failure.
 package enum PodsThatWait {
-    /// Pods × pods × nodes beyond which nobody wants to wait for a remark.
+    /// The check is skipped above this pods × pods × nodes, because it would take too long.
     private static let mostWork = 2_000_000
 
-    /// One warning where pods stay Pending in the model as it is placed first; none where the placement is pinned, or
-    /// the system too large to look ahead.
+    /// One warning if pods stay Pending in the first drawn placement; none if the placement is pinned or the system is
+    /// too large to check.
     package static func warnings(of model: SystemModel, path: String) -> [Diagnostic] {
         guard case .kubernetes(let deployment) = model.deployment, deployment.placement == nil,
             model.shape.nodes * model.shape.nodes * deployment.objects.nodes.count <= mostWork

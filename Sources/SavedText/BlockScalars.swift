@@ -1,13 +1,13 @@
-/// Tells the lines of YAML's block scalars (`key: |` and what is indented under it) from structure.
+/// Distinguishes the lines of YAML block scalars (`key: |` and what is indented under it) from structure.
 ///
-/// They hold scripts and configuration files, whose signs are not YAML's.
+/// They hold scripts and configuration files, whose characters are not YAML syntax.
 struct BlockScalars {
     /// How far the key of the scalar above is indented.
     private var parent: Int?
 
     /// Whether a line belongs to a block scalar.
     ///
-    /// - Parameter indentation: its leading white space in columns; nil where it holds nothing else.
+    /// - Parameter indentation: its leading white space in columns; nil if it holds nothing else.
     mutating func holds(_ line: Substring, indentation: Int?) -> Bool {
         if let parent {
             guard let indentation, indentation <= parent else { return true }
@@ -18,7 +18,7 @@ struct BlockScalars {
         return false
     }
 
-    /// `|` or `>`, with `+`, `-` and a digit, at the end of a line, behind a colon or a dash.
+    /// Whether a line ends in `|` or `>`, with optional `+`, `-` and a digit, after a colon or a dash.
     private static func opensScalar(_ line: Substring) -> Bool {
         let bytes = line.utf8
         guard bytes.contains(UInt8(ascii: "|")) || bytes.contains(UInt8(ascii: ">")) else { return false }
@@ -48,7 +48,7 @@ struct BlockScalars {
 }
 
 extension Substring {
-    /// Bytes of white space before the first other sign; nil for a line of white space.
+    /// Bytes of white space before the first other character; nil for a line of white space.
     var indentation: Int? {
         // A plain loop over the bytes: some lines are as long as files may be.
         let found = utf8.withContiguousStorageIfAvailable { bytes in

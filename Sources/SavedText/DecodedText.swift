@@ -1,13 +1,13 @@
 import Glibc
 import YAML
 
-/// The text of a file's bytes, as the editor that wrote them means it.
+/// Decodes a file's bytes in the encoding that they were saved in.
 ///
-/// Files are UTF-8 unless they mark themselves otherwise: by a byte-order mark, or by the zero bytes between the
-/// letters of UTF-16 and UTF-32 (what `>` of Windows PowerShell writes). An older code page marks nothing: its letters
-/// can be let be where only comments hold them, and are refused elsewhere.
+/// Files are UTF-8 unless a byte-order mark says otherwise, or the zero bytes of UTF-16 and UTF-32 do (as `>` in
+/// Windows PowerShell writes them). A legacy code page can't be detected: its characters are tolerated in comments and
+/// rejected elsewhere.
 package enum DecodedText {
-    /// - Throws: a diagnostic at the first thing that is no text.
+    /// - Throws: a diagnostic at the first byte that is not text.
     package static func of(_ bytes: [UInt8], path: String) throws(Diagnostic) -> String {
         if let refusal = PackedFiles.refusal(bytes, path: path) { throw refusal }
         if let form = WideText.Form(of: bytes) {
@@ -15,14 +15,14 @@ package enum DecodedText {
             try refuseControls(in: Array(text.utf8), path: path)
             return text
         }
-        // DOS put a sign at the end of a file.
+        // DOS ended files with Ctrl-Z.
         let bytes = withoutColours(bytes.last == 0x1A ? Array(bytes.dropLast()) : bytes)
         try refuseControls(in: bytes, path: path)
         if let text = String(validating: bytes, as: UTF8.self) { return text }
         return try decodeOlder(withLineFeeds(bytes), path: path)
     }
 
-    /// Line feeds alone, whatever a system ends its lines with.
+    /// Normalises all line endings to line feeds.
     static func withLineFeeds(_ text: String) -> String {
         has(13, in: text) ? String(decoding: withLineFeeds(Array(text.utf8)), as: UTF8.self) : text
     }
@@ -42,13 +42,13 @@ package enum DecodedText {
         return lines
     }
 
-    /// Whether a byte occurs in the text: by the C library, since files are large and this is asked of all.
+    /// Whether a byte occurs in the text. Uses the C library, because this runs on every file and files are large.
     static func has(_ byte: UInt8, in text: String) -> Bool {
         var text = text
         return text.withUTF8 { bytes in bytes.baseAddress.map { memchr($0, Int32(byte), bytes.count) != nil } ?? false }
     }
 
-    /// What redis-cli colours, it colours in a pipe too: ESC [ 32 ; 1 m.
+    /// Strips colour codes (ESC [ 32 ; 1 m), which redis-cli also writes to a pipe.
     private static func withoutColours(_ bytes: [UInt8]) -> [UInt8] {
         guard TextBytes.has(0x1B, in: bytes) else { return bytes }
         var plain: [UInt8] = []
@@ -76,7 +76,7 @@ package enum DecodedText {
 
     // MARK: Older code pages
 
-    /// Bytes that are no UTF-8 are letters of some code page, and nobody can say which. In a comment they don't matter.
+    /// Bytes that are not UTF-8 belong to an unknown code page. They are tolerated in comments.
     private static func decodeOlder(_ bytes: [UInt8], path: String) throws(Diagnostic) -> String {
         var text = ""
         var number = 1
@@ -120,16 +120,17 @@ package enum DecodedText {
     }
 }
 
-/// UTF-16 and UTF-32 in both orders of bytes.
+/// UTF-16 and UTF-32 in both byte orders.
 enum WideText {
     struct Form: Equatable {
-        /// Bytes of a unit: 2 or 4.
+        /// Bytes per code unit: 2 or 4.
         var width: Int
         var isBigEndian: Bool
-        /// Bytes of the mark before the text.
+        /// The length of the byte-order mark, in bytes.
         var mark: Int
 
-        /// By the mark, or else by where the zero bytes of the first Latin letters lie; nil for anything else.
+        /// Detects the form by the byte-order mark, else by the zero bytes of the first Latin letters; nil for anything
+        /// else.
         init?(of bytes: [UInt8]) {
             let marks: [([UInt8], Int, Bool)] = [
                 ([0xFF, 0xFE, 0, 0], 4, false), ([0, 0, 0xFE, 0xFF], 4, true), ([0xFF, 0xFE], 2, false),

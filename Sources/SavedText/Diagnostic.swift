@@ -18,7 +18,7 @@ package struct Diagnostic: Error, Sendable, Equatable, CustomStringConvertible {
     package var description: String { "\(place): \(what): \(why); \(instead)" }
 }
 
-/// Where a piece of input stands.
+/// The location of a piece of input.
 package enum Place: Sendable, Equatable, CustomStringConvertible {
     /// A position in a file; line and column count from 1, columns in Unicode scalars.
     case file(String, line: Int, column: Int)
@@ -38,7 +38,7 @@ package enum Place: Sendable, Equatable, CustomStringConvertible {
         }
     }
 
-    /// The path of the file; nil for what stands in none.
+    /// The path of the file; nil if the input is not from a file.
     package var file: String? {
         guard case .file(let path, _, _) = self else { return nil }
         return path
@@ -57,7 +57,7 @@ package enum Place: Sendable, Equatable, CustomStringConvertible {
 /// Why a model can't be used: every error found in one reading, in the order of reading.
 package struct ModelError: Error, Sendable, Equatable, CustomStringConvertible {
     package var diagnostics: [Diagnostic]
-    /// Errors that were found and are not among them.
+    /// The number of further errors that are not listed.
     package var omitted: Int
 
     package init(_ diagnostics: [Diagnostic], omitted: Int = 0) {
@@ -73,7 +73,7 @@ package struct ModelError: Error, Sendable, Equatable, CustomStringConvertible {
 
 /// Collects what one reading finds, so that a user sees all mistakes at once.
 package final class DiagnosticLog {
-    /// Beyond this many nobody reads on, and a hostile file must not fill memory.
+    /// More errors would not be read, and a hostile file must not fill memory.
     static let limit = 200
     package private(set) var errors: [Diagnostic] = []
     /// Errors beyond the limit.
@@ -81,7 +81,7 @@ package final class DiagnosticLog {
 
     package init() {}
 
-    /// What follows is only counted: nobody needs its wording.
+    /// Further errors are only counted, so callers need not format them.
     package var isFull: Bool { errors.count >= Self.limit }
 
     package func error(at place: Place, _ what: String, _ why: String, instead: String) {
@@ -93,7 +93,7 @@ package final class DiagnosticLog {
         if !errors.contains(diagnostic) { errors.append(diagnostic) }
     }
 
-    /// Counts an error of which nothing else will be said.
+    /// Counts an error without recording it.
     package func omit() { omitted += 1 }
 
     /// Throws all errors of the reading, if there are any.

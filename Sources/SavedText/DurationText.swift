@@ -11,7 +11,7 @@ package enum DurationText {
         (["h", "hr", "hrs", "hour", "hours"], 3600e9), (["d", "day", "days"], 86_400e9),
     ]
 
-    /// What a unit is worth in ns. Nobody means megaseconds by `MS`, so that letter case makes no difference.
+    /// The value of a unit in ns. Case-insensitive, since `MS` never means megaseconds.
     private static func scale(of unit: String) -> Double? {
         let name = unit.lowercased().split(separator: ".").joined()
         return units.first { $0.names.contains(name) }?.nanoseconds
@@ -29,7 +29,7 @@ package enum DurationText {
         let trimmed = text.trimmed
         guard let split = trimmed.firstIndex(where: { $0.isLetter }) else {
             guard let value = try? NumberText.value(trimmed) else { throw refusalOfForm }
-            // Nothing is nothing in every unit.
+            // Zero needs no unit.
             if value == 0 { return 0 }
             throw Refusal(
                 why: "a time needs its unit", instead: "write \(trimmed)ms or \(trimmed)s, whichever is meant")
@@ -60,7 +60,7 @@ package enum DurationText {
         return Int64(nanoseconds.rounded())
     }
 
-    /// `1h30m`, `1m30s`: between two other units m can only be minutes. Nil for one part alone.
+    /// Parses `1h30m` or `1m30s`, where m can only mean minutes. Nil if there is only one part.
     private static func compound(_ text: String) -> Double? {
         let units = [("h", 3600e9), ("m", 60e9), ("s", 1e9), ("ms", 1e6)]
         var (sum, parts, next) = (0.0, 0, 0)
@@ -93,7 +93,7 @@ package enum DurationText {
         return Refusal(why: "there is no unit \"\(unit)\"", instead: "use one of ns, us, ms, s, min, h, d")
     }
 
-    /// A duration as a user would write it, exact where three decimals are: `250us`, `1.5s`, `2min`.
+    /// A duration as a user would write it, with up to three decimals: `250us`, `1.5s`, `2min`.
     package static func text(ofNanoseconds nanoseconds: Double) -> String {
         guard nanoseconds > 0 else { return "0s" }
         let whole = nanoseconds.rounded() == nanoseconds

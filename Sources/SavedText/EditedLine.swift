@@ -1,7 +1,7 @@
-/// A line whose signs are replaced, with the way back to the columns that an editor shows.
+/// A line with replaced characters, and the mapping back to the columns that an editor shows.
 struct EditedLine {
     private(set) var signs: [Unicode.Scalar]
-    /// Where each sign stood in the line as it was written, from 0.
+    /// The original zero-based position of each character.
     private var origins: [Int]
     private(set) var isChanged = false
 
@@ -16,7 +16,7 @@ struct EditedLine {
         return String(text)
     }
 
-    /// Puts other signs in the place of some; those that are more than there were stand where the last one stood.
+    /// Replaces a range of characters. Extra characters map to the position of the last one replaced.
     mutating func replace(_ range: Range<Int>, by new: String) {
         let new = Array(new.unicodeScalars)
         guard new != Array(signs[range]) else { return }
@@ -29,13 +29,13 @@ struct EditedLine {
         isChanged = true
     }
 
-    /// Nil where every column is what it was.
+    /// Nil if no column has moved.
     var columns: ColumnMap? { ColumnMap(origins) }
 }
 
 /// The columns of an edited line, as columns of the line that was written. Both count from 1.
 struct ColumnMap: Sendable {
-    /// From a column on, how far to the right the sign stood.
+    /// From each column on, how far to the right the character was in the original.
     private var steps: [(column: Int, shift: Int)] = []
 
     init?(_ origins: [Int]) {

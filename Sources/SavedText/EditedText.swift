@@ -1,8 +1,8 @@
-/// The text of a file with some of its lines edited. Lines stay lines, and places are those of the file.
+/// The text of a file with some lines edited. Line numbers don't change, and places refer to the original file.
 struct EditedText {
     let path: String
     private(set) var text: String
-    /// Edits one after the other, by line from 1.
+    /// The successive edits, each keyed by one-based line.
     private var edits: [[Int: ColumnMap]] = []
 
     init(_ file: SourceFile) {

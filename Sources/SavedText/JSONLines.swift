@@ -1,7 +1,6 @@
 import YAML
 
-/// What people and tools write in JSON files, and YAML has no reading for: comments with slashes, and one object after
-/// the other.
+/// Handles what JSON files often contain but YAML can't parse: comments with slashes, and concatenated objects.
 struct JSONLines {
     private var quote: UInt8?
     private var isInComment = false

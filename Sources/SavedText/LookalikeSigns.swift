@@ -1,9 +1,9 @@
 import RedisCluster
 
-/// Signs that editors, chats and web pages put in the place of plain ones, and that look the same to a person: spaces
-/// that don't break, marks of no width, round quotes, long dashes, letters of double width.
+/// Characters that editors, chats and web pages substitute for plain ones and that look the same: non-breaking spaces,
+/// zero-width marks, curly quotes, long dashes, full-width letters.
 package struct LookalikeSigns {
-    /// A sign in a script or a command that a shell or redis-server would take for a letter.
+    /// A character in a script or a command that a shell or redis-server would treat as a letter.
     package struct Replacement {
         package var what: String
         package var instead: String
@@ -19,18 +19,18 @@ package struct LookalikeSigns {
 
     package init() {}
 
-    /// A line of a configuration file with plain signs.
+    /// A line of a configuration file with plain characters.
     package mutating func plain(_ line: String) -> String {
         guard Self.mayBe(in: line) else { return line }
         return edit(line[...], 1, isText: true)?.text ?? line
     }
 
-    /// Whether there may be any, by the first bytes that such signs have in UTF-8.
+    /// A quick test for lookalikes, by their leading bytes in UTF-8.
     static func mayBe(in text: String) -> Bool {
         [0xC2, 0xE2, 0xE3, 0xEF].contains { DecodedText.has($0, in: text) }
     }
 
-    /// The line with plain signs.
+    /// The line with plain characters.
     ///
     /// - Parameter isText: it belongs to a script or a configuration file, not to the structure of YAML.
     mutating func edit(_ line: Substring, _ number: Int, isText: Bool) -> EditedLine? {
@@ -43,7 +43,7 @@ package struct LookalikeSigns {
             guard comment == nil, !replacements.contains(where: { $0.what == what }) else { return }
             replacements.append(Replacement(what: what, instead: instead, line: number, column: index + 1))
         }
-        // A text in quotes has its lines within one.
+        // A quoted string holds its lines on one line, separated by `\n`.
         let holdsText = isText || line.contains("\\n")
         if let index = Self.spaces(&edited), holdsText {
             find("a special space or invisible character from a web page", "write a plain space", at: index)
@@ -58,7 +58,7 @@ package struct LookalikeSigns {
             Self.widths(&edited)
             let before = edited.signs
             Self.quotes(&edited)
-            // An option in round quotes reaches redis-server with them.
+            // Curly quotes around an option are passed on to redis-server.
             let index = before.indices.first { before[$0] != edited.signs[$0] }
             if let index, index < written.count, line.contains("--") {
                 find("a curly quote", "write plain ones", at: index)
@@ -75,7 +75,7 @@ package struct LookalikeSigns {
 
     // MARK: Spaces
 
-    /// The first that was replaced or left out.
+    /// Returns the index of the first space that was replaced or removed.
     private static func spaces(_ line: inout EditedLine) -> Int? {
         var first: Int?
         for index in line.signs.indices.reversed() {
@@ -85,7 +85,7 @@ package struct LookalikeSigns {
             case "\u{AD}", "\u{200B}", "\u{200E}", "\u{200F}", "\u{2060}", "\u{FEFF}":
                 line.replace(index..<index + 1, by: "")
             case "\u{200C}", "\u{200D}":
-                // Between letters of other scripts, and in emoji, they mean something.
+                // They are meaningful between non-Latin letters and in emoji.
                 let neighbours = [index - 1, index + 1].filter(line.signs.indices.contains).map { line.signs[$0] }
                 guard neighbours.allSatisfy(\.isASCII) else { continue }
                 line.replace(index..<index + 1, by: "")
@@ -108,7 +108,7 @@ package struct LookalikeSigns {
         sign.isASCII && (sign.properties.isAlphabetic || sign.properties.numericType != nil)
     }
 
-    /// The first in an option, in a directive's name or in its value: in a sentence it is nobody's mistake.
+    /// Returns the first lookalike hyphen in an option, a directive's name or its value. In prose it is not a mistake.
     private static func hyphens(_ line: inout EditedLine) -> Int? {
         let found = line.signs.indices.filter { isHyphen(line.signs[$0]) }
         for index in found { line.replace(index..<index + 1, by: "-") }
@@ -127,7 +127,7 @@ package struct LookalikeSigns {
         }
     }
 
-    /// The first option whose hyphens were one dash.
+    /// Returns the first option whose two hyphens had become one dash.
     private static func dashes(_ line: inout EditedLine, _ isText: Bool) -> Int? {
         guard line.signs.contains(where: { isLong($0) || "•◦▪·".unicodeScalars.contains($0) }) else { return nil }
         let content = line.signs.firstIndex { $0 != " " } ?? 0
@@ -136,7 +136,7 @@ package struct LookalikeSigns {
                 line.replace(line.signs.indices, by: "---")
                 return nil
             }
-            // A list that an editor has made pretty.
+            // An editor has turned a list's hyphen into a bullet or a dash.
             if isLong(line.signs[content]) || "•◦▪·".unicodeScalars.contains(line.signs[content]),
                 content + 1 < line.signs.count, line.signs[content + 1] == " "
             {
@@ -167,7 +167,7 @@ package struct LookalikeSigns {
     private static let singles = Array("\u{2018}\u{2019}\u{201A}\u{201B}\u{FF07}".unicodeScalars)
     private static let pairs: [(round: [Unicode.Scalar], plain: Unicode.Scalar)] = [(doubles, "\""), (singles, "'")]
 
-    /// Round quotes around a whole value or key of YAML.
+    /// Straightens curly quotes around a whole YAML value or key.
     private static func quotes(_ line: inout EditedLine) {
         for (round, straight) in pairs {
             let plain = String(straight)
@@ -187,7 +187,7 @@ package struct LookalikeSigns {
         }
     }
 
-    /// The quote behind which the value is over.
+    /// The closing quote that ends the value.
     private static func end(of open: Int, in signs: [Unicode.Scalar], _ quotes: [Unicode.Scalar]) -> Int? {
         signs.indices[(open + 1)...].first { index in
             quotes.contains(signs[index])
@@ -195,7 +195,7 @@ package struct LookalikeSigns {
         }
     }
 
-    /// Round quotes of a script's line, which has no plain ones that they could disturb.
+    /// Straightens curly quotes in a script line, unless they could clash with plain ones.
     private static func quotesOfText(_ line: inout EditedLine) -> Int? {
         var first: Int?
         for (round, plain) in pairs where !line.signs.contains(plain) {
@@ -209,9 +209,9 @@ package struct LookalikeSigns {
         return first
     }
 
-    // MARK: Letters of double width
+    // MARK: Full-width characters
 
-    /// Latin letters and digits as wide as Chinese ones, and the colon after a key.
+    /// Narrows full-width Latin letters and digits, and the colon after a key.
     private static func widths(_ line: inout EditedLine) {
         for index in line.signs.indices.reversed() {
             let sign = line.signs[index]

@@ -3,7 +3,7 @@ package enum NumberText {
     /// Why a text is not one number.
     package enum Refusal: Error, Equatable {
         case notANumber
-        /// A comma that may end the thousands or begin the decimals; with both readings.
+        /// A comma that may be a thousands or a decimal separator, with both readings.
         case ambiguous(String, String)
     }
 
@@ -13,7 +13,7 @@ package enum NumberText {
         return value
     }
 
-    /// A whole number: nobody writes decimals where only such are, so that a comma can only end the thousands.
+    /// Parses a whole number, in which a comma can only be a thousands separator.
     package static func whole(_ text: String) -> Int? {
         if let value = Int(text) { return value }
         do throws(Refusal) {
@@ -42,7 +42,7 @@ package enum NumberText {
         let digits = text.dropFirst(sign.count).map { " '\u{2019}_\u{A0}\u{202F}\u{2009}".contains($0) ? " " : $0 }
         let (points, commas) = (digits.count { $0 == "." }, digits.count { $0 == "," })
         guard let first = digits.first, first.isNumber, points < 2 || commas < 2 else { throw .notANumber }
-        // Whatever stands once, and last, begins the decimals.
+        // A separator that occurs once, and last, is the decimal separator.
         var decimal: Character?
         if points > 0, commas > 0 {
             let last = digits.last { $0 == "." || $0 == "," }

@@ -1,4 +1,4 @@
-/// Files that hold others, or something else than text, and which command makes text of them.
+/// Archives and other binary files, and the command that extracts text from each.
 enum PackedFiles {
     private struct Kind {
         var sign: [UInt8]
@@ -21,9 +21,8 @@ enum PackedFiles {
             instead: "run xzcat FILE | rehearse run -, or for a .tar.xz: tar xJf FILE, and name what was in it"),
         Kind(
             sign: [0x28, 0xB5, 0x2F, 0xFD], name: "a zstd file",
-            instead: "run zstdcat FILE | rehearse run -, or for a .tar.zst: tar --zstd -xf FILE, and name what was in "
-                + "it"
-        ),
+            instead: "run zstdcat FILE | rehearse run -, or for a .tar.zst: tar --zstd -xf FILE, and name what was "
+                + "in it"),
         Kind(
             sign: [0x37, 0x7A, 0xBC, 0xAF, 0x27, 0x1C], name: "a 7z archive",
             instead: "run 7z x FILE, and name what was in it"),

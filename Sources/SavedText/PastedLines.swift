@@ -1,12 +1,12 @@
 import YAML
 
-/// Lines that came along when somebody copied a file out of a terminal, a chat or a page: prompts, fences of code,
-/// headings and tables above the first line, warnings of kubectl among its output.
+/// Stray lines in a file that was copied from a terminal, a chat or a web page: prompts, code fences, headings and
+/// tables above the first line, and kubectl's warnings.
 package struct PastedLines {
-    /// What each of them becomes: nothing, or the beginning of another document.
+    /// The replacement of each stray line: empty, or a document separator.
     private(set) var replacements: [Int: String] = [:]
     private let lines: [Substring]
-    /// Those that nothing indents: of a listing very few.
+    /// The unindented lines; a listing has very few.
     private let edges: [Int]
 
     init(_ lines: [Substring]) {
@@ -26,8 +26,8 @@ package struct PastedLines {
         partListings()
     }
 
-    /// Listings of kubectl that were appended to one file (`>>`) have no dashes between them: the last line of the one
-    /// above, which says nothing, makes room for them.
+    /// kubectl listings appended to one file (`>>`) have no `---` between them. The last line of the previous listing
+    /// carries no information, so the separator replaces it.
     private mutating func partListings() {
         var isInListing = false
         for index in edges {
@@ -49,7 +49,7 @@ package struct PastedLines {
         return edited
     }
 
-    /// YAML's own lines begin there too, but no text in it.
+    /// Whether a line is unindented. YAML structure may be, but the content of a scalar is not.
     private func isAtEdge(_ line: Substring) -> Bool {
         guard let first = line.utf8.first else { return false }
         return first != 32 && first != 9
@@ -57,7 +57,7 @@ package struct PastedLines {
 
     // MARK: Fences
 
-    /// What stands outside of the fences is what somebody wrote about the files.
+    /// Text outside the code fences is prose about the files.
     private mutating func readFences() {
         let fences = edges.filter { index in
             let first = lines[index].utf8.first
@@ -84,7 +84,7 @@ package struct PastedLines {
         "sudo", "docker", "podman", "ssh", "vi", "vim", "nano", "redis-cli", "Get-Content",
     ]
 
-    /// `$ kubectl get sts -o yaml`, with or without a name before the sign.
+    /// `$ kubectl get sts -o yaml`, with or without a name before the prompt character.
     package static func isPrompt(_ line: Substring) -> Bool {
         // A comment may show a command.
         if line.hasPrefix("#") { return false }
@@ -139,12 +139,12 @@ package struct PastedLines {
         let key = line[..<colon].trimmed
         if ["apiversion", "kind", "metadata", "spec"].contains(Spelling.plain(String(key))) { return false }
         if key.contains(" ") { return true }
-        // The name of the file, with nothing under it.
+        // A file name followed by a colon, with nothing indented under it.
         let next = lines[(index + 1)...].first { !$0.isBlank }
         return key.contains(".") && line.index(after: colon) == line.endIndex && next.map(isAtEdge) ?? false
     }
 
-    /// The first colon with a space or nothing behind it.
+    /// The first colon with a space or nothing after it.
     private static func endOfKey(_ line: Substring) -> Substring.Index? {
         line.indices.first { index in
             guard line[index] == ":" else { return false }
@@ -153,9 +153,9 @@ package struct PastedLines {
         }
     }
 
-    /// The prompt that waits for the next command.
+    /// Removes a trailing shell prompt.
     private mutating func readTail() {
-        // What helm says to people stands below the manifests.
+        // helm prints its notes below the manifests.
         if let notes = edges.first(where: { lines[$0] == "NOTES:" }) {
             for index in notes..<lines.count { replacements[index] = "" }
         }

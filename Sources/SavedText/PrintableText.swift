@@ -1,10 +1,10 @@
 /// Texts from files, made safe to print: a file must not be able to move a terminal's cursor, change its title or turn
 /// the direction of writing.
 package enum PrintableText {
-    /// On one line: line breaks and tabs are blanks, and other signs that control a terminal are replaced by U+FFFD.
+    /// As one line: line breaks and tabs become spaces, and other terminal control characters become U+FFFD.
     package static func line(of text: String) -> String { replacing(in: text) { $0 == "\n" ? " " : nil } }
 
-    /// The same with its lines.
+    /// The same, but keeps line breaks.
     package static func lines(of text: String) -> String { replacing(in: text) { $0 == "\n" ? "\n" : nil } }
 
     private static func replacing(in text: String, _ kept: (Unicode.Scalar) -> Unicode.Scalar?) -> String {
@@ -22,8 +22,8 @@ package enum PrintableText {
         return String(printable)
     }
 
-    /// Control characters of Unicode, separators of lines, marks that embed, override or isolate a direction, and those
-    /// that nobody sees: two words would look the same.
+    /// Unicode control characters, line separators, bidirectional marks, and invisible characters that would make two
+    /// words look the same.
     private static func isControl(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar {
         case "\u{2028}", "\u{2029}", "\u{202A}"..."\u{202E}", "\u{2066}"..."\u{2069}", "\u{200B}", "\u{FEFF}": true

@@ -1,7 +1,7 @@
 import CCrypto
 
 package enum SHA256 {
-    /// In hexadecimal digits.
+    /// The digest in hexadecimal.
     package static func digits(of bytes: [UInt8]) -> String {
         var digest = [UInt8](repeating: 0, count: 32)
         CCrypto.sha256(bytes, bytes.count, &digest)

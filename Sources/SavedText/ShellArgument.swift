@@ -1,4 +1,4 @@
-/// Texts as a shell takes them for one word, in commands that messages propose.
+/// Quotes a text as one shell word, for commands that messages suggest.
 package enum ShellArgument {
     package static func quoted(_ text: String) -> String {
         let isSafe = text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_.,:/=%+@".contains($0)) }

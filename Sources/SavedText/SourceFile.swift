@@ -1,7 +1,7 @@
 import Foundation
 import YAML
 
-/// The text of one input file, and the way back from an offset to a line.
+/// The text of one input file, and the mapping from an offset to a line.
 package struct SourceFile: Sendable {
     /// Largest file read, in bytes: what `kubectl get` prints of a namespace of more than ten thousand pods.
     static let sizeLimit = 64 << 20
@@ -9,9 +9,9 @@ package struct SourceFile: Sendable {
     package let path: String
     /// Without a byte-order mark, and with line feeds alone between its lines.
     package let text: String
-    /// Without their ends. Many values of one file ask for them.
+    /// The lines without their endings, cached because many values of one file need them.
     package let lines: [Substring]
-    /// Of the bytes as they were read.
+    /// The digest of the bytes as they were read.
     package let sha256: String
 
     package init(path: String, text: String) { self.init(path: path, text: text, bytes: Array(text.utf8)) }
@@ -31,7 +31,7 @@ package struct SourceFile: Sendable {
     /// Split at line feeds, with or without a carriage return before them.
     package static func lines(of text: String) -> [Substring] { TextBytes.lines(of: text) }
 
-    /// Texts that stand in the place of files, by path, while a change of them is tried.
+    /// Texts that replace files, by path, while a change is tried out.
     @TaskLocal package static var edited: [String: String] = [:]
 
     /// Reads a regular file of text, however it was saved (see `DecodedText`); links are followed.
@@ -55,7 +55,7 @@ package struct SourceFile: Sendable {
         name == standardInput || isStandardInput(name) || Pipes.isOne(name)
     }
 
-    /// By one of the names that it has.
+    /// Whether a name is one of the names of standard input.
     private static func isStandardInput(_ name: String) -> Bool {
         name == "-" || ["/dev/stdin", "/dev/fd/0", "/proc/self/fd/0"].contains(name)
     }
@@ -65,7 +65,8 @@ package struct SourceFile: Sendable {
         SourceFile(path: path, text: lines.joined(separator: "\n"), sha256: sha256)
     }
 
-    /// The same text with the lines from `first` up to `end` alone, both from 1: the others are empty, and places stay.
+    /// Keeps only the lines from `first` up to `end`, both one-based. The others are emptied, so line numbers don't
+    /// change.
     package func part(from first: Int, to end: Int?) -> SourceFile {
         replacing(
             lines.enumerated().map { index, line in
@@ -80,7 +81,7 @@ package struct SourceFile: Sendable {
         }
     }()
 
-    /// Bytes of a file that reading would meet; 0 where it can't be read.
+    /// The size of a file in bytes; 0 if it can't be read.
     package static func size(of path: String) -> Int {
         var status = stat()
         return stat(path, &status) == 0 ? min(max(0, Int(status.st_size)), sizeLimit + 1) : 0
@@ -128,7 +129,7 @@ package struct SourceFile: Sendable {
             instead: "keep only the objects that Redis needs")
     }
 
-    /// True where the directory has an entry of that name, even a link that leads nowhere: reading it then says so.
+    /// True if the directory has an entry of that name, even a dangling link: reading it then reports the error.
     package static func exists(_ path: String) -> Bool {
         var status = stat()
         return lstat(path, &status) == 0
@@ -141,7 +142,7 @@ package struct SourceFile: Sendable {
             instead: "name a file that exists and may be read")
     }
 
-    /// The offset of the first byte that is no UTF-8.
+    /// The offset of the first byte that is not valid UTF-8.
     static func firstInvalidByte(of bytes: some Collection<UInt8>) -> Int {
         var decoder = Unicode.UTF8.ForwardParser()
         var iterator = bytes.makeIterator()

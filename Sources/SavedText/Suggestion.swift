@@ -1,6 +1,6 @@
 /// How names are compared that people write in several ways: `nodeTimeout`, `node_timeout`, `Node timeout`.
 package enum Spelling {
-    /// The letters and digits of a name, which are all that tells it from others.
+    /// The letters and digits of a name, which alone distinguish it from others.
     package static func plain(_ name: String) -> String {
         if name.utf8.allSatisfy({ (97...122).contains($0) }) { return name }
         return name.lowercased().filter { !" -_".contains($0) }
@@ -9,12 +9,12 @@ package enum Spelling {
 
 /// Did-you-mean: the known name nearest to what was written.
 package enum Suggestion {
-    /// Names longer than this are not compared: nobody mistypes them, and the comparison costs their product.
+    /// Longer names are not compared: they are not typed by hand, and the cost is the product of the lengths.
     private static let comparableLength = 80
 
-    /// The nearest of `known` within a third of the written name's length (at least 2 edits); of equals the one that
-    /// begins most like it, so that a version's neighbours are near, and then the first.
-    /// Upper and lower case and the difference between `node-timeout` and `nodeTimeout` cost nothing.
+    /// The nearest of `known` within a third of the written name's length (at least 2 edits). Ties go to the longest
+    /// common prefix, so that neighbouring versions win, and then to the first. Case and the difference between
+    /// `node-timeout` and `nodeTimeout` cost nothing.
     package static func nearest(to written: String, among known: [String]) -> String? {
         guard written.count <= comparableLength else { return nil }
         let target = plain(written)
@@ -31,7 +31,7 @@ package enum Suggestion {
         return best?.name
     }
 
-    /// The known name of which a longer word is a mere slip: one letter more, less, other or swapped.
+    /// The known name of which a longer word is a typo: one letter added, missing, changed or swapped.
     package static func slip(_ written: String, of known: [String]) -> String? {
         guard (5...comparableLength).contains(written.count) else { return nil }
         return known.first { name in

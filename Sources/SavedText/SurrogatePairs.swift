@@ -1,6 +1,6 @@
 import YAML
 
-/// Letters beyond the first 65,536 as JSON escapes them, emoji above all: `\ud83d\ude80`. YAML has one escape for each.
+/// JSON escapes characters beyond U+FFFF, mostly emoji, as surrogate pairs: `\ud83d\ude80`. YAML needs one escape each.
 enum SurrogatePairs {
     static func mayBe(in text: String) -> Bool {
         TextBytes.has("\\ud", in: text) || TextBytes.has("\\uD", in: text)
@@ -16,7 +16,7 @@ enum SurrogatePairs {
                 continue
             }
             guard let high = unit(edited.signs, at: index), (0xD800...0xDFFF).contains(high) else {
-                // What is escaped is no backslash of its own.
+                // Skip the escaped character: it does not begin another escape.
                 index += 2
                 continue
             }
@@ -32,7 +32,7 @@ enum SurrogatePairs {
         return edited
     }
 
-    /// The number of `\uXXXX` at a place.
+    /// The value of the `\uXXXX` escape at an index.
     private static func unit(_ signs: [Unicode.Scalar], at index: Int) -> UInt32? {
         guard index + 5 < signs.count, signs[index] == "\\", signs[index + 1] == "u" else { return nil }
         return UInt32(String(String.UnicodeScalarView(signs[index + 2...index + 5])), radix: 16)

@@ -5,7 +5,7 @@ struct TabStops {
 
     let width: Int
     private var scalars = BlockScalars()
-    /// How the first line of a block scalar is indented. What its lines have beyond that is theirs.
+    /// The indentation of a block scalar's first line. Any further indentation is content.
     private var margin: Substring?
 
     init(width: Int) { self.width = width }
@@ -39,7 +39,7 @@ struct TabStops {
         lead.reduce(0) { $1 == "\t" ? ($0 / width + 1) * width : $0 + 1 }
     }
 
-    /// The tabs before the content, and behind the dashes of lists.
+    /// The tabs before the content, and after the dashes of lists.
     private func expand(_ line: inout EditedLine) {
         var index = 0
         while index < line.signs.count {

@@ -1,7 +1,6 @@
-/// Reads what is indented by tabs, wherever it says the same in every editor.
+/// Reads tab-indented YAML if it means the same at every tab width.
 enum TabbedText {
-    /// The documents, where all widths of a tab that make sense of the text make the same; nil where there is no tab
-    /// that could be the fault.
+    /// The documents, if all tab widths that parse give the same result; nil if no tab can be the cause of the error.
     static func documents(
         of text: EditedText, insteadOf fault: Diagnostic, counting nodes: inout Int,
         leavingOut unread: YAMLReader.Unread
@@ -18,7 +17,7 @@ enum TabbedText {
             }
         }
         guard let first = readings.first else {
-            // The same fault at every width is one that tabs have no part in.
+            // The same error at every width is not caused by tabs.
             guard let other = faults.first, faults.count == texts.count, faults.allSatisfy({ $0 == other }),
                 !isMixed(text, at: other.place)
             else { return nil }
@@ -35,7 +34,7 @@ enum TabbedText {
         return first.documents
     }
 
-    /// Whether a line and the one above it are indented by unlike signs.
+    /// Whether a line and the one above it are indented with different characters.
     private static func isMixed(_ text: EditedText, at place: Place) -> Bool {
         guard case .file(_, let number, _) = place, number > 1 else { return false }
         let leads = text.lines.dropFirst(number - 2).prefix(2).map { $0.prefix { $0 == " " || $0 == "\t" } }
@@ -64,7 +63,7 @@ enum TabbedText {
             }
             guard left.count != right.count else { return nil }
             return (left.count > right.count ? left : right)[min(left.count, right.count)].keyPlace
-        // Nothing on one side, and on the other what is deeper there.
+        // One side is null, and the other has the nested value.
         default: return one.isNull ? other.place : one.place
         }
     }

@@ -1,6 +1,6 @@
 import YAML
 
-/// The parser's errors in the words of this product.
+/// Turns the parser's errors into diagnostics.
 enum YAMLFault {
     static func diagnostic(of problem: YAMLProblem, in file: EditedText) -> Diagnostic {
         let place = file.place(line: problem.place.line, column: problem.place.column)
@@ -66,7 +66,7 @@ enum YAMLFault {
         "could not find expected ':'", "unexpected end of stream", "',' or '}'", "',' or ']'",
     ]
 
-    /// The last line that has something in it, from 1: the parser notices what is missing there or behind it.
+    /// The last non-blank line, one-based. The parser notices a missing part there or after it.
     private static func end(of file: EditedText) -> Int? {
         file.text.split(separator: "\n", omittingEmptySubsequences: false).lastIndex { !$0.isBlank }.map { $0 + 1 }
     }

@@ -23,7 +23,7 @@ package struct YAMLNode {
 
     package var content: Content
     package var place: Place
-    /// Of an object: what stands in its text and is not what its author sees.
+    /// For an object: warnings about lookalike characters in its text.
     package var remarks: [Diagnostic] = []
 
     package init(content: Content, place: Place) { (self.content, self.place) = (content, place) }
@@ -55,7 +55,7 @@ package struct YAMLNode {
     /// The value under a key of a mapping.
     package subscript(key: String) -> YAMLNode? {
         guard case .mapping(let entries) = content else { return nil }
-        // A plain loop: closures cost where nothing is optimised, and this is asked of every object.
+        // A plain loop: closures are slow in unoptimised builds, and this runs for every object.
         for index in entries.indices where entries[index].key == key { return entries[index].value }
         return nil
     }
@@ -77,7 +77,7 @@ package struct YAMLNode {
 }
 
 extension YAMLNode {
-    /// The same words in the same order, wherever they stand and however they are quoted.
+    /// Whether both have the same content in the same order, regardless of position and quoting.
     package func saysTheSame(as other: YAMLNode) -> Bool {
         switch (content, other.content) {
         case (.scalar(let one, _), .scalar(let two, _)): one == two

@@ -8,7 +8,7 @@ package enum YAMLReader {
     package static let nodeLimit = 1_000_000
     static let documentLimit = 20_000
 
-    /// Says what of a text nobody will ask for; nil where all of it counts.
+    /// Selects the parts of a text that can be skipped; nil if all of it is needed.
     package typealias Unread = (String) -> YAMLUnread?
 
     /// All documents of the file that are not empty.
@@ -34,7 +34,7 @@ package enum YAMLReader {
         return documents
     }
 
-    /// The documents of a text whose signs are those of YAML.
+    /// The documents of a text whose lookalike characters are already replaced.
     static func documents(
         of text: EditedText, counting nodes: inout Int, leavingOut unread: Unread
     ) throws(Diagnostic) -> [YAMLNode] {
@@ -49,7 +49,7 @@ package enum YAMLReader {
         }
     }
 
-    /// Tells the object in which something stands that only looks like what it should be.
+    /// Attaches a warning about a lookalike character to the object that contains it.
     private static func remark(
         _ replacement: LookalikeSigns.Replacement, in text: EditedText, _ documents: inout [YAMLNode]
     ) {

@@ -1,6 +1,6 @@
 import YAML
 
-/// The text of a YAML or JSON file in the signs that the parser knows, as the person means it who saved or pasted it.
+/// Normalises the text of a saved or pasted YAML or JSON file to the characters that the parser expects.
 enum YAMLText {
     static func of(_ file: SourceFile) -> (text: EditedText, replacements: [LookalikeSigns.Replacement]) {
         var text = EditedText(file)
@@ -26,7 +26,7 @@ enum YAMLText {
         return (text, signs.replacements)
     }
 
-    /// The readings of a text that is indented by tabs, for each width that a tab may have in an editor; none where no
+    /// The readings of a text that is indented by tabs, for each width that a tab may have in an editor; none if no
     /// line is.
     static func withoutTabs(_ text: EditedText) -> [EditedText] {
         guard DecodedText.has(9, in: text.text) else { return [] }

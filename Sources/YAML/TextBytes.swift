@@ -1,9 +1,9 @@
 private import CYAML
 import Glibc
 
-/// What is asked of every byte of a text. Files have tens of millions, and whoever asks is not optimised.
+/// Byte-level scans of a text. Files have tens of millions of bytes, and the calling modules are not optimised.
 package enum TextBytes {
-    /// The first byte that no text has: a control character that is neither a tab nor the end of a line.
+    /// The offset of the first control character other than a tab or a line ending.
     package static func firstControl(in bytes: [UInt8]) -> Int? {
         bytes.withUnsafeBufferPointer { bytes in
             bytes.firstIndex { $0 < 0x20 && $0 != 9 && $0 != 10 && $0 != 13 || $0 == 0x7F }
@@ -16,7 +16,7 @@ package enum TextBytes {
         }
     }
 
-    /// Whether a word occurs in a text, letter by letter.
+    /// Whether a word occurs in a text, compared byte by byte.
     package static func has(_ word: String, in text: String) -> Bool {
         var (word, text) = (word, text)
         return text.withUTF8 { text in
@@ -51,7 +51,7 @@ package enum TextBytes {
         line.utf8.last == 13 ? Substring(line.utf8.dropLast()) : line
     }
 
-    /// The numbers from 0 of the lines that begin with something else than a blank, and are not empty.
+    /// Zero-based indices of the non-empty lines that are not indented.
     package static func edges(of lines: [Substring]) -> [Int] {
         lines.indices.filter { index in
             guard let first = lines[index].utf8.first else { return false }
@@ -59,7 +59,7 @@ package enum TextBytes {
         }
     }
 
-    /// Whether a text is one value of JSON without comments: nothing in it needs an edit.
+    /// Whether a text is a single JSON value without comments, which needs no preprocessing.
     package static func isPlainJSON(_ text: String) -> Bool {
         var text = text
         return text.withUTF8 { bytes in

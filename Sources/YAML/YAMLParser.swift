@@ -1,7 +1,6 @@
 private import CYAML
 
-/// Makes trees of libyaml's events. An alias shares the tree of its anchor and costs nothing, so that no text can ask
-/// for more work than it has signs.
+/// Builds trees from libyaml's events. An alias shares its anchor's tree, so the work is linear in the text's length.
 package struct YAMLParser {
     private let parser: UnsafeMutablePointer<yaml_parser_t>
     private let event: UnsafeMutablePointer<yaml_event_t>
@@ -9,12 +8,12 @@ package struct YAMLParser {
     private let unread: YAMLUnread?
     private var anchors: [String: YAMLValue] = [:]
     private var count = 0
-    /// What is read now belongs to an item of which little is needed.
+    /// Whether the parser is inside a list item of which only a few fields are needed.
     private var isInItem = false
 
     /// All documents of a text that are not empty.
     ///
-    /// - Parameter unread: what nobody will look at; its values are left out.
+    /// - Parameter unread: the keys whose values are skipped.
     package static func documents(
         of text: String, _ limits: YAMLLimits, leavingOut unread: YAMLUnread? = nil
     ) throws(YAMLProblem) -> [YAMLValue] {
@@ -24,7 +23,7 @@ package struct YAMLParser {
             let event = UnsafeMutablePointer<yaml_event_t>.allocate(capacity: 1)
             event.initialize(to: yaml_event_t())
             defer {
-                // One that is deleted already is empty.
+                // Deleting an event twice is safe: a deleted one is empty.
                 yaml_event_delete(event)
                 parser.deallocate()
                 event.deallocate()
@@ -38,7 +37,7 @@ package struct YAMLParser {
             var reader = YAMLParser(parser: parser, event: event, limits: limits, unread: unread)
             do throws(YAMLProblem) { return .success(try reader.documents()) } catch { return .failure(error) }
         }
-        // An anchor may stand in what was left out.
+        // The anchor may be in a skipped value.
         if unread != nil, case .failure(let problem) = result, case .alias = problem.what {
             return try documents(of: text, limits)
         }
@@ -95,7 +94,7 @@ package struct YAMLParser {
 
     // MARK: Values
 
-    /// Of the event that is there, and those that belong to it.
+    /// Parses the value that begins at the current event.
     private mutating func value(depth: Int, within parent: String?) throws(YAMLProblem) -> YAMLValue {
         let (type, place) = (event.pointee.type, place)
         let anchor = eventAnchor(event).map { String(cString: $0) }
@@ -138,8 +137,8 @@ package struct YAMLParser {
         guard count <= limits.values else { throw YAMLProblem(what: .values, place: place) }
     }
 
-    /// Whether a tag is one of YAML's own that changes nothing (`!!str 5s`, `!!map {}`): numbers stay texts until
-    /// somebody asks for them.
+    /// Whether a tag is a standard one that changes nothing (`!!str 5s`, `!!map {}`). Numbers stay strings until they
+    /// are read.
     private static func isHarmless(_ tag: String, _ type: yaml_event_type_t) -> Bool {
         let names =
             switch type {
@@ -195,7 +194,7 @@ package struct YAMLParser {
             guard case .scalar(let key, let style) = keyValue.content else {
                 throw YAMLProblem(what: .key, place: keyPlace)
             }
-            // A mapping of a few keys needs no table.
+            // Small mappings are searched linearly, without a hash set.
             let isTwin = written.count < 12 ? written.contains { $0.key == key } : !seen.insert(key).inserted
             if written.count == 11 { seen.formUnion(written.map(\.key) + [key]) }
             guard !isTwin else { throw YAMLProblem(what: .duplicate(key: key), place: keyPlace) }
@@ -234,7 +233,7 @@ package struct YAMLParser {
         return entries
     }
 
-    /// Nothing in the place of what nobody looks at.
+    /// Skips an unread value and returns an empty placeholder.
     private mutating func passOver() throws(YAMLProblem) -> YAMLValue {
         let place = place
         var depth = 0

@@ -1,11 +1,11 @@
 private import CYAML
 import Glibc
 
-/// Keys whose values nobody looks at, by the key above them: their values are never made.
+/// Keys whose values are never used and so never built, grouped by parent key.
 package struct YAMLUnread: Sendable {
-    /// In every object.
+    /// Skipped in every object.
     private let everywhere: [String: Set<String>]
-    /// In the items of a listing that begin in these lines.
+    /// Skipped in the list items that begin on the lines in `items`.
     private let inItems: [String: Set<String>]
     private let items: Set<Int>
 
@@ -27,8 +27,8 @@ package struct YAMLUnread: Sendable {
         return names.contains(key)
     }
 
-    /// The lines from 1 in which such items begin, as kubectl prints them: `- apiVersion: v1`, or a brace that eight
-    /// blanks indent.
+    /// The one-based lines on which such items begin in kubectl's output: `- apiVersion: v1`, or a brace indented by
+    /// eight spaces.
     private static func items(ofKind kind: String, without words: [String], _ text: String) -> Set<Int> {
         var text = text
         return text.withUTF8 { bytes in

@@ -1,5 +1,4 @@
-/// One value of a YAML or JSON text, with its place. Aliases stand for what their anchors mark, and merge keys are
-/// applied.
+/// One value of a YAML or JSON text, with its position. Aliases are resolved and merge keys applied.
 package struct YAMLValue: Sendable {
     package enum Content: Sendable {
         case scalar(String, Style)
@@ -26,16 +25,16 @@ package struct YAMLValue: Sendable {
 
     package var content: Content
     package var place: Position
-    /// Of values: itself and all in it, as often as aliases repeat them.
+    /// The number of values in this one, including itself and every repetition by an alias.
     package var count: Int
 }
 
 /// Why a text can't be read, and where.
 package struct YAMLProblem: Error, Equatable {
     package enum What: Equatable, Sendable {
-        /// The parser's own words.
+        /// libyaml's own message.
         case syntax(String)
-        /// A sign that YAML doesn't allow, at this byte.
+        /// A character that YAML doesn't allow, at this byte offset.
         case sign(byte: Int)
         case memory
         /// An alias without an anchor.
@@ -43,7 +42,7 @@ package struct YAMLProblem: Error, Equatable {
         case duplicate(key: String)
         /// A key that is a list or a mapping.
         case key
-        /// Something else than mappings under `<<`.
+        /// Something other than mappings under `<<`.
         case merge
         case tag(String)
         case depth, values, documents
@@ -56,7 +55,7 @@ package struct YAMLProblem: Error, Equatable {
 /// Bounds that no input can exceed.
 package struct YAMLLimits: Sendable {
     package var depth: Int
-    /// What aliases repeat counts as often.
+    /// Each repetition by an alias counts.
     package var values: Int
     package var documents: Int
 

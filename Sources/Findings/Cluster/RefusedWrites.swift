@@ -3,7 +3,7 @@ import RedisCluster
 import SystemModel
 
 extension ConfiguredCluster {
-    /// Replicas without which a master takes no writes; 0 where it needs none.
+    /// How many replicas a master needs to accept writes; 0 if it needs none.
     var replicasForWrites: Int { conf.minReplicasMaxLagSeconds > 0 ? conf.minReplicasToWrite : 0 }
 
     var refusedWrites: [Finding] {

@@ -3,7 +3,7 @@ import RedisCluster
 import SystemModel
 
 extension ServerSet {
-    /// The server is who it was, and has forgotten everything.
+    /// A restarted server keeps its identity but loses its data.
     var forgottenDataset: [Finding] {
         let keeps = model.conf.appendOnly || model.conf.savePoints
         guard keeps, data.files.identity >= .volume, data.files.dataset < .volume else { return [] }

@@ -2,7 +2,7 @@ import ModelFile
 import SystemModel
 
 extension ServerSet {
-    /// What becomes of nodes.conf when a server starts again.
+    /// What happens to nodes.conf when a server restarts.
     var lostIdentity: [Finding] {
         guard data.files.identity < .volume else { return [] }
         let place = data.volume.map { " (volume \($0))" } ?? ""
@@ -19,7 +19,7 @@ extension ServerSet {
             ? "; the keys alone, which are on a volume, don't make it a member" : ""
         return [
             Finding(
-                // Pods may be kept from going elsewhere.
+                // Only a warning for a worker's directory: the pod may be pinned to that worker.
                 data.files.identity == .worker ? .warning : .problem, object,
                 "\(data.identityPath), which holds a server's identity, is \(when). Without it a server starts with a "
                     + "new id and never rejoins by itself: its shard stays one server short, and the next loss there "

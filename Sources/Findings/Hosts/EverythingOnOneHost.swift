@@ -2,7 +2,7 @@ import ModelFile
 import SystemModel
 
 extension HostedCluster {
-    /// Then nothing else is to be said of hosts.
+    /// With a single host, the other findings about hosts are skipped.
     var everythingOnOneHost: [Finding] {
         guard deployment.hosts.count == 1 else { return [] }
         return [

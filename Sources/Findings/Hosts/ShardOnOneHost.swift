@@ -6,7 +6,7 @@ extension HostedCluster {
         guard deployment.hosts.count != 1, shape.isReplicated else { return [] }
         return (0..<shape.masters).compactMap { master in
             let host = deployment.placement[master]
-            // One without any has a finding of its own.
+            // A master without replicas has its own finding.
             guard shape.hasReplicas(master), shape.replicas(of: master).allSatisfy({ deployment.placement[$0] == host })
             else { return nil }
             return Finding(

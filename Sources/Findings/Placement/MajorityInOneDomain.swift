@@ -2,7 +2,7 @@ import ModelFile
 import SystemModel
 
 extension AlikeDomains {
-    /// Where a zone holds a majority more often than a worker does.
+    /// Reported if a zone is more likely than a worker to hold a majority.
     var majorityInOneDomain: [Finding] {
         let (masters, kind) = (odds.shape.masters, domains[0].kind)
         let chance = odds.holdsMajority(name)

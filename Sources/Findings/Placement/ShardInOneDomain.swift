@@ -3,7 +3,7 @@ import ModelFile
 import SystemModel
 
 extension AlikeDomains {
-    /// Where a zone takes a shard with it more often than a worker does.
+    /// Reported if a zone is more likely than a worker to hold a whole shard.
     var shardInOneDomain: [Finding] {
         guard odds.shape.isReplicated else { return [] }
         let (chance, kind) = (odds.sharesPlace(name), domains[0].kind)

@@ -4,7 +4,7 @@ import RedisCluster
 import SystemModel
 
 extension PresentPlaces {
-    /// Each shard with the smallest place that takes all of it.
+    /// Reports each shard with the smallest failure domain that holds all of it.
     var shardInOnePlace: [Finding] {
         guard shape.isReplicated else { return [] }
         var told: Set<Int> = []

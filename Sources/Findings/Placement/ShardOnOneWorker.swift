@@ -33,7 +33,7 @@ extension PlacementOdds {
             + "commands), or give each shard a StatefulSet of its own with required anti-affinity"
     }
 
-    /// Why preferred anti-affinity does not keep pods apart, where there are more of them than places.
+    /// Why preferred anti-affinity can't keep the pods apart, if there are more pods than domains.
     private var overfullPreference: String? {
         let (labels, sets) = (workers.map(\.labels), roster.sets)
         for (set, term) in sets.flatMap({ set in set.template.spec.affinity.podAnti.preferred.map { (set, $0.term) } })

@@ -3,7 +3,7 @@ import ModelFile
 import SystemModel
 
 extension PlacementOdds {
-    /// A tainted node counts as an empty domain, so that maxSkew holds the others down (nodeTaintsPolicy is Ignore).
+    /// A tainted node counts as an empty domain, so maxSkew caps the other domains (nodeTaintsPolicy is Ignore).
     var taintedDomain: [Finding] {
         guard deployment.version == .current else { return [] }
         let tainted = deployment.objects.nodes.filter { node in

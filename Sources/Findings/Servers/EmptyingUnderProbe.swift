@@ -5,8 +5,8 @@ import RedisCluster
 import SystemModel
 
 extension ServerSet {
-    /// A replica answers nobody while it frees what it had before a full copy, for minutes in large shards: a probe
-    /// takes it for dead, and it begins again.
+    /// A replica does not respond while it frees its old data before a full copy, which takes minutes in large shards.
+    /// The liveness probe restarts it, and it starts over.
     var emptyingUnderProbe: [Finding] {
         guard let probe = container.livenessProbe, ![.nothing, .connection].contains(probe.demand),
             probe.countsSilence(under: deployment.version), model.shape.isReplicated,

@@ -24,13 +24,13 @@ extension ServerSet {
         ]
     }
 
-    /// Startup probes are known to releases after 1.17 only.
+    /// Only releases after 1.17 have startup probes.
     var startupProbe: LivenessProbe? { deployment.version == .v117 ? nil : container.startupProbe }
 
     static func text(_ seconds: Double) -> String { DurationText.text(ofNanoseconds: seconds.rounded() * 1e9) }
 }
 
 extension LivenessProbe {
-    /// -LOADING is a failure for it.
+    /// Whether the probe treats -LOADING as a failure.
     var wantsDataset: Bool { demand == .dataset || demand == .link || demand == .state }
 }

@@ -4,7 +4,7 @@ import ModelFile
 import SystemModel
 
 extension ServerSet {
-    /// A probe that looks at the answer takes a server for dead that only reads its dataset, and has it begin anew.
+    /// A probe that checks the reply restarts a server that is only loading its dataset.
     var loadingUnderProbe: [Finding] {
         let probes = [("startup", startupProbe), ("liveness", container.livenessProbe)]
         guard case (let name, let probe?)? = probes.first(where: { $0.1?.wantsDataset == true }) else { return [] }
@@ -31,7 +31,7 @@ extension ServerSet {
         ]
     }
 
-    /// - Parameter seconds: what a server needs; nil where nobody knows.
+    /// - Parameter seconds: how long a server needs to start; nil if unknown.
     private func remedy(_ name: String, _ probe: LivenessProbe, seconds: Double?) -> String {
         guard let seconds else {
             return "accept LOADING as an answer, or add a startupProbe that outlasts the longest load"

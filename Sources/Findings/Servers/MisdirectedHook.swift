@@ -2,7 +2,7 @@ import ModelFile
 import SystemModel
 
 extension ServerSet {
-    /// A hook that forgets to say whom it means.
+    /// The hook sends CLUSTER FAILOVER to its own server instead of a replica.
     var misdirectedHook: [Finding] {
         let isMisdirected = stop.hook.contains { action in
             if case .failoverOfItself = action { true } else { false }

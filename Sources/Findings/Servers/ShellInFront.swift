@@ -2,7 +2,7 @@ import ModelFile
 import SystemModel
 
 extension ServerSet {
-    /// What the simulation does with a shell that stays, in words.
+    /// A shell stays the first process, so SIGTERM does not reach the server.
     var shellInFront: [Finding] {
         guard !stop.signalReachesServer else { return [] }
         return [

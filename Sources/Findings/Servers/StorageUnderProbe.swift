@@ -4,7 +4,7 @@ import ModelFile
 import SystemModel
 
 extension ServerSet {
-    /// An NFS server that waits for a lost client lets the others wait, too: their servers answer nobody.
+    /// While an NFS server waits for a lost client it blocks the other clients too, whose servers stop responding.
     var storageUnderProbe: [Finding] {
         guard deployment.dataOnNFS, let probe = container.livenessProbe, probe.demand != .nothing,
             probe.demand != .connection,

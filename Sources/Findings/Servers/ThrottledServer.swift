@@ -2,8 +2,8 @@ import Kubernetes
 import ModelFile
 
 extension ServerSet {
-    /// A thread that works for longer than the limit's share of a period of 100 ms stands still for the rest of it
-    /// (kernel/sched/fair.c, throttle_cfs_rq).
+    /// A thread that uses up the limit's share of a 100 ms period is throttled for the rest of it (kernel/sched/fair.c,
+    /// throttle_cfs_rq).
     var throttledServer: [Finding] {
         guard let limit = container.limits.cpuMilli, limit > 0, limit <= 900 else { return [] }
         let tenths = (10_000 + limit / 2) / limit

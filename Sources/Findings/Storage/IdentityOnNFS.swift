@@ -2,7 +2,7 @@ import ModelFile
 import RedisCluster
 
 extension ConfiguredCluster {
-    /// Where no AOF waits there, the servers' own file still does.
+    /// Even if no AOF waits for NFS, saves of nodes.conf do.
     var identityOnNFS: [Finding] {
         guard isOnNFS, !conf.appendOnly || conf.appendFsync == .no else { return [] }
         return [

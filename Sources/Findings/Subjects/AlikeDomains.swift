@@ -4,7 +4,7 @@ import SystemModel
 /// The zones of a cluster's workers, or their racks, and what the scheduler may put into one of them.
 struct AlikeDomains {
     let odds: PlacementOdds
-    /// All of one label; one at least.
+    /// The domains of one label; never empty.
     let domains: [FaultDomain]
     private let names: [String: String]
 
@@ -16,14 +16,14 @@ struct AlikeDomains {
         }
     }
 
-    /// The one that a worker is in.
+    /// The domain that a worker is in.
     func name(of worker: String) -> String? { names[worker] }
 }
 
 extension PlacementOdds {
-    /// What a zone takes with it is said of zones, and not of the racks in them as well.
+    /// Findings for the first kind of domain that has any, so that those about zones are not repeated for their racks.
     var ofFaultDomains: [Finding] {
-        // As placed, somebody has said more.
+        // The findings about the current placement are more specific.
         guard !(present.map { $0.holdsShard || $0.holdsMajority } ?? false) else { return [] }
         var keys: [String] = []
         for key in domains.map(\.key) where !keys.contains(key) { keys.append(key) }

@@ -5,7 +5,7 @@ import SystemModel
 /// The claims and volumes of a cluster's pods.
 struct ClusterVolumes {
     let deployment: KubernetesDeployment
-    /// Of each set in the roster.
+    /// The data volume of each set in the roster.
     let data: [DataVolume]
 
     var sets: [StatefulSet] { deployment.roster.sets }

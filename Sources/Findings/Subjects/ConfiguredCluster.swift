@@ -4,7 +4,7 @@ import SystemModel
 /// A cluster by its shape, its servers' configuration and their storage, wherever they run.
 struct ConfiguredCluster {
     let model: SystemModel
-    /// Names of the directives that anybody has set: the others are at their defaults.
+    /// Names of the directives that are set explicitly; the others have their defaults.
     let given: [String]
 
     var conf: RedisConf { model.conf }
@@ -19,6 +19,6 @@ struct ConfiguredCluster {
 
     var mastersWithoutReplicas: Int { (0..<shape.masters).count { !shape.hasReplicas($0) } }
 
-    /// " (the default)" of a directive that nobody has set.
+    /// " (the default)" if the directive is not set, else empty.
     func origin(_ directive: String) -> String { given.contains(directive) ? "" : " (the default)" }
 }

@@ -1,6 +1,6 @@
 import SystemModel
 
-/// A cluster of bare processes, by which of them runs on which host.
+/// A cluster of bare processes and the hosts that they run on.
 struct HostedCluster {
     let shape: ClusterShape
     let deployment: ProcessDeployment

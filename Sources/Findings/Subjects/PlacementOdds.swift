@@ -1,7 +1,7 @@
 import Kubernetes
 import SystemModel
 
-/// Where the scheduler may put the pods, were they created anew, and how likely.
+/// Where the scheduler may put the pods if they are recreated, and with what probability.
 struct PlacementOdds {
     let model: SystemModel
     let deployment: KubernetesDeployment
@@ -9,7 +9,7 @@ struct PlacementOdds {
     /// Workers that a pod of the set could run on if it were alone.
     let usableWorkers: [String]
     let domains: [FaultDomain]
-    /// Nil where the files don't say where all pods are.
+    /// Nil if the files don't say where all pods are.
     let present: PresentPlaces?
 
     init(model: SystemModel, deployment: KubernetesDeployment) {
@@ -24,12 +24,12 @@ struct PlacementOdds {
     /// The nodes among `usableWorkers`.
     var workers: [KubernetesNode] { deployment.objects.nodes.filter { usableWorkers.contains($0.name) } }
 
-    /// Exact where the tree of coin flips is small; else from trials, as many as keep `check` within a second or two:
-    /// what one costs grows with the square of the pods and with the nodes.
+    /// Exact if there are few random choices; else estimated from as many trials as keep `check` within a second or
+    /// two. A trial's cost grows with the square of the pods and with the nodes.
     private static func distribution(of deployment: KubernetesDeployment) -> PlacementDistribution {
         let study = deployment.placementStudy
         let (pods, nodes) = (max(deployment.roster.count, 1), max(deployment.objects.nodes.count, 1))
-        // Each decision looks at all that runs.
+        // Each scheduling decision looks at all running pods.
         let others = deployment.objects.pods.count
         if pods * nodes <= 60, others <= 200, let exact = study.exact(limit: 300) { return exact }
         let trials = min(max(trialWork / (pods * (pods * nodes + others)), 10), 1000)
@@ -42,7 +42,7 @@ struct PlacementOdds {
     var roster: PodRoster { deployment.roster }
     var shape: ClusterShape { model.shape }
 
-    /// An exact probability as a share; one from trials as what it is.
+    /// A percentage if the probability is exact, else a count of trials.
     func likelihood(_ probability: Double) -> String {
         if let trials = distribution.trials {
             return "in \(Int((probability * Double(trials)).rounded())) of \(trials) trial placements"

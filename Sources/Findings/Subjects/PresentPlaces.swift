@@ -4,30 +4,30 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// Where the pods are, as the files say it: which worker, and which zone, is the one not to lose.
+/// The placement that the files give, and what the loss of each worker or zone would do.
 struct PresentPlaces {
     let model: SystemModel
     let roster: PodRoster
-    /// What would part the shards that are together, and the masters.
+    /// The role changes that would separate co-located shards (`apart`) and spread the masters (`spread`).
     let apart: Rearrangement?
     let spread: Promotions?
     private let places: [FailureDomain]
 
-    /// What can be lost as a whole.
+    /// A worker, rack or zone that can fail as a whole.
     struct FailureDomain {
         let object: String
         /// `worker`, `zone`.
         let kind: String
-        /// Where pods can be spread by it.
+        /// The topology key that spreads pods over this kind of domain.
         let key: String
         /// How many there are of the kind.
         let count: Int
         let verdict: Situation.Verdict
-        /// The same in the situation that `apart` makes.
+        /// The verdict after `apart` is applied.
         let verdictApart: Situation.Verdict?
     }
 
-    /// Nil where the files don't say where all pods are.
+    /// Nil if the files don't say where all pods are.
     init?(_ model: SystemModel, _ deployment: KubernetesDeployment, usableWorkers: Int, _ domains: [FaultDomain]) {
         guard let situation = deployment.situation(model.shape), situation.machines.count == model.shape.nodes
         else { return nil }
@@ -53,14 +53,14 @@ struct PresentPlaces {
 
     var shape: ClusterShape { model.shape }
 
-    /// Workers, then what they share: of a zone is told what no worker alone takes with it.
+    /// Grouped by kind, workers first, so that a zone is reported only for what no single worker causes.
     var placesByKind: [[FailureDomain]] {
         var kinds: [String] = []
         for kind in places.map(\.kind) where !kinds.contains(kind) { kinds.append(kind) }
         return kinds.map { kind in places.filter { $0.kind == kind } }
     }
 
-    /// Some place takes a majority of the masters with it, some a shard with all its replicas.
+    /// Whether some domain's loss leaves no majority of masters, or takes a whole shard.
     var holdsMajority: Bool { places.contains(where: takesMajority) }
     var holdsShard: Bool { shape.isReplicated && places.contains { !$0.verdict.shardsWithoutCopy.isEmpty } }
 

@@ -7,7 +7,7 @@ import SystemModel
 struct ServerSet {
     let model: SystemModel
     let deployment: KubernetesDeployment
-    /// In the roster.
+    /// The set's index in the roster.
     let index: Int
     let data: DataVolume
 
@@ -27,7 +27,7 @@ struct ServerSet {
     /// As findings name it: `statefulset/redis`.
     var object: String { self.set.reference }
 
-    /// Those that cover its pods.
+    /// The budgets that cover its pods.
     var budgets: [PodDisruptionBudget] {
         let pod = self.pod
         return objects.podDisruptionBudgets.filter { budget in
@@ -35,7 +35,7 @@ struct ServerSet {
         }
     }
 
-    /// What is worth knowing of how servers are run holds for nearly everybody, unless its words name this set's image.
+    /// A note on how servers are run. It counts as common unless it names this set's image.
     func note(_ sentence: String, advice: String) -> Finding {
         let isOfImage = !container.image.isEmpty && sentence.contains(container.image)
         return Finding(.note, object, sentence, advice: advice, isCommon: !isOfImage)

@@ -3,8 +3,8 @@ import ModelFile
 import SystemModel
 
 extension ClusterVolumes {
-    /// Pods, of any owner, that name the same claim. Where the sets' own templates name it, it is known by now whether
-    /// they have one file there.
+    /// Pods of any owner that use the same claim. A claim that only the sets' own templates name is left to
+    /// `oneFileForAll`.
     var claimOfSeveralPods: [Finding] {
         let known = sets.flatMap(\.template.spec.claimNames)
         let pods = objects.pods.filter { !$0.isFinished }

@@ -31,7 +31,7 @@ extension ClusterVolumes {
             namespace: claim.namespace, name: claim.name, uid: "bound")
     }
 
-    /// True where a class makes the volume.
+    /// True if a StorageClass provisions the volume.
     private func mayBeProvisioned(_ claim: PersistentVolumeClaim) -> Bool {
         VolumeBinder.storageClass(of: claim, in: objects)?.provisions ?? false
     }

@@ -3,7 +3,7 @@ import ModelFile
 import SystemModel
 
 extension ClusterVolumes {
-    /// Volumes that keep pods where no second worker could take them.
+    /// Volumes that pin pods to a single worker.
     var tiedToOneWorker: [Finding] {
         let usable = Set(deployment.usableWorkers)
         let workers = objects.nodes.filter { usable.contains($0.name) }
@@ -27,8 +27,7 @@ extension ClusterVolumes {
         ]
     }
 
-    /// What the set's volumes say of the nodes that can mount them, each once: those that there are, and those that are
-    /// made on demand.
+    /// The distinct node affinities of the set's volumes, both existing and provisioned on demand.
     private func affinities(of set: StatefulSet, on workers: [KubernetesNode]) -> [[NodeSelectorTerm]] {
         let own = Set((0..<set.replicas).flatMap { ordinal in set.claims(ordinal: ordinal).map(\.name) })
         let present = objects.persistentVolumes.filter { volume in
@@ -39,7 +38,7 @@ extension ClusterVolumes {
             workers.flatMap { VolumeBinder.candidates(for: claim, in: objects, on: $0) }
         }
         let classes = set.volumeClaimTemplates.compactMap { VolumeBinder.storageClass(of: $0, in: objects) }
-        // Of volumes that never leave their worker a few are as good as all.
+        // For node-local volumes a few workers are a sufficient sample.
         let made = classes.flatMap { storage in
             workers.filter(storage.allows).prefix(storage.reach == .node ? 4 : .max)
                 .compactMap(storage.reach.affinity)
@@ -51,7 +50,7 @@ extension ClusterVolumes {
         return distinct
     }
 
-    /// One for each template, were there pods enough: they ask for the same.
+    /// One unbound claim per template is enough, because all claims of a template are alike.
     private func unboundClaims(of set: StatefulSet) -> [PersistentVolumeClaim] {
         set.volumeClaimTemplates.compactMap { template in
             for ordinal in 0..<set.replicas {

@@ -7,7 +7,7 @@ package import SystemModel
 package struct ChangedFiles: Sendable {
     /// New texts, by path.
     package private(set) var texts: [String: String] = [:]
-    /// What of the change no file has room for, in words.
+    /// Descriptions of the edits that could not be written to any file.
     package private(set) var unwritten: [String] = []
 
     package var isEmpty: Bool { texts.isEmpty }
@@ -19,7 +19,7 @@ package struct ChangedFiles: Sendable {
         }
         var files = loaded.modelFiles.reduce(into: [:]) { $0[$1.path] = $1 }
         for edit in change.edits {
-            // Each edit is made in the text that the last one left: places are those of that text.
+            // Each edit applies to the result of the previous one, and positions refer to that text.
             let changed = ManifestChange(files, deployment, loaded.directivePlaces).texts(with: edit)
             if changed.isEmpty { unwritten.append(edit.spoken) }
             for (path, text) in changed {
@@ -34,7 +34,7 @@ extension LoadedModel {
     /// Its files with a change in them.
     package func files(with change: FileChange) -> ChangedFiles { ChangedFiles(change, of: self) }
 
-    /// The files that the model was read from, by path: what somebody needs to read it again.
+    /// The files that the model was read from, by path: enough to read it again.
     package var fileTexts: [(path: String, text: String)] { modelFiles.map { ($0.path, $0.text) } }
 
     /// The user's own scenario files, by path.
@@ -42,12 +42,12 @@ extension LoadedModel {
         scenarioFiles.filter { !$0.isBuiltIn }.compactMap { try? $0.source.get() }.map { ($0.path, $0.text) }
     }
 
-    /// Whether one of them is what CLUSTER NODES printed.
+    /// Whether the file at a path holds the output of CLUSTER NODES.
     package func isListing(_ path: String) -> Bool {
         modelFiles.contains { $0.path == path && PastedListing.isOne($0) }
     }
 
-    /// The directory that they lie in; nil where they were named one by one.
+    /// The directory that they lie in; nil if they were named one by one.
     package var folder: String? { isDirectory ? directoryPath : nil }
 }
 

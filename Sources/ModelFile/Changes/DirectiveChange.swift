@@ -12,7 +12,7 @@ struct DirectiveChange {
         self.directives = directives
     }
 
-    /// In place of its value, else behind another one; nil where no file has room for it.
+    /// Replaces the directive's value, or else adds it after another directive; nil if no file can take it.
     func text(setting name: String, to value: String) -> (path: String, text: String)? {
         let isSet = directives.contains { $0.name == name }
         if isSet { return replaced(name, by: value) ?? replacedWithinText(name, by: value) }
@@ -23,7 +23,7 @@ struct DirectiveChange {
 
     private typealias Written = (file: SourceFile, position: TextPatch.Position)
 
-    /// Where a directive begins its line; nil for what stands within a quoted text, or on a command line.
+    /// The position of a directive that begins its line; nil if it is inside a quoted string or on a command line.
     private func written(_ entry: (name: String, place: Place)) -> Written? {
         guard case .file(let path, let line, let column) = entry.place, let file = files[path],
             file.lines.indices.contains(line - 1)
@@ -53,7 +53,7 @@ struct DirectiveChange {
 
     // MARK: Within a text
 
-    /// The one place where `name value` stands in quotes; nil where there is none, or several.
+    /// The only occurrence of `name value` in quotes; nil if there is none, or several.
     private func occurrence(of name: String) -> (file: SourceFile, name: TextPatch.Position, end: TextPatch.Position)? {
         var found: [(SourceFile, TextPatch.Position, TextPatch.Position)] = []
         for file in files.values.sorted(by: { $0.path < $1.path }) {
@@ -61,7 +61,7 @@ struct DirectiveChange {
                 var rest = line[...]
                 while let range = rest.range(of: "\(name) ") {
                     let before = line[..<range.lowerBound]
-                    // Behind a line's end that is an escape, a quote, a blank, or the dashes of an option.
+                    // The name must follow an escaped line break, a quote, a space, or the dashes of an option.
                     if before.isEmpty || before.hasSuffix("\\n") || before.last.map({ "\"' -".contains($0) }) == true {
                         let tail = line[range.upperBound...]
                         let value = tail.prefix { !"\\\"' ,]".contains($0) }
@@ -86,7 +86,7 @@ struct DirectiveChange {
 
     private func addedWithinText(_ name: String, _ value: String) -> (path: String, text: String)? {
         guard let (file, start, end) = occurrence(of: "cluster-enabled") else { return nil }
-        // An option's neighbour is an option, a line's neighbour a line.
+        // Add an option next to an option, and a line next to a line.
         let isOption = file.lines[start.line - 1].prefix(start.column - 1).hasSuffix("--")
         var patch = TextPatch(file.lines)
         patch.insert(isOption ? " --\(name) \(value)" : "\\n\(name) \(value)", at: end)

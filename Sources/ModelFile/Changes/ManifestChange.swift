@@ -25,7 +25,7 @@ struct ManifestChange {
         var set: Int
     }
 
-    /// The new texts. Empty where the edit can't be made in every workload: half a change is a wrong one.
+    /// The new texts. Empty unless the edit can be made in every workload, because a partial change would be wrong.
     func texts(with edit: FileChange.Edit, only name: String? = nil) -> [(path: String, text: String)] {
         switch edit {
         case .directive(let name, let value):

@@ -1,14 +1,13 @@
 import SavedText
 import SystemModel
 
-/// Writes a change into the text of a manifest, as little of it as need be: comments, order and style stay.
+/// Makes minimal edits to the text of a manifest, preserving comments, order and style.
 struct ManifestEditor {
     private(set) var patch: TextPatch
 
     init(_ file: SourceFile) { patch = TextPatch(file.lines) }
 
-    /// Sets keys in a mapping. Mappings are merged, every other value takes the place of what was there.
-    /// False where the text has no room for it.
+    /// Sets keys in a mapping. Mappings are merged, and other values are replaced. False if the text can't be edited.
     mutating func set(_ entries: [Fragment.Entry], in node: YAMLNode) -> Bool {
         var new: [Fragment.Entry] = []
         for entry in entries {
@@ -25,7 +24,7 @@ struct ManifestEditor {
         return new.isEmpty || add(new, to: node)
     }
 
-    /// One more item at the end of a list that is there, or a list of it alone.
+    /// Appends an item to a list, creating the list if needed.
     mutating func append(_ item: Fragment, to key: String, in node: YAMLNode) -> Bool {
         guard let old = node.entries?.first(where: { $0.key == key }), let last = old.value.elements?.last else {
             return set([.init(key, .list([item]))], in: node)
@@ -33,7 +32,7 @@ struct ManifestEditor {
         return add(item, after: last, in: old.value)
     }
 
-    /// One more item behind another one of its list.
+    /// Inserts an item after another item of its list.
     mutating func add(_ item: Fragment, after last: YAMLNode, in list: YAMLNode) -> Bool {
         guard let start = list.place.textPosition, let position = last.place.textPosition else { return false }
         if patch.sign(at: start) == "[" {
@@ -53,7 +52,7 @@ struct ManifestEditor {
         else { return false }
         guard items.count > 1 else { return set([.init(key, .list([]))], in: node) }
         let positions = items.compactMap(\.place.textPosition)
-        // An alias stands somewhere else.
+        // An alias has the position of its anchor, outside the list.
         guard positions.count == items.count, positions.allSatisfy({ $0 >= start }) else { return false }
         if patch.sign(at: start) != "[" {
             guard let (_, end) = extent(ofItemAt: positions[index]) else { return false }

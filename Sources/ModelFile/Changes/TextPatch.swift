@@ -31,7 +31,7 @@ struct TextPatch {
     mutating func insert(lines new: [String], before line: Int) {
         guard !new.isEmpty else { return }
         if line > lines.count {
-            // The last line has no end of its own.
+            // The last line has no line feed.
             let last = Position(line: lines.count, column: (lines.last?.unicodeScalars.count ?? 0) + 1)
             let isEnded = lines.last?.isEmpty ?? true
             insert((isEnded ? "" : "\n") + new.joined(separator: "\n") + (isEnded ? "\n" : ""), at: last)
@@ -40,7 +40,7 @@ struct TextPatch {
         }
     }
 
-    /// Nil where two replacements meet.
+    /// Nil if two replacements overlap.
     var text: String? {
         let ordered = pieces.enumerated().sorted { ($0.element.from, $0.offset) < ($1.element.from, $1.offset) }
             .map(\.element)
@@ -65,7 +65,7 @@ struct TextPatch {
         return text
     }
 
-    // MARK: What stands where
+    // MARK: Positions
 
     func sign(at position: Position) -> Unicode.Scalar? {
         guard lines.indices.contains(position.line - 1) else { return nil }
@@ -87,7 +87,7 @@ struct TextPatch {
         return end
     }
 
-    /// The position behind a value in brackets or quotes, or one between commas.
+    /// The position after a value in brackets or quotes, or one between commas.
     func end(ofFlowAt start: Position) -> Position? {
         var depth = 0
         var quote: Character?
@@ -125,7 +125,7 @@ struct TextPatch {
 }
 
 extension Place {
-    /// Nil for what stands in no file.
+    /// Nil if the place is not in a file.
     var textPosition: TextPatch.Position? {
         guard case .file(_, let line, let column) = self else { return nil }
         return TextPatch.Position(line: line, column: column)

@@ -1,22 +1,21 @@
 import SavedText
 
-/// What two values of one type have otherwise, by looking at every stored property: what is added to a type is compared
-/// without anybody thinking of it.
+/// Compares two values of one type by reflection, so that new stored properties are compared automatically.
 struct ValueComparison {
     struct Difference: Equatable {
         /// "StatefulSet valkey, minReadySeconds".
         let name: String
-        /// Nil where the first has none.
+        /// Nil if the first has none.
         let first: String?
         let second: String?
     }
 
-    /// As many as anybody reads; whoever wants to know more compares the files.
+    /// The most differences that are listed.
     static let most = 200
     private static let longestText = 160
 
     private(set) var differences: [Difference] = []
-    /// Properties that are passed over, each with those around it: `objects.configMaps`.
+    /// The paths of the properties that are skipped, such as `objects.configMaps`.
     private let passed: Set<String>
 
     init(_ first: Any, _ second: Any, passing passed: Set<String> = []) {
@@ -24,13 +23,13 @@ struct ValueComparison {
         compare(first, second, ValuePath())
     }
 
-    /// Where a value stands.
+    /// The path to a value.
     private struct ValuePath {
-        /// Of the properties alone, as `passed` names them.
+        /// Property names only, as in `passed`.
         var path = ""
-        /// As people read it, up to the last element of a list.
+        /// The readable path up to the last list element.
         var around = ""
-        /// From there.
+        /// The readable path after that element.
         var own = ""
 
         var name: String { around.isEmpty ? own : own.isEmpty ? around : "\(around), \(own)" }
@@ -43,7 +42,7 @@ struct ValueComparison {
             return place
         }
 
-        /// An element of the list that stands here.
+        /// The path of an element of the list at this path.
         func element(_ name: String) -> ValuePath {
             let spoken = ValueComparison.kinds[own] ?? own
             let whole = spoken.isEmpty ? name : "\(spoken) \(name)"
@@ -51,7 +50,7 @@ struct ValueComparison {
         }
     }
 
-    /// Levels that say nothing to a reader of manifests.
+    /// Levels that are left out of readable paths.
     private static let unspoken: Set<String> = ["objects", "roster", "template", "spec", "entries", "some"]
     private static let kinds = [
         "sets": "StatefulSet", "nodes": "Node", "pods": "Pod", "services": "Service",
@@ -86,7 +85,7 @@ struct ValueComparison {
         }
     }
 
-    /// Elements that have names are compared with those of the same name, others in their order; texts as one.
+    /// Named elements are matched by name and others by position. Lists of strings are compared as a whole.
     private mutating func compareElements(_ first: [Any], _ second: [Any], _ place: ValuePath) {
         guard !(first + second).contains(where: { $0 is String }) else { return note(first, second, place) }
         let (names, others) = (Self.names(first), Self.names(second))
@@ -104,7 +103,7 @@ struct ValueComparison {
         }
     }
 
-    /// Their own where all have one and no two the same, else numbers from 1 on.
+    /// The elements' own names if all have a unique one, else numbers from 1.
     private static func names(_ elements: [Any]) -> [String] {
         let names = elements.compactMap { element in
             let own = Mirror(reflecting: element).children.first { ["name", "key"].contains($0.label ?? "") }
@@ -128,16 +127,16 @@ struct ValueComparison {
                 second: isSecret ? other.map { _ in "(another, not shown)" } : to.map(Self.shortened)))
     }
 
-    /// What these say is anybody's guess, and may be a password under any name.
+    /// These are free-form and may hold a password under any name.
     private static let `private` = ["variables", "command", "arguments", "preStop"]
 
-    /// Variables and arguments hold passwords where no Secret does.
+    /// Variables and arguments may hold passwords if no Secret is used.
     private static func isSecret(_ text: String) -> Bool {
         let text = text.lowercased()
         return ["pass", "secret", "auth", "token", "credential"].contains(where: text.contains)
     }
 
-    /// Long texts from shortly before the place where they part.
+    /// Trims long texts to begin shortly before their first difference.
     private static func distinct(_ first: String?, _ second: String?) -> (String?, String?) {
         guard let first, let second, max(first.count, second.count) > longestText else { return (first, second) }
         let common = zip(first, second).prefix { $0 == $1 }.count
@@ -173,7 +172,7 @@ struct ValueComparison {
 
     private static func isText(_ value: Any) -> Bool { value is any CustomStringConvertible }
 
-    /// Spares looking into what is the same; false says nothing.
+    /// A shortcut for equal values; false means unknown.
     private static func areEqual(_ first: Any, _ second: Any) -> Bool {
         func isSame<Value: Equatable>(_ value: Value) -> Bool { value == second as? Value }
         guard let first = first as? any Equatable else { return false }

@@ -4,18 +4,18 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// What the servers of a set tell the others about their address (`cluster-announce-ip`).
+/// The address that the servers of a set announce (`cluster-announce-ip`).
 struct AnnouncedAddressReader {
     private(set) var address = AnnouncedAddress.podAddress
 
     private let set: StatefulSet
     private let container: Container
     private let port: Int
-    /// Where the others look for it.
+    /// The port that the other servers connect to.
     private let announcedPort: Int
     private let busPort: Int
     private let services: [Service]
-    /// Only the pods know their ports: behind one address each may have its own.
+    /// The port is known only in the pod, so pods that share an address may each have their own.
     private let hasOwnPort: Bool
 
     init(_ pods: PodConfigurationReader, _ notes: inout Notes) {
@@ -51,7 +51,7 @@ struct AnnouncedAddressReader {
 
     private var object: String { "\(set.controller.rawValue.lowercased())/\(set.name)" }
 
-    /// The scheduler keeps pods apart by the ports that they name.
+    /// The scheduler keeps pods apart only by the ports that they declare.
     private func checkPorts(_ notes: inout Notes) {
         let spec = set.template.spec
         guard spec.hostNetwork, set.replicas > 1, spec.affinity.podAnti.required.isEmpty,
@@ -65,7 +65,7 @@ struct AnnouncedAddressReader {
                 advice: "list containerPort \(port) and \(port + 10_000) among its ports"))
     }
 
-    /// One address for all pods is one node for the others.
+    /// Pods that all announce one address look like one node to the others.
     private mutating func read(known: String, _ notes: inout Notes) {
         if known.hasPrefix("$") { return notes.findings.append(literal(known)) }
         guard set.replicas > 1, !hasOwnPort else {
@@ -89,8 +89,8 @@ struct AnnouncedAddressReader {
             advice: "give it on the command line: --cluster-announce-ip $(POD_IP)", causing: .unreachableAddress)
     }
 
-    /// Both the clients' port and the bus have to be open on the worker: by the network that a pod shares with it, by a
-    /// hostPort, or by a Service's nodePort.
+    /// Both the client port and the bus port must be open on the worker: through the host network, a hostPort, or a
+    /// Service's nodePort.
     private func checkWorkersPorts(_ notes: inout Notes) {
         guard let closed = [announcedPort, busPort].first(where: { !isOpen($0) }) else { return }
         notes.findings.append(
@@ -113,7 +113,7 @@ struct AnnouncedAddressReader {
 
 /// The variables of a container that hold what only the pod knows.
 private struct FieldVariables {
-    /// `status.podIP` by POD_IP.
+    /// The field path of each variable, such as `status.podIP` for POD_IP.
     private var fields: [(name: String, path: String)] = []
 
     init(of container: Container, in template: YAMLNode?) {
@@ -126,12 +126,12 @@ private struct FieldVariables {
         }
     }
 
-    /// What a text takes from the pod; nil where it names none of them.
+    /// The pod field that a text refers to; nil if it names none of these variables.
     func field(in text: String) -> String? { fields.first { text.contains($0.name) }?.path }
 }
 
 extension RedisChoice {
-    /// The template of a workload's pods, as it stands in its file.
+    /// The template of a workload's pods, as written in its file.
     func template(of set: StatefulSet) -> YAMLNode? {
         manifests.source(set.controller.rawValue, set.namespace, set.name)?.node["spec"]?["template"]
     }

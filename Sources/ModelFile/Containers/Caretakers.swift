@@ -1,8 +1,8 @@
 import Kubernetes
 import SavedText
 
-/// Who else gives the servers orders: a container beside them, a CronJob, or the operator that made them. What these do
-/// after a failure is not simulated, and so is named.
+/// Other things that send commands to the servers: a sidecar, a CronJob, or their operator. What they do after a
+/// failure is not simulated, so they are reported.
 struct Caretakers {
     let choice: RedisChoice
     let sets: [StatefulSet]
@@ -39,7 +39,7 @@ struct Caretakers {
 
     // MARK: Operators
 
-    /// By the group of the object that owns the sets, what its operator does while a cluster runs (their controllers).
+    /// What each operator does to a running cluster (from its controller), by the API group of the sets' owner.
     private static let known = [
         (
             group: "redis.redis.opstreelabs.in", name: "the operator of OT-Container-Kit",
@@ -74,7 +74,7 @@ struct Caretakers {
         "setslot",
     ]
 
-    /// A Job ends, and so does what makes the cluster.
+    /// Jobs are left out: they end, like the one that creates the cluster.
     private static let lasting = ["StatefulSet", "Deployment", "DaemonSet", "CronJob"]
 
     private var containers: [Caretaker] {
@@ -98,7 +98,7 @@ struct Caretakers {
         return found
     }
 
-    /// In its command, or in a script that it runs and that lies in a ConfigMap.
+    /// The cluster command in a container's command line, or in a ConfigMap script that it runs.
     private func order(of container: YAMLNode, in pods: YAMLNode?, isRepeated: Bool) -> String? {
         let command = [container["command"], container["args"]].compactMap { $0 }
         let own = command.flatMap { ($0.elements ?? [$0]).compactMap(\.text) }
@@ -107,7 +107,7 @@ struct Caretakers {
         return Self.order(in: own + scripts, isRepeated: isRepeated)?.uppercased()
     }
 
-    /// Kinds that nothing else is read of.
+    /// Objects of kinds that are not otherwise read.
     private var otherObjects: [(String, String, YAMLNode)] {
         choice.directory.manifests.flatMap { $0["items"]?.elements ?? [$0] }.compactMap { node in
             guard let kind = node["kind"]?.text, ["DaemonSet", "CronJob"].contains(kind) else { return nil }
@@ -122,7 +122,7 @@ struct Caretakers {
         }
     }
 
-    /// The first order to a cluster in a loop of scripts; one that runs once makes it.
+    /// The first cluster command that the scripts repeat. One that runs only once creates the cluster.
     private static func order(in texts: [String], isRepeated: Bool) -> String? {
         let text = texts.joined(separator: "\n").lowercased()
         let lasts = isRepeated || ["while", "until", "watch "].contains(where: text.contains)

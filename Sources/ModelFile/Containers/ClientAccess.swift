@@ -4,16 +4,16 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// What a server wants of a client before it does anything.
+/// What a server requires of a client: a password, TLS, or both.
 struct ClientAccess {
     enum Refusal { case password, tls }
 
     var asksForPassword = false
-    /// A file that nobody has shown may have the password, or take it away.
+    /// A file that the manifests don't show may set or remove the password.
     var isUnknown = false
     /// The variable that holds the password, where one does.
     var variable: String?
-    /// Its one port takes encrypted connections only.
+    /// Its only port requires TLS.
     var isEncrypted = false
     var login = ServerLogin()
 
@@ -26,7 +26,7 @@ struct ClientAccess {
 extension ClientAccess {
     /// Variables from which the scripts of common images make `requirepass`.
     private static let ofImages = ["REDIS_PASSWORD", "VALKEY_PASSWORD"]
-    /// The passwords of masters are those of all: replicas could not follow them otherwise.
+    /// A master's password is assumed to be every server's, since replicas could not connect otherwise.
     private static let directives = ["requirepass", "masterauth", "primaryauth"]
 
     init(_ pods: PodConfigurationReader) {
@@ -54,7 +54,7 @@ extension ClientAccess {
             }
         }
         if pods.conf.hasUnseenFiles { isUnknown = true }
-        // A variable of a Secret that isn't there may have further options, a password among them.
+        // A variable from a missing Secret may hold more options, including a password.
         let command = (pods.container.command + pods.container.arguments).joined(separator: " ")
         if !variables.isComplete, command.contains("$"), !asksForPassword { isUnknown = true }
         if pods.start.unseen != nil, let name = Self.ofImages.first(where: variables.isSet) {

@@ -18,17 +18,17 @@ struct ClusterCreation {
     private(set) var steps: [Step] = []
     /// Where the first of them is written.
     private(set) var place: Place
-    /// What says it: the option, the variable or the script.
+    /// The option, variable or script that it comes from.
     private(set) var source: String
     /// Nothing among the manifests runs it.
     private(set) var isUnused = false
-    /// It is how the cluster is today, whatever made it.
+    /// It describes the cluster as it is today, however it was created.
     private(set) var isObserved = false
 
     private static let variables = ["REDIS_CLUSTER_REPLICAS", "VALKEY_CLUSTER_REPLICAS"]
     private static let words = ["--cluster", "redis-trib", "replicate", "REPLICATE"] + variables
 
-    /// What runs; where nothing that runs makes a cluster, what a script would do that somebody may run by hand.
+    /// Looks in the scripts that run; if none creates a cluster, in scripts that could be run by hand.
     static func find(in documents: [YAMLNode]) -> ClusterCreation? {
         let scripts = ManifestScripts(documents, about: words)
         let all = scripts.all
@@ -40,7 +40,7 @@ struct ClusterCreation {
         for script in scripts {
             let steps = script.run.commands.compactMap { step(of: $0, in: script.run) }
             guard let first = steps.first else { continue }
-            // A script that nobody runs is one word, not a part of several.
+            // Scripts that nothing runs are not combined: the first one counts.
             if found?.isUnused == true { break }
             if found == nil {
                 found = ClusterCreation(place: script.place, source: script.unusedName ?? name(of: first))
@@ -70,7 +70,7 @@ struct ClusterCreation {
         guard ClientCall.names.contains(command.name) else { return nil }
         let call = ClientCall(command.words[...], input: command.input)
         let own = command.pod ?? run.hostname ?? ""
-        /// The pod itself, where its address is asked for.
+        /// Resolves the pod's own address to its name.
         func named(_ text: String) -> String {
             !own.isEmpty && run.environment.isPodItself(text) ? own : text
         }

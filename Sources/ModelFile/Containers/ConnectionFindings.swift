@@ -4,10 +4,10 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// What in a configuration keeps servers of different pods from talking to each other.
+/// Configuration mistakes that keep servers in different pods from talking to each other.
 struct ConnectionFindings {
     private let pods: PodConfigurationReader
-    /// What was read is what the servers read.
+    /// Whether the configuration that was read is the one that the servers use.
     private let isTold: Bool
 
     init(_ pods: PodConfigurationReader, isTold: Bool) { (self.pods, self.isTold) = (pods, isTold) }
@@ -41,7 +41,7 @@ struct ConnectionFindings {
 
     private func arguments(of name: String) -> [String]? { pods.conf.others.last { $0.name == name }?.arguments }
 
-    /// The cluster's bus listens where clients are listened to.
+    /// The cluster bus listens on the same addresses as the client port.
     private var loopback: Finding? {
         let own = ["127.0.0.1", "::1", "localhost"]
         guard let addresses = arguments(of: "bind"), !addresses.isEmpty,
@@ -54,8 +54,8 @@ struct ConnectionFindings {
             advice: "write bind 0.0.0.0, or delete the line", causing: .loopback)
     }
 
-    /// Servers refuse commands from elsewhere (networking.c, clientAcceptHandler); old ones that are bound to an
-    /// address do not. Official images have it off unless somebody writes it.
+    /// Servers refuse remote commands (networking.c, clientAcceptHandler); old versions that are bound to an address do
+    /// not. Official images turn it off by default.
     private var protected: Finding? {
         guard arguments(of: "protected-mode")?.first?.lowercased() == "yes", !access.asksForPassword, !access.isUnknown
         else { return nil }
@@ -69,7 +69,7 @@ struct ConnectionFindings {
             causing: .protectedMode)
     }
 
-    /// A replica logs in at its master with `masterauth`: without it none is ever in sync.
+    /// A replica authenticates to its master with `masterauth`; without it, it never syncs.
     private var refused: Finding? {
         guard access.asksForPassword, !access.isUnknown, !pods.conf.isSet("primaryauth") else { return nil }
         return Finding(

@@ -3,11 +3,11 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// Which server a container runs, as far as the manifests tell: by its image's tag, else by what else they say of it.
+/// Which server a container runs: from its image tag, else from other hints in the manifests.
 struct ContainerServer {
     let image: ImageVersion
     let product: ServerVersion.Product
-    /// The version and what tells it, such as `7.2.4` and `image redis:7.2.4-alpine`; nil where nothing does.
+    /// The version and its source, such as `7.2.4` and `image redis:7.2.4-alpine`; nil if unknown.
     let told: (version: String, source: String)?
     /// Where the image is named.
     let place: Place?
@@ -26,7 +26,7 @@ struct ContainerServer {
             found.append((labels.version, "label \(Use.versionLabel) \(labels.version)"))
         }
         if image.isStack { found.append(("7.4", "the name of Redis Stack, which ended with 7.4,")) }
-        // The tag's major version holds; who tells the minor one too tells more.
+        // The tag decides the major version; a source that adds the minor version is preferred.
         let major = image.written.map { $0.prefix { $0 != "." } }
         told =
             found.first { $0.version.contains(".") && (major == nil || $0.version.prefix { $0 != "." } == major) }
@@ -40,7 +40,7 @@ struct ContainerServer {
         return ImageVersion.engine(product, told.version)
     }
 
-    /// Whose directives its redis.conf may have, where an engine's rules are followed; nil where that is not known.
+    /// The version whose directives its redis.conf may use under an engine's rules; nil if unknown.
     func release(under engine: Engine) -> ServerVersion? {
         let own = self.engine
         guard own.engine == engine, !own.isExact else { return engine.version }
@@ -48,7 +48,7 @@ struct ContainerServer {
             ? told.flatMap { ServerVersion(product: product.rawValue, version: $0.version) } : nil
     }
 
-    /// Official images have them, and manifests may too.
+    /// Version variables, which official images set and manifests may set too.
     private static func variables(of container: Container) -> [(version: String, source: String)] {
         container.variables.compactMap { variable in
             guard ["REDIS_VERSION", "VALKEY_VERSION"].contains(variable.name), case .text(let text) = variable.source,
@@ -77,7 +77,7 @@ struct ContainerServer {
     }
 }
 
-/// An object whose pods run a container, as it stands in a manifest.
+/// An object whose pods run a container, as written in a manifest.
 private struct Use {
     static let versionLabel = "app.kubernetes.io/version"
 
@@ -97,7 +97,7 @@ private struct Use {
         (self.image, self.template, object, self.container) = (image, template, source.node, container.name)
     }
 
-    /// What charts write: the version of the product that they name.
+    /// The product and version in the labels that charts write.
     var labelled: (product: ServerVersion.Product, version: String)? {
         for labels in [template, object].compactMap({ $0["metadata"]?["labels"] }) {
             let names = ["app.kubernetes.io/name", "helm.sh/chart"].compactMap { labels[$0]?.text }

@@ -3,7 +3,7 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// What of the way to a server's end is simulated; the rest is said.
+/// Reads the parts of a server's shutdown that are simulated, and reports the rest.
 struct ContainerStopReader {
     let stop: ContainerStop
 

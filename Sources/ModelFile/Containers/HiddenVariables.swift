@@ -2,8 +2,8 @@ import ContainerScripts
 import Kubernetes
 import SavedText
 
-/// Variables of a container whose values are in Secrets of the manifests: for options that depend on one. What is made
-/// with them is read as the text of a Secret is, and nothing of it is quoted.
+/// Container variables whose values come from Secrets in the manifests, for options that use them. Text built from them
+/// is treated as secret and never quoted.
 struct HiddenVariables {
     private var values: [String: String] = [:]
 
@@ -22,7 +22,7 @@ struct HiddenVariables {
         }
     }
 
-    /// The text with all variables replaced; nil where one of them is in no Secret here.
+    /// The text with all variables replaced; nil if one of them is not in a known Secret.
     func reveal(_ text: String) -> String? {
         var text = text
         for (name, value) in values.sorted(by: { $0.key < $1.key }) where text.contains(name) {

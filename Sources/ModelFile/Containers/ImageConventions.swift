@@ -1,7 +1,7 @@
 import ContainerScripts
 
-/// What the start scripts of common images make of a container's variables, where nothing else tells the servers'
-/// configuration.
+/// The settings that the start scripts of common images derive from a container's variables. Used if nothing else gives
+/// the servers' configuration.
 enum ImageConventions {
     struct Setting: Equatable {
         var directive: String
@@ -53,8 +53,8 @@ enum ImageConventions {
         }
     }
 
-    /// Whether the start script asks for the peers by name, and writes their addresses into nodes.conf: that of
-    /// Bitnami's cluster images (redis_cluster_update_ips).
+    /// Whether the start script resolves the peers by name and writes their addresses into nodes.conf, as in Bitnami's
+    /// cluster images (redis_cluster_update_ips).
     static func refreshesPeers(_ image: String, _ variables: ContainerVariables) -> Bool {
         guard image.contains("redis-cluster") || image.contains("valkey-cluster") else { return false }
         return ["REDIS", "VALKEY"].contains { product in

@@ -1,21 +1,21 @@
 package import RedisCluster
 package import SystemModel
 
-/// What a container image's name and tag tell of the server in it: `redis:7.2.4-alpine`,
+/// What a container image's name and tag say about the server in it: `redis:7.2.4-alpine`,
 /// `docker.io/bitnami/redis-cluster:7.0`, `valkey/valkey:8`.
 package struct ImageVersion {
     /// A server that is neither Redis nor Valkey.
     struct Stranger: Equatable {
         var name: String
-        /// The version that it began as a copy of, and whose cluster protocol it has kept. Nil where it has neither the
-        /// cluster bus nor elections.
+        /// The version that it was forked from, whose cluster protocol it has kept. Nil if it has neither the cluster
+        /// bus nor elections.
         var origin: ServerVersion?
     }
 
-    /// Nil where the name tells none.
+    /// Nil if the name gives none.
     package private(set) var product: ServerVersion.Product?
     private(set) var stranger: Stranger?
-    /// The server's version as the tag has it: `7.2.4`, or `7`. Nil where the tag tells none.
+    /// The server's version as the tag has it: `7.2.4`, or `7`. Nil if the tag gives none.
     package private(set) var written: String?
     /// Redis Stack ended with 7.4: Redis 8 has its modules itself.
     private(set) var isStack = false
@@ -26,7 +26,7 @@ package struct ImageVersion {
         "garnet": Stranger(name: "Garnet"),
     ]
 
-    /// Redis with a module, whose version the tag has.
+    /// Images of Redis with a module, whose tag is the module's version.
     private static let modules = ["falkordb", "rejson", "redisearch", "redisgraph", "redistimeseries", "redismod"]
 
     /// Numbers beyond these are dates, builds, or versions of something else.
@@ -84,7 +84,7 @@ package struct ImageVersion {
         return (Engine.nearest(to: ServerVersion(product, major, 0)), false)
     }
 
-    /// Whether forecasts with an engine's rules are of the image's servers, as far as the tag tells.
+    /// Whether an engine's rules fit the image's servers, as far as the tag shows.
     package func agrees(with engine: Engine) -> Bool {
         guard let written else { return true }
         let product = product ?? engine.version.product

@@ -9,7 +9,7 @@ struct ManifestScripts {
         var run: ShellRun
         /// Where the command is written.
         var place: Place
-        /// Nil where no container runs it: `create.sh of ConfigMap scripts`.
+        /// Nil if no container runs it: `create.sh of ConfigMap scripts`.
         var unusedName: String?
     }
 
@@ -56,7 +56,7 @@ struct ManifestScripts {
     // MARK: What runs
 
     var all: [Script] {
-        // What controllers have made of a template says nothing more than that.
+        // Objects that controllers created from a template add nothing to it.
         let telling = objects.filter { $0.kind == "ConfigMap" || Self.template(of: $0) != nil }
         guard telling.contains(where: { isAbout($0.node) }) else { return [] }
         return objects.flatMap { object -> [Script] in
@@ -104,7 +104,7 @@ struct ManifestScripts {
         let hook = node["lifecycle"]?["postStart"]?["exec"]?["command"]
         let hooked = hook.map { ($0.elements?.compactMap(\.text) ?? [], $0.place) }
         let started = [own, hooked].compactMap { $0 }
-        // Pods of one set tell themselves apart by their names.
+        // The pods of one set may behave differently depending on their names.
         let count = object.kind == "StatefulSet" ? object.node["spec"]?["replicas"]?.text.flatMap { Int($0) } ?? 1 : 0
         let names = (1...50).contains(count) ? (0..<count).map { "\(object.name)-\($0)" } : [nil]
         return names.flatMap { name in started.map { script($0.0, $0.1, hostname: name) } }
@@ -134,7 +134,7 @@ struct ManifestScripts {
 
     // MARK: What could run
 
-    /// Scripts in ConfigMaps, whoever may run them.
+    /// Scripts in ConfigMaps, whether or not a container runs them.
     var unused: [Script] {
         objects.filter { $0.kind == "ConfigMap" }.flatMap { map in
             (map.node["data"]?.entries ?? []).compactMap { entry in
@@ -149,12 +149,12 @@ struct ManifestScripts {
     }
 }
 
-/// A ConfigMap, or a Secret, as a volume has it.
+/// A ConfigMap or Secret as a volume mounts it.
 struct MountedMap {
     var name: String
     var isSecret = false
     private var items: [YAMLNode]
-    /// Of files that have none of their own.
+    /// The default mode of its files.
     private var mode: String?
 
     /// The ConfigMaps of a volume, or of a projected one.
@@ -172,7 +172,7 @@ struct MountedMap {
         }
     }
 
-    /// Files of ConfigMaps and Secrets have mode 0644 where nobody says another.
+    /// Files of ConfigMaps and Secrets have mode 0644 by default.
     func isExecutable(_ file: String) -> Bool {
         let text = items.first { $0["path"]?.text == file }?["mode"]?.text ?? mode ?? "420"
         let isOctal = text.hasPrefix("0") && text.count > 1
@@ -187,7 +187,7 @@ struct MountedMap {
 }
 
 extension PodManifest {
-    /// A template whose slips others complain of.
+    /// Reads a template and discards its errors, which are reported elsewhere.
     fileprivate static func template(of node: YAMLNode) -> PodTemplate {
         ManifestFields(node, "template", ManifestNotes(log: DiagnosticLog())).map(template) ?? PodTemplate()
     }

@@ -11,7 +11,7 @@ extension RedisChoice {
         var key: String
         var isSecret = false
         var isExecutable = false
-        /// Nil where the object or its key is not among the manifests.
+        /// Nil if the object or its key is not among the manifests.
         var node: YAMLNode?
 
         /// `ConfigMap redis`.
@@ -27,7 +27,7 @@ extension RedisChoice {
         podSpec(of: set)?["containers"]?.elements?.first { ($0["name"]?.text ?? "") == container.name }
     }
 
-    /// Where a container says what it runs; where the set is described if it doesn't.
+    /// The location of a container's command, or of its set if it has none.
     func placeOfCommand(of container: Container, in set: StatefulSet) -> Place {
         let node = node(of: container, in: set)
         return (node?["args"] ?? node?["command"])?.place ?? place(of: set)
@@ -65,7 +65,7 @@ extension RedisChoice {
         return nil
     }
 
-    /// The value that is mounted at a path of the container; nil where neither a ConfigMap nor a Secret is.
+    /// The value that is mounted at a path of the container; nil if neither a ConfigMap nor a Secret is.
     func configuration(at path: String, in container: Container, of set: StatefulSet) -> MountedFile? {
         guard let mount = Self.innermostMount(over: path, in: container) else { return nil }
         let below = String(path.dropFirst(mount.path.count)).split(separator: "/").joined(separator: "/")
@@ -92,7 +92,7 @@ extension RedisChoice {
             : data(of: map.name, namespace)?[key]
     }
 
-    /// How the container comes to run its server, after the init containers.
+    /// How the container starts its server, after the init containers.
     func start(of container: Container, in set: StatefulSet) -> ServerStart {
         var files = WrittenFiles()
         func run(_ container: Container) -> ServerStart {
@@ -108,7 +108,7 @@ extension RedisChoice {
         return run(container)
     }
 
-    /// Tells a file from all others of the pod: its volume with the path there, else the container with its own.
+    /// A key for a file that is unique in the pod: its volume and the path in it, else its container and path.
     static func identity(of path: String, in container: Container) -> String {
         guard let mount = innermostMount(over: path, in: container) else { return "\(container.name):\(path)" }
         let below = "\(mount.subPath ?? "")/\(path.dropFirst(mount.path.count))".split(separator: "/")
@@ -121,7 +121,7 @@ extension RedisChoice {
     }
 
     func script(at path: String, in container: Container, of set: StatefulSet) -> MountedScript? {
-        // What a script in a Secret runs would stand in messages.
+        // Scripts in Secrets are skipped, because their commands would appear in messages.
         guard let found = configuration(at: path, in: container, of: set), !found.isSecret,
             let text = found.node?.text
         else { return nil }
@@ -177,8 +177,8 @@ extension RedisChoice {
             .flatMap { maps(behind: $0, of: set).first { !$0.isSecret }?.name }
     }
 
-    /// The values of ConfigMaps that an include means: what is mounted there, or a value of its name in the including
-    /// ConfigMap. Nil where there is none.
+    /// The ConfigMap values that an include refers to: those mounted there, or one of that name in the including
+    /// ConfigMap. Nil if there is none.
     func included(
         _ pattern: String, from map: String, in container: Container, of set: StatefulSet
     ) -> [IncludedFile]? {
@@ -198,12 +198,12 @@ extension RedisChoice {
 }
 
 extension RedisConfText {
-    /// Longer texts than this are no redis.conf.
+    /// A redis.conf has no more lines than this.
     private static let longest = 10_000
 
     /// How much the text looks like a redis.conf: 0 is not at all. One that enables the cluster comes first.
     ///
-    /// - Parameter directives: the names of all that there are.
+    /// - Parameter directives: the names of all known directives.
     fileprivate func likeness(to directives: Set<String>) -> Int {
         guard lines.count <= Self.longest else { return 0 }
         var (known, unknown, enabled) = (0, 0, 0)

@@ -1,7 +1,7 @@
 import RedisCluster
 import SavedText
 
-/// A redis.conf that somebody names beside the manifests: it is his word for what the servers read.
+/// A redis.conf that the user names with the manifests is taken as the servers' configuration.
 extension PodConfigurationReader {
     /// Where the pods keep their files follows their mounts, unless the file says it.
     ///
@@ -21,7 +21,7 @@ extension PodConfigurationReader {
         return true
     }
 
-    /// What the container's command sets wins over a file, in the servers as here.
+    /// Options in the container's command override the file, as they do in the servers.
     mutating func warnOfOptions(over before: [RedisConfReader.Given]) {
         guard let file = choice.directory.redisConf, file.isNamed else { return }
         for former in before {

@@ -4,8 +4,8 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// Reads the configuration of the servers in a StatefulSet's pods: what their command names; where that can't be told,
-/// what the pods mount and looks like a redis.conf.
+/// Reads the configuration of a StatefulSet's servers: the file that their command names, or else a mounted file that
+/// looks like a redis.conf.
 struct PodConfigurationReader {
     let choice: RedisChoice
     let set: StatefulSet
@@ -16,9 +16,9 @@ struct PodConfigurationReader {
     /// Neither the configuration nor anything like it is among the manifests.
     private var isUnseen = false
     let engine: Engine
-    /// Whose options the servers take; nil where their version is not known.
+    /// The version whose options the servers accept; nil if unknown.
     let release: ServerVersion?
-    /// The pods of all sets that run the cluster.
+    /// The number of pods in all sets of the cluster.
     private let count: Int
 
     init(_ choice: RedisChoice, _ set: StatefulSet, _ container: Container, _ engine: Engine, ofAll count: Int) {
@@ -32,10 +32,10 @@ struct PodConfigurationReader {
         conf = RedisConfReader(engine: engine, release: release, log: choice.log)
     }
 
-    /// At which the others look for its servers.
+    /// The port that the other servers connect to.
     var announcedPort: Int { number("cluster-announce-port") ?? conf.conf.port }
 
-    /// What a directive that nothing simulated follows is set to; nil for 0, which is none.
+    /// The numeric value of a directive that is not simulated; nil for 0, which means unset.
     func number(_ directive: String) -> Int? {
         conf.others.last { $0.name == directive }?.arguments.first.flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
     }
@@ -44,8 +44,8 @@ struct PodConfigurationReader {
     private static let scriptOrigin = "the start script"
 
     private var place: Place { choice.place(of: set) }
-    /// What scripts make of the file. A redis.conf beside the manifests is somebody's word for what they leave in the
-    /// end, unless a ConfigMap has what they begin with.
+    /// The file as the scripts write it. A redis.conf next to the manifests replaces it, unless the scripts start from
+    /// a file in a ConfigMap.
     private var written: WrittenFile? {
         guard let written = start.written, choice.directory.redisConf != nil else { return start.written }
         let first = written.original.flatMap { choice.configuration(at: $0.path, in: $0.container, of: set) }
@@ -58,7 +58,7 @@ struct PodConfigurationReader {
 
     mutating func read(_ overrides: [Override]) {
         let variables = choice.variables(of: container, set.namespace)
-        // Where the server's own command is seen, nobody else reads these variables.
+        // If the server's own command is visible, no image script reads these variables.
         let isSeen = start.unseen == nil
         if !isSeen { apply(ImageConventions.defaults(variables)) }
         let isTold = readConfiguration()
@@ -71,12 +71,12 @@ struct PodConfigurationReader {
         settleCluster(isTold: isTold)
         if !isSeen { compareSize(variables) }
         if isUnseen { warnOfDefaultTimeout() }
-        // Of a configuration that is only like the servers' own nothing as grave can be said.
+        // Serious findings need the servers' actual configuration, not a guess at it.
         let isOptionsAlone = start.unseen == nil && start.file == nil
         notes.findings += ConnectionFindings(self, isTold: isTold || isOptionsAlone).all
     }
 
-    /// Most of what is forecast hangs on the node timeout.
+    /// Most forecasts depend on the node timeout.
     private mutating func warnOfDefaultTimeout() {
         guard !conf.given.contains(where: { $0.name == "cluster-node-timeout" }) else { return }
         notes.warn(
@@ -110,13 +110,13 @@ struct PodConfigurationReader {
 
     // MARK: The file
 
-    /// True where what was read is what the server reads, and all of it.
+    /// True if the servers' actual configuration was read completely.
     private mutating func readConfiguration() -> Bool {
         if let file = choice.directory.redisConf, file.isNamed { return readNamed(file) }
         return readOwnConfiguration()
     }
 
-    /// What the manifests show of it.
+    /// Reads the configuration that the manifests show.
     mutating func readOwnConfiguration() -> Bool {
         guard let written else { return readFile(start.file, in: container) }
         notes.findings += written.findings(start.file ?? "", of: object)
@@ -133,7 +133,7 @@ struct PodConfigurationReader {
         return isTold
     }
 
-    /// - Parameter path: nil where none is named.
+    /// - Parameter path: nil if none is named.
     private mutating func readFile(_ path: String?, in container: Container) -> Bool {
         let named = path.flatMap { ShellText.isKnown($0) ? $0 : nil }
         let found = named.flatMap { choice.configuration(at: $0, in: container, of: set) }
@@ -179,7 +179,7 @@ struct PodConfigurationReader {
         admit(unknown, "\(likely.key) of ConfigMap \(likely.map)\(likely.isMounted ? ", which the pods mount" : "")")
     }
 
-    /// Says what the configuration rests on, and what can't be known.
+    /// Reports what is unknown and what is assumed instead.
     private mutating func admit(_ unknown: String, _ taken: String) {
         let unknown = PrintableText.line(of: unknown)
         assume("\(taken); the manifests don't show \(unknown)")
@@ -196,7 +196,7 @@ struct PodConfigurationReader {
         for line in unknown { leaveOut(line.trimmed) }
     }
 
-    /// - Parameter map: the ConfigMap that holds the text; empty where none does.
+    /// - Parameter map: the ConfigMap that holds the text; empty if none does.
     private mutating func read(_ text: RedisConfText, at path: String, from map: String) {
         conf.read(
             text.withIncludes(at: path, choice.log) { pattern in
@@ -206,7 +206,7 @@ struct PodConfigurationReader {
 
     // MARK: Options
 
-    /// The options whose values can be told.
+    /// Reads the options whose values are known.
     private mutating func readOptions() {
         if start.options.last == "-" || start.file == nil && start.options.first == "-" {
             assume("what the server reads from its standard input is not among the manifests")
@@ -228,7 +228,7 @@ struct PodConfigurationReader {
         }
     }
 
-    /// A file that a server takes for one value too many of the option before it.
+    /// A file name that the server would parse as an extra value of the preceding option.
     private func misplacedFile(in lines: [String], _ server: ServerVersion) -> String? {
         guard start.file == nil else { return nil }
         return lines.lazy.compactMap { line -> String? in
@@ -241,8 +241,8 @@ struct PodConfigurationReader {
         }.first
     }
 
-    /// Says so where the model would follow the directive. Of a path that only the pods know it is enough that each has
-    /// its own.
+    /// Skips a setting whose value only the pod knows, and reports that if the model uses the directive. For a path it
+    /// is enough to know that each pod has its own.
     private mutating func leaveOut(_ setting: String) {
         let words = RedisConfText.words(of: String(setting.drop { $0 == "-" }))?.map(\.text) ?? []
         guard let name = words.first?.lowercased() else { return }
@@ -288,7 +288,7 @@ struct PodConfigurationReader {
         }
     }
 
-    /// A server in a cluster learns from the cluster whom it follows.
+    /// `replicaof` is not allowed in a cluster, which assigns masters itself.
     private func refuseMaster() {
         guard let order = conf.others.last(where: { ["replicaof", "slaveof"].contains($0.name) }),
             order.arguments.joined(separator: " ").lowercased() != "no one"

@@ -6,19 +6,19 @@ import SystemModel
 /// What a container's preStop hook does, as far as it can be simulated: sleep, and CLUSTER FAILOVER.
 struct PreStopHook {
     private(set) var actions: [ContainerStop.HookStep] = []
-    /// The first thing that it does besides; nil where there is none.
+    /// The first action that is not modelled; nil if there is none.
     private(set) var unmodelled: String?
-    /// Why nothing comes of its CLUSTER FAILOVER.
+    /// Why the server refuses its CLUSTER FAILOVER.
     private(set) var refusal: ClientAccess.Refusal?
 
-    /// What it runs and can't.
+    /// A program that it calls but that can't be run.
     private(set) var denied: ShellRun.Denial?
 
     private let access: ClientAccess
     private let variables: ContainerVariables
     /// It has sent CLUSTER FAILOVER, or tried to.
     private var hasAsked = false
-    /// Why it gets no answer to what it asked before.
+    /// Why the server refused an earlier query.
     private var silence: ClientAccess.Refusal?
 
     /// Commands that take no time and change nothing.
@@ -29,7 +29,7 @@ struct PreStopHook {
         "nslookup", "seq", "source", ".", "trap", "wait", "tee", "basename", "dirname", "expr", "jq", "logger", "touch",
         "pidof", "pgrep", "which", "type", "command", "id", "env", "paste", "umask", "mkdir", "rm", "is_boolean_yes",
     ]
-    /// Programs that pass on what they read.
+    /// Programs that forward their input over the network.
     static let wires: Set<String> = ["nc", "ncat", "netcat", "telnet"]
 
     init(
@@ -50,7 +50,7 @@ struct PreStopHook {
                 // One of several attempts is enough.
                 refusal = nil
             } else {
-                // Who has asked nobody does not wait for it.
+                // If no failover was requested, the hook does not wait for one.
                 actions.removeAll { if case .sleep(_, afterFailover: true) = $0 { true } else { false } }
             }
         }
@@ -65,7 +65,7 @@ struct PreStopHook {
             read(ClientCall(["redis-cli", "-h", host ?? "localhost"], input: input), command)
         } else if name == "sleep" {
             if command.loops > 0 { return awaitTakeover() }
-            // Behind a condition, it is the master that sleeps.
+            // A conditional sleep after the request runs on the master only.
             sleep(for: ShellText.plain(command.words.last ?? ""), afterFailover: command.isDoubtful && hasAsked)
         } else if !Self.harmless.contains(name) {
             leave(command)
@@ -77,7 +77,7 @@ struct PreStopHook {
     }
 
     private mutating func read(_ call: ClientCall, _ command: ShellRun.Command) {
-        // A Secret that nobody shows may hold it.
+        // A Secret that is missing from the manifests may hold it.
         let hasPassword = command.password != nil || call.logsIn || !variables.isComplete
         let refused = access.refusal(of: call, hasPassword: hasPassword)
         guard let failover = call.failover else {
@@ -87,7 +87,7 @@ struct PreStopHook {
         if command.isOfReplica { return }
         let isFirst = !hasAsked
         hasAsked = true
-        // Who is not told the role hands nothing over, where that hangs on it.
+        // A hook that depends on the role and can't query it does no handover.
         if let why = refused ?? (command.isDoubtful ? silence : nil) {
             refusal = refusal ?? why
             return
@@ -96,11 +96,11 @@ struct PreStopHook {
             failover.contains("takeover") ? .takeover : failover.contains("force") ? .force : .plain
         let action: ContainerStop.HookStep =
             isSentToItself(call, command) ? .failoverOfItself(mode) : .failover(mode)
-        // A loop asks again until it is heard.
+        // A loop only retries the same request.
         if isFirst || command.loops == 0 || !actions.contains(action) { actions.append(action) }
     }
 
-    /// A loop that sleeps asks for something. After the request for a failover that can only be its outcome.
+    /// A loop that sleeps is polling. After a failover request it is assumed to wait for the result.
     private mutating func awaitTakeover() {
         if !hasAsked {
             unmodelled = unmodelled ?? "a loop that sleeps"
@@ -125,7 +125,7 @@ struct PreStopHook {
         }
     }
 
-    /// Without `-h`, or with the pod's own name or address behind it.
+    /// Without `-h`, or with the pod's own name or address after it.
     private func isSentToItself(_ call: ClientCall, _ command: ShellRun.Command) -> Bool {
         guard command.pod == nil else { return false }
         guard let host = call.host else { return !call.hasUnknownOptions }
@@ -149,8 +149,7 @@ extension ContainerStop.HookStep {
         case .failoverOfItself: "CLUSTER FAILOVER to itself"
         case .awaitTakeover: "waits for the takeover"
         case .sleep(let time, let afterFailover):
-            "sleeps "
-                + "\(DurationText.text(ofNanoseconds: Double(time)))\(afterFailover ? " if it has requested a failover" : "")"
+            "sleeps \(DurationText.text(ofNanoseconds: Double(time)))\(afterFailover ? " if it has sent one" : "")"
         }
     }
 }

@@ -4,14 +4,14 @@ import Kubernetes
 /// What the command of a probe asks of the server.
 struct ProbeCommand {
     private(set) var demand = LivenessProbe.Demand.answer
-    /// It has no end of its own while nobody answers.
+    /// It has no timeout of its own.
     private(set) var waitsForAnswer = true
-    /// The first program of which nobody knows what it asks.
+    /// The first program whose behaviour is unknown.
     private(set) var unseen: String?
 
     private static let clients = ["redis-cli", "valkey-cli"]
-    /// Words of probes that look at an answer: without them redis-cli's exit status counts, which is 0 while it has
-    /// one, unless `-e` asks for another.
+    /// Words that show that a probe checks the reply. Without them redis-cli's exit status counts, which is 0 for any
+    /// reply unless `-e` is given.
     private static let judges = [
         "PONG", "grep", "[", "test ", "case ", "awk", "==", " -e ", "link_status", "cluster_state",
     ]
@@ -43,7 +43,7 @@ struct ProbeCommand {
         } else if text.contains("master_link_status") {
             demand = .link
         } else if Self.asksServer(text) || names.contains(where: PreStopHook.wires.contains) && text.contains("PING") {
-            // Who speaks of LOADING takes it for a sign of life.
+            // A probe that mentions LOADING is assumed to accept it.
             demand = Self.looksAtAnswer(text) && !text.contains("LOADING") ? .dataset : .answer
         } else if names.contains(where: PreStopHook.wires.contains) || text.contains("/dev/tcp/") {
             demand = .connection

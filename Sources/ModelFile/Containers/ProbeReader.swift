@@ -2,7 +2,7 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// What the probes that may stop a set's containers ask of its servers; what can't be seen of that is said.
+/// Reads what the probes that can stop a container check, and reports what the manifests don't show.
 struct ProbeReader {
     private(set) var container: Container
 
@@ -43,7 +43,7 @@ struct ProbeReader {
 }
 
 extension LivenessProbe {
-    /// As `check` says it: what it asks, and how long it bears with a server.
+    /// The probe as `check` describes it: what it checks, and how long it tolerates failures.
     var spoken: String {
         let asked =
             switch demand {

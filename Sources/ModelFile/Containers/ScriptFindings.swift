@@ -2,16 +2,16 @@ import ContainerScripts
 import SavedText
 
 extension Finding {
-    /// Where manifests don't tell the servers' configuration, servers do.
+    /// Advice for when the manifests don't show the configuration: ask a server.
     static let askingServers =
         "compare it with CONFIG GET * of a server; a redis.conf in kubernetes/, or --set, is more reliable"
 }
 
 extension WrittenFile {
-    /// What start scripts do to the servers' configuration and the model doesn't, or the pods can't.
+    /// Changes by start scripts that are not modelled, or that would fail in the pod.
     func findings(_ path: String, of object: String) -> [Finding] {
         let path = PrintableText.line(of: path)
-        // A line of which not even the name is known could be any directive.
+        // A line whose first word is unknown could be any directive.
         let unknown = lines.filter { !$0.isKnown }.map(\.text.trimmed)
         let nameless = unknown.first { line in !ShellText.isKnown(line.prefix { $0 != " " }) }
         let added = nameless.map { ["it adds \(YAMLNode.shortened($0))"] } ?? []

@@ -1,8 +1,8 @@
 import Foundation
 import SavedText
 
-/// The Secrets among the manifests: their keys, and whether anything stands behind them. Of the values only those are
-/// read that a server reads as its configuration.
+/// The Secrets among the manifests: their keys, and whether each value is empty. A value is read only if a server uses
+/// it as its configuration.
 struct SecretKeys {
     private var secrets: [String: YAMLNode] = [:]
 
@@ -23,7 +23,7 @@ struct SecretKeys {
         secrets["\(namespace)/\(name)"] ?? secrets["/\(name)"]
     }
 
-    /// Whether each value is empty; nil where there is no such Secret.
+    /// Whether each value is empty; nil if there is no such Secret.
     func keys(of name: String, _ namespace: String) -> [String: Bool]? {
         guard let secret = secret(name, namespace) else { return nil }
         var keys: [String: Bool] = [:]
@@ -33,8 +33,7 @@ struct SecretKeys {
         return keys
     }
 
-    /// A value that is a server's configuration, as text. Nothing of it may be printed but what directives that are no
-    /// secrets are set to.
+    /// A value that is a server's configuration, as text. Only the values of non-secret directives may be printed.
     func configuration(_ key: String, of name: String, _ namespace: String) -> YAMLNode? {
         guard let secret = secret(name, namespace) else { return nil }
         if let text = secret["stringData"]?[key] { return text }

@@ -1,14 +1,14 @@
 package import DiscreteEvent
 import SystemModel
 
-/// How long the dataset keeps a server busy that starts, or that is copied to.
+/// How long the dataset keeps a server busy at startup or during a full copy.
 extension LoadedModel {
-    /// The source of what a model's own demand tells; its numbers are rarely measured.
+    /// The source given for times derived from the demand, whose numbers are rarely measured.
     static let datasetOfDemand = "guess (the dataset of demand.yaml)"
 
     private typealias Setting = (path: String, time: WritableKeyPath<Environment.Process, Distribution>)
 
-    /// What environment.yaml leaves open.
+    /// The settings that environment.yaml omits.
     private var openSettings: [Setting] {
         let settings: [Setting] = [
             ("process.loading", \.loading), ("process.fullCopy", \.fullCopy), ("process.emptying", \.emptying),
@@ -20,7 +20,7 @@ extension LoadedModel {
         }
     }
 
-    /// With what the model's demand makes of the times that environment.yaml leaves open.
+    /// The model with the times that environment.yaml omits derived from its demand.
     package func withDataset(
         loading: Distribution, fullCopy: Distribution, emptying: Distribution
     ) -> LoadedModel {
@@ -37,8 +37,8 @@ extension LoadedModel {
         return loaded
     }
 
-    /// Without a demand the dataset is taken to be empty, which is said; copies take as long as loading, where that is
-    /// told.
+    /// Without a demand the dataset is assumed to be empty, and that is reported. If the loading time is given, full
+    /// copies take as long.
     var withoutDemand: LoadedModel {
         let open = openSettings
         guard !open.isEmpty else { return self }
@@ -56,7 +56,7 @@ extension LoadedModel {
         return loaded
     }
 
-    /// A replica loads its copy as a starting server does its own; how long the copy takes to come is not known.
+    /// A replica loads its copy as fast as a starting server loads its data; the transfer time is unknown.
     private var withCopies: LoadedModel {
         var loaded = self
         let loading = model.environment.process.loading

@@ -13,7 +13,7 @@ package enum DemandReader {
 
     /// Reads the file at `path`; `-` is standard input.
     ///
-    /// - Parameter noting: is told which file was read, and what was in it.
+    /// - Parameter noting: called with the file that was read.
     package static func read(
         _ path: String, overrides: [String] = [], noting: (InputFile) -> Void = { _ in }
     ) throws(ModelError) -> Demand {
@@ -45,7 +45,7 @@ package enum DemandReader {
         return demand(of: root, log)
     }
 
-    /// A demand of `--set` options alone: for a live cluster, which tells what is asked for.
+    /// A demand from `--set` options alone, for a live cluster that supplies the rest.
     package static func read(overrides: [String]) throws(ModelError) -> Demand {
         let log = DiagnosticLog()
         let place = Place.start(of: "--set")
@@ -61,7 +61,7 @@ package enum DemandReader {
         return demand
     }
 
-    /// `demand.growth` is about whatever amounts there are in the end.
+    /// `demand.growth` is applied last, so that it covers all amounts.
     private static func growthLast(_ overrides: [String]) -> [String] {
         let isGrowth = { (text: String) in text.hasPrefix("\(prefix)growth=") }
         return overrides.filter { !isGrowth($0) } + overrides.filter(isGrowth)

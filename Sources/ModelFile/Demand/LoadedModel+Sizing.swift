@@ -12,14 +12,13 @@ extension LoadedModel {
         return directives
     }
 
-    /// Those that redis-server takes. The others are an error where something is sized, and no matter elsewhere.
+    /// The sizing directives that redis-server accepts. The others are an error in sizing and ignored elsewhere.
     package var acceptedSizingDirectives: SizingDirectives {
         SizingDirectiveReader.read(otherDirectives, DiagnosticLog())
     }
 
     /// Bytes of the volume under each pod's files: what its claim asks for, the least of all StatefulSets. The smallest
-    /// volume that can serve the claim may be larger, and is what counts. Nil where pods have no volume of a stated
-    /// size.
+    /// volume that can serve the claim may be larger, and is what counts. Nil if pods have no volume of a stated size.
     package var dataVolumeBytes: Int? {
         guard case .kubernetes(let deployment) = model.deployment else { return nil }
         return deployment.roster.sets.compactMap { set in
@@ -34,7 +33,7 @@ extension LoadedModel {
         }.min()
     }
 
-    /// What the model's own demand file says, with `--set demand.PATH=VALUE` applied; nil where it has none.
+    /// What the model's own demand file says, with `--set demand.PATH=VALUE` applied; nil if it has none.
     package func demand(changedBy overrides: [String]) throws(ModelError) -> Demand? {
         guard let demandFile else { return nil }
         let log = DiagnosticLog()

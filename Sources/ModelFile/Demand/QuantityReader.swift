@@ -5,7 +5,7 @@ import SystemModel
 /// `{value: ..., source: ...}`; what grows has `growth` beside them.
 struct QuantityReader {
     let fields: Fields?
-    /// What stands before a setting's name in listings: `server.`, or nothing.
+    /// The prefix of a setting's name in listings: `server.`, or nothing.
     let prefix: String
     let log: DiagnosticLog
     private(set) var provenance: [Environment.Provenance] = []
@@ -16,7 +16,7 @@ struct QuantityReader {
         self.log = log
     }
 
-    /// Where a setting is left out `standard` holds, whose source is `origin`.
+    /// An omitted setting gets `standard`, whose source is `origin`.
     mutating func quantity(
         _ key: String, _ parse: (String) -> Double?, _ expected: String, standard: Double, origin: String,
         in unit: QuantityUnit = .plain

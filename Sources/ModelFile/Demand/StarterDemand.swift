@@ -26,7 +26,7 @@ package enum StarterDemand {
         return lines.joined(separator: "\n") + "\n"
     }
 
-    /// What the paths of such settings begin with.
+    /// The path prefix of the server settings.
     private static let servers = "server."
 
     private static func value(_ value: Demand.ValueClass, _ source: String) -> String {

@@ -3,35 +3,34 @@ import SavedText
 import SystemModel
 
 /// Quantities of a demand as people write them: a number and a unit, in any letter case, with or without a space
-/// between. Each answers nil for anything else.
+/// between. Each returns nil for anything else.
 enum UnitText {
     private static let thousands = ["": 1, "k": 1e3, "M": 1e6, "G": 1e9]
 
     /// `1.3`, `200k`, `1.5M`: not negative and at most 10^12.
     static func number(_ text: String) -> Double? { number(text.trimmed, units: thousands, in: 0...1e12) }
 
-    /// The same of what is counted: `200000`, `200,000`, `200k`.
+    /// The same for counts: `200000`, `200,000`, `200k`.
     static func count(_ text: String) -> Double? {
         guard thousandsOrDecimals(text) == nil else { return nil }
         return number(text.trimmed, units: thousands, in: 0...1e12, isCounted: true)
     }
 
-    /// Of `200.000` things nobody can say whether they are 200 or a thousand times as many: both readings; nil for
-    /// everything else.
+    /// Both readings of an ambiguous count such as `200.000` (200 or 200,000); nil for anything else.
     static func thousandsOrDecimals(_ text: String) -> (thousands: String, decimals: String)? {
         let parts = text.trimmed.split(separator: ".", omittingEmptySubsequences: false)
         guard parts.count == 2, (1...3).contains(parts[0].count), !parts[0].hasPrefix("0") else { return nil }
         let digits = parts[1].prefix { $0.isASCII && $0.isNumber }
         let unit = parts[1].dropFirst(digits.count).trimmed.lowercased()
         guard digits.count == 3, parts[0].allSatisfy({ $0.isASCII && $0.isNumber }),
-            // Nobody writes three noughts behind a point.
+            // Three zeros after a point are unlikely to be decimals.
             ["", "b", "bytes"].contains(unit) || unit.first == "/" || digits == "000"
         else { return nil }
         let fraction = digits.reversed().drop { $0 == "0" }.reversed()
         return ("\(parts[0])\(digits)", fraction.isEmpty ? "\(parts[0])" : "\(parts[0]).\(String(fraction))")
     }
 
-    /// The same in a second: `500/s`, `6000/min`, `100 rps`, `5k requests per second`, or without the unit.
+    /// A rate per second: `500/s`, `6000/min`, `100 rps`, `5k requests per second`, or a number without a unit.
     static func rate(_ text: String) -> Double? {
         let text = text.trimmed.lowercased()
         for (names, seconds) in periods {
@@ -43,7 +42,7 @@ enum UnitText {
         return count(text)
     }
 
-    /// The longer before those that they end in.
+    /// Longer suffixes come before the shorter ones that they end in.
     private static let periods: [([String], Double)] = [
         (["per second", "a second", "/second", "/sec", "/s", "rps", "qps", "tps", "iops", "ops"], 1),
         (["per minute", "a minute", "/minute", "/min", "rpm", "qpm", "tpm"], 60),
@@ -61,8 +60,7 @@ enum UnitText {
         return number(text.trimmed, units: byteUnits, in: 0...1e15, isCounted: true)
     }
 
-    /// What a machine has: `64GiB`. A small number without a unit is so many of something else than bytes, and nobody
-    /// knows of what.
+    /// A machine's memory or disk size: `64GiB`. A small number without a unit is rejected, since it can't mean bytes.
     static func machineBytes(_ text: String) -> Double? {
         // Files that Rehearse has written say bytes as `2147483648.0`.
         let written = text.hasSuffix(".0") ? String(text.dropLast(2)) : text
@@ -82,7 +80,7 @@ enum UnitText {
         if trimmed.hasSuffix("Bps") { trimmed = trimmed.dropLast(2) + "/s" }
         guard trimmed.lowercased().hasSuffix("/s") else { return nil }
         let amount = String(trimmed.dropLast(2)).trimmed
-        // Of a rate, `mb` may be megabits.
+        // In a rate, `mb` may mean megabits.
         if amount.last == "b" { return nil }
         let bits = ["bit": 0.125, "kbit": 125, "Mbit": 125e3, "Gbit": 125e6]
         return number(amount, units: byteUnits.merging(bits) { one, _ in one }, in: 1...1e13)
@@ -118,7 +116,7 @@ enum UnitText {
         guard let scale = units[unit] ?? units.first(where: { $0.key.lowercased() == unit.lowercased() })?.value else {
             return nil
         }
-        // Whoever counts has no decimals, so that a comma can only end the thousands.
+        // Counts have no decimals, so a comma can only be a thousands separator.
         let whole = isCounted && unit.isEmpty ? NumberText.whole(digits).map(Double.init) : nil
         let value = whole ?? (try? NumberText.value(digits))
         return value.flatMap { range.contains($0 * scale) ? $0 * scale : nil }

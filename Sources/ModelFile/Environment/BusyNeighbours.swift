@@ -5,12 +5,12 @@ import SystemModel
 extension LoadedModel {
     static let neighbours = "process.busyNeighbours"
 
-    /// Whether a duration of the environment is what the demand's dataset takes: nobody has measured it.
+    /// Whether a duration was derived from the demand's dataset rather than measured.
     package func isOfDemand(_ path: String) -> Bool {
         model.environment.provenance.contains { $0.path == path && $0.source == Self.datasetOfDemand }
     }
 
-    /// With servers that work beside busy neighbours, once the times of the dataset are known.
+    /// The model with servers slowed by busy neighbours. Call it once the dataset times are known.
     ///
     /// - Parameters:
     ///   - share: the part of a core that a server gets while it works.
@@ -31,7 +31,7 @@ extension LoadedModel {
         return loaded
     }
 
-    /// Said where a dataset takes long enough to load for it to matter.
+    /// Reports the assumption of idle neighbours if the dataset loads long enough for it to matter.
     private var withIdleNeighbours: LoadedModel {
         let settings = model.environment.provenance
         guard isOfDemand("process.loading"), model.environment.process.loading.quantile(0.5) > 1e9,
@@ -48,13 +48,13 @@ extension LoadedModel {
 }
 
 extension Environment.Process {
-    /// What takes a server some of a core's time lasts longer where it gets but a part of one. A server with a request
-    /// hardly notices, for it works half a percent of the time; one without may get less than that.
+    /// Stretches CPU-bound times for a server that gets only part of a core. A server with a CPU request hardly
+    /// notices, because it works half a percent of the time; one without may get less than that.
     ///
-    /// The kernel lets a short turn run at once, and the thread then waits until it is owed time again (fair.c,
-    /// entity_eligible). A loop that always has work comes as far either way.
+    /// The kernel runs a short burst at once, and the thread then waits until it is eligible again (fair.c,
+    /// entity_eligible). A loop that is always busy makes the same progress either way.
     ///
-    /// - Parameter share: of a core; or, of a server that has had a part already, how many times as much.
+    /// - Parameter share: the share of a core; or, if a share was already applied, the factor on it.
     package mutating func work(atShare share: Double) {
         for time in [\Self.tickCost, \.packetCost, \.connectCost, \.startUp] {
             self[keyPath: time] = (try? self[keyPath: time].scaled(by: 1 / share)) ?? self[keyPath: time]

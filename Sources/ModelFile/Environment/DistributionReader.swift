@@ -21,14 +21,14 @@ struct DistributionReader {
 
     struct Reading {
         var distribution: Distribution
-        /// Nil where the file names none.
+        /// Nil if the file names none.
         var source: String?
     }
 
     /// Longest duration an environment may state, ns: a day. Nothing that a failover waits for takes as long, and
     /// sums of such waits stay far from the edge of Int64.
     static let longest: Int64 = 86_400_000_000_000
-    /// What all but one draw in a million must stay below, ns: 30 days.
+    /// The limit for all but one sample in a million, ns: 30 days.
     static let longestDraw = 30.0 * 86_400e9
 
     let noun: String

@@ -2,7 +2,7 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// What environment.yaml says, with `--set` applied, before it meets the manifests.
+/// The contents of environment.yaml with `--set` applied, before they are combined with the manifests.
 struct EnvironmentFile {
     /// A number with its place, so that a later contradiction can be shown where it was written.
     struct Count {
@@ -45,7 +45,7 @@ struct EnvironmentFile {
     var placement: [Pin] = []
     var masters: Count?
     var replicasPerMaster: Count?
-    /// Where bare processes stand, each on a host of its own.
+    /// The number of zones for bare processes, each on its own host.
     var zones: Count?
     var racksPerZone: Count?
     /// The master of each replica, by number; checked against the shape once that is known.

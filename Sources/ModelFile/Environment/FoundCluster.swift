@@ -2,21 +2,21 @@ package import RedisCluster
 package import SavedText
 package import SystemModel
 
-/// A cluster as it was found running, and the environment.yaml that says so. What nobody could measure is not in it:
-/// the reader guesses that, and says so.
+/// A running cluster, and the environment.yaml that describes it. Values that could not be measured are omitted: the
+/// reader guesses them and says so.
 package struct FoundCluster: Sendable {
     package var name: String
-    /// Whose rules the servers follow.
+    /// The engine whose rules the servers follow.
     package var engine: Engine
     /// What CLUSTER NODES printed, with the current epoch as nodes.conf has it.
     package var view: ClusterView
-    /// Who printed it, such as `10.0.0.7:6379`.
+    /// The node that printed it, such as `10.0.0.7:6379`.
     package var observer: String
-    /// The machines of nodes, where something else than their addresses tells them.
+    /// The hosts of nodes, if known from something other than their addresses.
     package var hosts: [NodeName: String] = [:]
-    /// The nodes are pods, whose objects tell where they run, and CLUSTER NODES beside them who follows whom.
+    /// The nodes are pods: their objects give the placement, and CLUSTER NODES gives the roles.
     package var isOfPods = false
-    /// What was measured: those settings alone that its provenance names.
+    /// The measured settings. Only those that its provenance names count.
     package var environment = Environment()
 
     package init(name: String, engine: Engine, view: ClusterView, observer: String) {
@@ -25,8 +25,8 @@ package struct FoundCluster: Sendable {
 
     /// The file, and what was made of the cluster, in sentences.
     ///
-    /// - Parameter heading: what the file says of itself, a line each.
-    /// - Throws: where there is no cluster to begin with: nobody owns slots, or some have no master.
+    /// - Parameter heading: the lines of the file's header comment.
+    /// - Throws: if there is no usable cluster: no node owns slots, or some slots have no master.
     package func file(heading: [String]) throws(ModelError) -> (text: String, remarks: [String]) {
         let log = DiagnosticLog()
         let source = SourceFile(path: "CLUSTER NODES of \(observer)", text: view.text)

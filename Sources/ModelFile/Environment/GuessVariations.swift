@@ -10,7 +10,7 @@ package struct GuessVariation: Sendable, Equatable {
     /// The guess itself.
     package var value: String
     package var source: String
-    /// Half of it; the other position of a switch. Nil where there is none.
+    /// Half the guess, or the other position of a switch. Nil if there is none.
     package var low: String?
     /// Double of it, at most 1 for a probability.
     package var high: String?
@@ -49,7 +49,7 @@ extension LoadedModel {
         return (scaled(0.5), scaled(2))
     }
 
-    /// Of a setting with two positions.
+    /// The other value of a setting that has two.
     private static func otherPosition(of entry: Environment.Provenance) -> String? {
         if entry.path == "network.linearSynTimeouts" { return entry.value == "0" ? "4" : "0" }
         let positions: [String] =

@@ -1,27 +1,27 @@
 import SystemModel
 
-/// Where the servers of a large cluster stand when nobody lists their hosts: each on one of its own, in zones and racks
-/// as a careful operator fills them.
+/// The layout of a large cluster whose hosts are not listed: one host per server, spread over zones and racks as a
+/// careful operator would.
 struct HostLayout {
-    /// They are called by letters.
+    /// Zones are named by letters.
     static let mostZones = 26
 
     let zones: Int
-    /// Nil where nobody speaks of racks.
+    /// Nil if no racks are specified.
     let racksPerZone: Int?
 
     private var racks: Int { racksPerZone ?? 1 }
 
-    /// From so many on `usual` leaves no rack empty.
+    /// With at least this many servers, `usual` leaves no rack empty.
     static let fewestServers = 6
 
-    /// What is taken for a cluster that is to lose a part of itself, where nobody says how it stands.
+    /// The default layout for scenarios that lose a rack or a zone, if the files give none.
     static func usual(_ shape: ClusterShape) -> HostLayout {
         let racks = shape.nodes / (3 * serversOfRack)
         return HostLayout(zones: 3, racksPerZone: min(4, max(2, racks)))
     }
 
-    /// Where a zone has more than two racks, each has so many servers at least.
+    /// The minimum number of servers per rack in a zone with more than two racks.
     private static let serversOfRack = 4
 
     /// "3 zones with 4 racks each".
@@ -54,7 +54,7 @@ struct HostLayout {
         return deployment
     }
 
-    /// Masters and replicas by turns, so that a part of a rack has its share of both.
+    /// Alternates masters and replicas, so that any part of a rack has both.
     private static func mixed(_ servers: [Int], _ shape: ClusterShape) -> [Int] {
         let roles = [servers.filter { $0 < shape.masters }, servers.filter { $0 >= shape.masters }]
         let ranked = roles.flatMap { role in
@@ -71,9 +71,9 @@ struct HostLayout {
 
     /// The rack of each server; rack r of zone z is r * zones + z.
     ///
-    /// Masters go in turn, from zone to zone. A replica goes where fewest of its shard are, in another zone if there is
-    /// one, there to the emptiest rack, and of equal ones to that which has fewest replicas of its master's rack: so
-    /// that those who take over for a lost rack are spread over many.
+    /// Masters go to the zones in turn. A replica goes where its shard has the fewest servers, in another zone if
+    /// possible, and there to the emptiest rack. Ties go to the rack with the fewest replicas for its master's rack, so
+    /// that the replicas that take over for a lost rack are spread widely.
     private func racks(of shape: ClusterShape) -> [Int] {
         let count = zones * racks
         var found = (0..<shape.masters).map { $0 % count }
@@ -85,7 +85,7 @@ struct HostLayout {
             let (home, shard) = (found[master], members[master])
             var best = (rank: [Int.max], rack: 0)
             for step in racks..<(count + racks) {
-                // Of equal ones those of the next zone come first.
+                // Ties go to the next zone first.
                 let zone = (home + step / racks) % zones
                 let rack = (home / zones + step) % racks * zones + zone
                 let rank = [

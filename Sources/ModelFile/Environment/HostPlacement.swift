@@ -15,7 +15,7 @@ enum HostPlacement {
         }
     }
 
-    /// As the hosts' lists say; nil, with an error logged, where they don't name each process exactly once.
+    /// As the hosts' lists say; nil, with an error logged, if they don't name each process exactly once.
     static func listed(_ hosts: [EnvironmentFile.Host], _ shape: ClusterShape, _ log: DiagnosticLog) -> [Int]? {
         var placement = [Int?](repeating: nil, count: shape.nodes)
         for (index, host) in hosts.enumerated() {

@@ -3,7 +3,7 @@ import SystemModel
 
 /// The zones and racks of bare hosts.
 enum HostPlaces {
-    /// How to say where the servers stand; it suits a cluster of three servers too.
+    /// Advice on how to specify zones or racks, valid even for a cluster of three servers.
     static func advice(_ kind: String) -> String {
         "add --set \(kind == "rack" ? "cluster.racks-per-zone=2" : "cluster.zones=3"), or \(kind): to each host"
     }
@@ -61,10 +61,10 @@ enum HostPlaces {
 }
 
 extension EnvironmentFile {
-    /// The cluster section says in how many zones and racks the servers stand.
+    /// Whether the cluster section gives a number of zones or racks.
     var saysPlaces: Bool { zones != nil || racksPerZone != nil }
 
-    /// Nil, with an error logged, where that contradicts the rest.
+    /// Nil, with an error logged, if that contradicts the rest.
     func layout(_ shape: ClusterShape, _ log: DiagnosticLog) -> HostLayout? {
         guard let count = racksPerZone ?? zones else { return nil }
         if let host = hosts.first, ![zones, racksPerZone].contains(where: { $0?.isOption ?? false }) {
@@ -73,7 +73,7 @@ extension EnvironmentFile {
                 instead: "write zone: and rack: for host \(host.name) and the others, or delete the hosts")
             return nil
         }
-        // Who speaks of racks alone has as many zones as anybody, if there are servers for them.
+        // If only racks are given, use the usual number of zones, provided there are enough servers.
         let usual = HostLayout.usual(shape).zones
         let fits = usual * (racksPerZone?.value ?? 1) <= shape.nodes
         let layout = HostLayout(zones: zones?.value ?? (fits ? usual : 1), racksPerZone: racksPerZone?.value)

@@ -3,7 +3,7 @@ import SystemModel
 
 /// One `--set KEY=VALUE`.
 package struct Override {
-    /// What a key reaches.
+    /// What a key refers to.
     enum Reach: Equatable {
         /// A path below `spec` of environment.yaml.
         case environment([String])
@@ -11,7 +11,7 @@ package struct Override {
         case directive(String)
         /// A parameter of the scenario.
         case parameter(String)
-        /// What is asked of the cluster: `DemandReader` reads it.
+        /// A setting of the demand, which `DemandReader` reads.
         case demand
     }
 
@@ -22,7 +22,7 @@ package struct Override {
 
     var place: Place { .option(text) }
 
-    /// The value as if it stood in the file.
+    /// The value as a YAML node.
     var node: YAMLNode { YAMLNode(content: .scalar(value, value.isEmpty ? .quoted : .plain), place: place) }
 
     private static let shortcuts: [(key: String, path: [String])] = [
@@ -31,10 +31,10 @@ package struct Override {
         ("cluster.racks-per-zone", ["cluster", "racksPerZone"]),
     ]
 
-    /// Those that neither environment.yaml, redis.conf nor a scenario has under that name.
+    /// The shortcut keys, which environment.yaml, redis.conf and scenarios don't have under these names.
     package static var keys: [String] { shortcuts.map(\.key) }
 
-    /// Nil, with an error logged, where the text is no `KEY=VALUE` or the key reaches nothing.
+    /// Nil, with an error logged, if the text is not `KEY=VALUE` or the key reaches nothing.
     init?(_ text: String, log: DiagnosticLog) {
         self.text = text
         guard let equals = text.firstIndex(of: "="), equals != text.startIndex else {
@@ -80,14 +80,14 @@ package struct Override {
         if parts.count > 1, parts[0] == "environment" { return .environment(Array(parts.dropFirst())) }
         if parts.count == 2, parts[0] == "scenario" { return .parameter(parts[1]) }
         let name = EnvironmentFile.directive(key)
-        // Which of them the model's own servers know is looked at when its engine is known.
+        // Whether the model's own servers know the directive is checked once its engine is known.
         return Engine.allCases.contains { RedisDirectives.isKnown(name, $0) } ? .directive(name) : nil
     }
 }
 
 extension YAMLNode {
-    /// This mapping with the value at a path of keys replaced or added; nil where the path runs through a value that
-    /// is no mapping.
+    /// This mapping with the value at a path of keys replaced or added; nil if the path runs through a value that is
+    /// not a mapping.
     func replacing(_ path: ArraySlice<String>, by value: YAMLNode) -> YAMLNode? {
         guard let key = path.first else { return value }
         guard var entries = isNull ? [] : entries else { return nil }

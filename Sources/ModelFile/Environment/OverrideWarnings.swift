@@ -21,7 +21,7 @@ struct OverrideWarnings {
         }
     }
 
-    /// Nil where something depends on it.
+    /// Why an override has no effect; nil if it has one.
     private func whyIneffective(_ override: Override) -> String? {
         switch override.reach {
         case .parameter, .demand: return nil

@@ -4,19 +4,19 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// What listed pods tell of their own past: how long their containers took to start, and to start again.
+/// Start and restart times measured from the timestamps of the listed pods.
 ///
-/// The API has whole seconds. Of a time d between two moments it shows the next smaller or the next larger number, in
-/// the mean d; so a few pods together tell more than each of them.
+/// The API has whole seconds. A duration d appears rounded down or up, with mean d, so a few pods together are more
+/// precise than one.
 struct PodsOwnPast {
     /// From a pod's binding to its server's first start, s.
     private(set) var starts: [Int] = []
     /// From a container's end to the start of the next one, where none had to wait for a back-off, s.
     private(set) var restarts: [Int] = []
 
-    /// Fewer say less than what is usual elsewhere.
+    /// With fewer samples the defaults are more reliable.
     private static let enough = 5
-    /// The standard deviation of starts over their mean, where those of the pods hardly differ.
+    /// The coefficient of variation of start times, used if the pods' own times hardly differ.
     private static let usualSpread = 0.4
 
     init(_ manifests: ManifestSet, _ roster: PodRoster, _ containers: [Container]) {
@@ -66,7 +66,7 @@ struct PodsOwnPast {
         return day.days * 86_400 + parts[0] * 3600 + parts[1] * 60 + parts[2]
     }
 
-    /// - Parameter open: the sources that durations have which nobody has measured.
+    /// - Parameter open: whether a source marks a duration as not measured.
     func settle(_ environment: inout Environment, asksRegistry: Bool, insteadOf open: (String) -> Bool) {
         func source(_ path: String) -> String? {
             environment.provenance.first { $0.path == path && open($0.source) }?.source
@@ -89,7 +89,7 @@ struct PodsOwnPast {
             check, \.kubernetes.registryCheck, .constant(0), "counted with containerRestart", insteadOf: guess)
     }
 
-    /// What the pods have met is in their starts.
+    /// The measured starts already include any retries.
     private func settleRetries(_ environment: inout Environment, insteadOf open: (String) -> Bool) {
         let path = "kubernetesTimings.startRetryProbability"
         guard let guess = environment.provenance.first(where: { $0.path == path && open($0.source) }) else { return }
@@ -97,14 +97,14 @@ struct PodsOwnPast {
         environment.restate(path, "0.0", "counted with podStart", insteadOf: guess.source)
     }
 
-    /// Of times that hardly differ the mean tells most, of others each.
+    /// Fits a distribution to the mean if the times hardly differ, else uses the individual times.
     static func distribution(of seconds: [Int]) -> Distribution {
         let sorted = seconds.sorted().map(Double.init)
         let count = Double(sorted.count)
         let mean = max(sorted.reduce(0, +) / count, 1 / (count + 1))
         guard let first = sorted.first, let last = sorted.last, last - first > 3 else {
             let variance = sorted.reduce(0) { $0 + ($1 - mean) * ($1 - mean) } / count
-            // A quarter is what whole seconds alone may bring.
+            // Rounding to whole seconds alone can add a variance of 0.25.
             let spread = max(max(0, variance - 0.25).squareRoot() / mean, usualSpread)
             let sigma = log(1 + spread * spread).squareRoot()
             let median = mean * exp(-sigma * sigma / 2)

@@ -7,10 +7,10 @@ struct SettingsReader {
     private(set) var environment = Environment()
     private let log: DiagnosticLog
 
-    /// The source of a duration that the file doesn't give: nobody has measured it.
+    /// The source of a duration that the file omits.
     static let builtIn = "guess (built in, the file doesn't say)"
 
-    /// The same of what the dataset takes, until a demand tells its size.
+    /// The same for dataset times, until a demand gives the dataset's size.
     static let noDataset = "guess (the dataset is taken to be empty: demand.yaml tells its size)"
 
     init(log: DiagnosticLog) { self.log = log }
@@ -26,7 +26,7 @@ struct SettingsReader {
         refuseImperceptibleLoad(spec)
     }
 
-    /// A write each 1000 s is the least that a rehearsal of minutes could tell from none.
+    /// Below one write per 1000 s, a simulation of minutes can't be distinguished from one without load.
     private func refuseImperceptibleLoad(_ spec: Fields) {
         guard environment.load > 0, environment.load < 0.001, let node = spec.take("load") else { return }
         log.error(
@@ -65,7 +65,7 @@ struct SettingsReader {
         number(
             fields, "busyNeighbours", LoadedModel.neighbours, in: 0...1, "a share of a worker's processors",
             \.process.busyNeighbours)
-        // Left open it is spoken of where it matters (`besideNeighbours`).
+        // If it is omitted, it is reported only where it matters (`besideNeighbours`).
         environment.provenance.removeAll {
             $0.path == LoadedModel.neighbours && $0.source == Environment.Provenance.unstated
         }
@@ -226,13 +226,13 @@ struct SettingsReader {
         note(path, "\(number)", decided(stated, node))
     }
 
-    /// A share may also be so many percent.
+    /// A share may also be a percentage.
     private func number(_ text: String, in range: ClosedRange<Double>) -> Double? {
         let number = range.upperBound == 1 ? UnitText.share(text) : try? NumberText.value(text)
         return number.flatMap { range.contains($0) ? $0 : nil }
     }
 
-    /// A value that is no distribution: itself, or `{value: ..., source: ...}`.
+    /// A value that is not a distribution: itself, or `{value: ..., source: ...}`.
     private func plain(_ node: YAMLNode, _ path: String) -> (value: YAMLNode, source: String?)? {
         guard node.entries != nil else { return (node, nil) }
         guard let fields = Fields(node, path, log) else { return nil }
@@ -242,13 +242,13 @@ struct SettingsReader {
         return value.map { ($0, source) }
     }
 
-    /// A number without a source is somebody's guess.
+    /// A number without a source counts as a guess.
     private func source(_ stated: String?, _ node: YAMLNode) -> String {
         if case .option = node.place { return "--set" }
         return stated ?? "guess (the file names no source)"
     }
 
-    /// A switch is a decision rather than a measurement; without a source the file itself is it.
+    /// A switch is a decision, not a measurement, so its default source is the file itself.
     private func decided(_ stated: String?, _ node: YAMLNode) -> String {
         if case .option = node.place { return "--set" }
         return stated ?? node.place.fileAndLine
@@ -260,7 +260,7 @@ struct SettingsReader {
 }
 
 extension Environment {
-    /// A server that starts loads nothing, for nobody has said how much there is.
+    /// Whether servers load nothing at startup because the dataset's size is not given.
     package var isDatasetUnknown: Bool {
         process.loadsNothing && provenance.contains { $0.source == SettingsReader.noDataset }
     }

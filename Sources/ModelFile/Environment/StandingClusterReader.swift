@@ -2,7 +2,7 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// Reads `cluster.created`: what exists when a rehearsal begins, where it isn't as redis-cli makes it.
+/// Reads `cluster.created`: the initial state of the cluster, if it differs from what redis-cli creates.
 struct StandingClusterReader {
     private struct List {
         var place: Place
@@ -17,7 +17,7 @@ struct StandingClusterReader {
     private var lastAddresses: [YAMLNode.Entry] = []
     private var currentEpoch: (value: UInt64, place: Place)?
 
-    /// Epochs are counted up one by one; nobody has come this far.
+    /// Epochs grow by one at a time, so no real cluster reaches this.
     private static let largestEpoch = 1 << 48
 
     init(_ fields: Fields) {
@@ -47,11 +47,11 @@ struct StandingClusterReader {
 
     /// The cluster for this shape; what does not fit is logged.
     ///
-    /// - Parameter nodes: names of the workers; nil where the servers are bare processes.
+    /// - Parameter nodes: names of the workers; nil if the servers are bare processes.
     func standing(_ shape: ClusterShape, nodes: [String]?) -> StandingCluster {
         var standing = StandingCluster()
         standing.nodeIDs = values(nodeIDs, "nodeIds", shape.nodes, "nodes", nodeID)
-        // Masters may have one epoch: each was made on its own, and the servers sort that out once they meet.
+        // Masters may share an epoch: each was created separately, and they resolve the collision when they meet.
         standing.configEpochs = values(configEpochs, "configEpochs", shape.masters, "masters", areUnique: false) {
             node in
             Scalars.count(node, "a config epoch", in: 0...Self.largestEpoch, log).map { UInt64($0) }
@@ -95,14 +95,14 @@ struct StandingClusterReader {
         }
     }
 
-    /// What people call bare processes: their addresses, whatever the form.
+    /// The display names of bare processes: their addresses, in any form.
     func names(_ shape: ClusterShape) -> [String]? {
         values(addresses, "addresses", shape.nodes, "processes", areUnique: false) { node in
             Scalars.text(node, "an address", log).map { PrintableText.line(of: $0) }
         }
     }
 
-    /// The values of a list that must have `count`, different ones but for the one that may be there twice.
+    /// The values of a list that must have `count` of them, all different except for `repeatable`.
     private func values<Value: Equatable>(
         _ list: List?, _ key: String, _ count: Int, _ noun: String, repeatable: Value? = nil, areUnique: Bool = true,
         _ read: (YAMLNode) -> Value?
@@ -204,6 +204,6 @@ extension EnvironmentFile {
         return created?.standing(shape, nodes: nodes) ?? observed ?? StandingCluster()
     }
 
-    /// What the file calls bare processes, where it was written for this size.
+    /// The names of bare processes, if the file was written for this cluster size.
     func processNames(_ shape: ClusterShape) -> [String]? { isResized ? nil : created?.names(shape) }
 }

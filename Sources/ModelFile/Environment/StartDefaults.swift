@@ -3,7 +3,7 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// How long containers take to start and to end where nobody has measured it, by what starts them.
+/// Default start and stop times of containers, by container runtime.
 struct StartDefaults {
     let runtime: ContainerRuntime
     /// As the nodes name it.
@@ -11,7 +11,7 @@ struct StartDefaults {
     /// The kubelet asks the registry for the image before each start, though the image is there.
     let asksRegistry: Bool
 
-    /// - Parameter open: the source that durations have which the file leaves open.
+    /// - Parameter open: the source of the durations that the file omits.
     func settle(_ environment: inout Environment, insteadOf open: String) {
         let path = "kubernetesTimings."
         environment.settle(path + "podStart", \.kubernetes.podStart, podStart, source, insteadOf: open)

@@ -19,7 +19,7 @@ package enum StarterEnvironment {
         return (lines + settings(of: model)).joined(separator: "\n") + "\n"
     }
 
-    /// How every file of ours begins, up to its `spec:`.
+    /// The header of every Rehearse file, up to its `spec:`.
     static func header(_ remarks: [String], kind: String, name: String) -> [String] {
         remarks.map { "# \(PrintableText.line(of: $0))" } + [
             "apiVersion: \(FileHeader.apiVersion)", "kind: \(kind)", "metadata: {name: \(quoted(name))}", "spec:",
@@ -51,7 +51,7 @@ package enum StarterEnvironment {
         return lines
     }
 
-    /// What is no duration, besides the rates of disturbances.
+    /// The settings that are not durations, apart from the rates of disturbances.
     private static let switches = [
         "network.delayedAcknowledgements", "network.linearSynTimeouts", "network.backend", "nfs.export", "nfs.version",
         "kubernetesTimings.startRetryProbability", LoadedModel.neighbours, "load",
@@ -59,7 +59,7 @@ package enum StarterEnvironment {
 
     /// A setting as the file takes it; nil for what the release decides.
     private static func value(of setting: Environment.Provenance) -> String? {
-        // Written down it would not follow the demand any more.
+        // Omitted, so that it keeps following the demand.
         if [SettingsReader.noDataset, LoadedModel.datasetOfDemand].contains(setting.source) { return nil }
         let isBuiltIn = setting.source.hasPrefix("guess (")
         let source = isBuiltIn ? "guess" : quoted(setting.source)

@@ -2,7 +2,7 @@ import Kubernetes
 import RedisCluster
 import SystemModel
 
-/// What a starter says of the system itself: what runs where, and who follows whom.
+/// The part of a starter file that describes the system: placement and replication.
 extension StarterEnvironment {
     static func system(of model: SystemModel) -> [String] {
         switch model.deployment {
@@ -16,7 +16,7 @@ extension StarterEnvironment {
     private static func pods(of deployment: KubernetesDeployment) -> [String] {
         let (roster, objects) = (deployment.roster, deployment.objects)
         var lines = ["  kubernetes:", "    version: \(quoted(deployment.version.rawValue))"]
-        // Where the Pod objects say it themselves, newer ones are to count.
+        // A placement that the Pod objects give is not pinned, so that newer listings take effect.
         let told = roster.names.map { name in
             objects.pods.first { $0.name == name && $0.namespace == roster.namespace }?.nodeName
         }
@@ -35,7 +35,7 @@ extension StarterEnvironment {
     static func cluster(of model: SystemModel) -> [String] {
         let (shape, standing) = (model.shape, model.standing)
         var lines = ["  cluster:", "    masters: \(shape.masters)"]
-        // Where masters have unlike many, no one number is right.
+        // If masters have different numbers of replicas, no single number is right.
         if shape.nodes == shape.masters * (1 + shape.replicasPerMaster) {
             lines.append("    replicasPerMaster: \(shape.replicasPerMaster)")
         }

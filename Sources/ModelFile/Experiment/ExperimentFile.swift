@@ -1,7 +1,7 @@
 package import SavedText
 package import SystemModel
 
-/// A sweep as a file: what the options of `rehearse sweep` say, kept.
+/// A sweep saved as a file, with the options of `rehearse sweep`.
 package struct ExperimentFile: Sendable {
     package var name = ""
     /// The model's directory, as a path that can be opened from here.
@@ -22,7 +22,7 @@ package struct ExperimentFile: Sendable {
     package var maximumReplications: Int?
     package var seed: Int?
 
-    /// Whether a file is meant to be one: those of other kinds are models, or parts of them.
+    /// Whether a file is an experiment. Files of other kinds are models or parts of models.
     package static func isOne(_ path: String) -> Bool {
         guard path != "-", let file = try? SourceFile.read(named: path), !PastedListing.isOne(file) else {
             return false
@@ -119,7 +119,7 @@ package struct ExperimentFile: Sendable {
         }
     }
 
-    /// A relative path counts from the directory of the file that says it; from here where that is standard input.
+    /// Resolves a relative path against the file's directory, or the working directory for standard input.
     private static func path(_ text: String, beside file: String) -> String {
         guard !text.hasPrefix("/"), let slash = file.lastIndex(of: "/") else { return text }
         return String(file[...slash]) + text

@@ -1,6 +1,6 @@
 package import SavedText
 
-/// A key that `--set` takes, and the values it shall have one after the other.
+/// A key that `--set` takes, and the values that it is swept over.
 package struct Factor: Sendable, Equatable {
     /// Values of one factor; alternatives of all factors together are limited by `Factor.mostAlternatives`.
     static let mostValues = 1000
@@ -33,7 +33,7 @@ package struct Factor: Sendable, Equatable {
         return factors
     }
 
-    /// A factor from its values as text; nil, with an error logged, where they are none.
+    /// A factor from its values as text; nil, with an error logged, if they are none.
     static func read(key: String, values text: String, at place: Place, _ log: DiagnosticLog) -> Factor? {
         do throws(Refusal) {
             let values = text.contains("..") ? try range(text) : list(text)
@@ -59,7 +59,7 @@ package struct Factor: Sendable, Equatable {
         return Factor(key: key, values: values)
     }
 
-    /// What no factor alone can see.
+    /// Checks that involve several factors.
     static func check(_ factors: [Factor], at place: (Int) -> Place, _ log: DiagnosticLog) {
         for (index, factor) in factors.enumerated() where factors[..<index].contains(where: { $0.key == factor.key }) {
             log.error(
@@ -86,7 +86,7 @@ package struct Factor: Sendable, Equatable {
         }
     }
 
-    /// Values between commas that stand in no bracket: `lognormal(p50 4ms, p99 90ms)` is one.
+    /// Splits at commas outside brackets: `lognormal(p50 4ms, p99 90ms)` is one value.
     private static func list(_ text: String) -> [String] {
         var values: [String] = []
         var value = ""
@@ -137,7 +137,7 @@ package struct Factor: Sendable, Equatable {
             throw Refusal("a step that does not advance", "the range would never end", example)
         }
         var values: [String] = []
-        // A last step may miss the end by what rounding costs.
+        // Allow for rounding error in the last step.
         let end = to * (1 + 1e-9)
         var value = from
         while value <= end {

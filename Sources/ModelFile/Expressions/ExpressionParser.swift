@@ -25,7 +25,7 @@ struct ExpressionParser {
     private let end: Int
     private let place: (Int) -> Place
 
-    /// - Parameter place: where a column, from 1, of the text stands in the user's input.
+    /// - Parameter place: maps a one-based column of the text to its location in the user's input.
     init(_ text: String, place: @escaping (Int) -> Place) {
         var tokens: [Token] = []
         let scalars = Array(text.unicodeScalars)
@@ -99,7 +99,7 @@ struct ExpressionParser {
         return event
     }
 
-    /// A quantity alone, or an event: what can be seen of one case.
+    /// A quantity alone, or an event: what can be observed in a single case.
     mutating func observable() throws(Diagnostic) -> ObservedFact.Subject {
         if tokens.count == 1, let quantity = Self.quantity(named: tokens[0].text), quantity.kind != .event {
             return .quantity(quantity)
@@ -193,7 +193,7 @@ struct ExpressionParser {
         return .quantile(probability)
     }
 
-    /// The quantity that a word names, with the aggregate that may hang on it by a dot.
+    /// The quantity that a word names, and the aggregate that may follow after a dot.
     private func quantity(of word: Token) throws(Diagnostic) -> (Quantity, Aggregate?) {
         if let quantity = Self.quantity(named: word.text) { return (quantity, nil) }
         // The aggregate of p99.9 has a dot of its own.
@@ -249,7 +249,7 @@ struct ExpressionParser {
         }
     }
 
-    /// A duration may be written with a blank before its unit.
+    /// A duration may be written with a space before its unit.
     private mutating func limit(of kind: Quantity.Kind) throws(Diagnostic) -> Limit {
         switch kind {
         case .event: return try share(of: "a limit")
@@ -291,7 +291,7 @@ struct ExpressionParser {
         return Limit(value: isPercent ? number / 100 : number, text: token.text + (isAlone ? "%" : ""))
     }
 
-    /// `99%`, or with a blank before the sign.
+    /// `99%`, or with a space before the percent sign.
     private func isPercent(at index: Int) -> Bool {
         guard tokens.indices.contains(index) else { return false }
         return tokens[index].text.hasSuffix("%") || tokens.indices.contains(index + 1) && tokens[index + 1].text == "%"
@@ -317,7 +317,7 @@ struct ExpressionParser {
         Diagnostic(at: place(token.column), what, why, instead: instead)
     }
 
-    /// Something that is not there: at the token of that index, or at the end.
+    /// An error about a missing token, at that index or at the end.
     private func missing(_ what: String, _ why: String, _ example: String, at index: Int? = nil) -> Diagnostic {
         let column = index.flatMap { tokens.indices.contains($0) ? tokens[$0].column : nil } ?? end
         return Diagnostic(at: place(column), "\(what) is missing", why, instead: "write it as in \(example)")

@@ -37,7 +37,7 @@ package enum Expressions {
     }
 }
 
-/// Expressions in files of ours.
+/// Expressions in Rehearse's own files.
 enum ExpressionList {
     static let limit = 100
 
@@ -85,7 +85,7 @@ enum ExpressionList {
         return values
     }
 
-    /// Where a column of a scalar's text stands; of one that may span lines, its start.
+    /// The location of a column in a scalar's text, or the scalar's start if it may span lines.
     static func place(of column: Int, in node: YAMLNode) -> Place {
         guard case .scalar(_, let style) = node.content, case .file(let path, let line, let start) = node.place,
             style != .block

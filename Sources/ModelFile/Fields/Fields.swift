@@ -1,7 +1,7 @@
 import SavedText
 
-/// Reads one mapping of a file of ours, strictly: what was not asked for is an error with a suggestion. Letter case and
-/// what joins the words of a key (`nodeTimeout`, `node_timeout`, `Node timeout`) make no difference.
+/// Reads one mapping of a Rehearse file strictly: an unknown key is an error with a suggestion. Keys ignore case and
+/// word separators (`nodeTimeout`, `node_timeout`, `Node timeout`).
 final class Fields {
     let node: YAMLNode
     /// What messages call the mapping: "spec", "the network section".
@@ -9,13 +9,13 @@ final class Fields {
     let log: DiagnosticLog
     private let entries: [YAMLNode.Entry]
     private var asked: [String] = []
-    /// Where each key stands, as it is written and by its letters and digits alone.
+    /// The index of each key, as written and as normalised.
     private var positions: [String: Int] = [:]
     private var alike: [String: Int] = [:]
-    /// Keys, as they are written, that answered somebody, by their letters and digits.
+    /// The keys that were read, as written, by their normalised form.
     private var found: [String: String] = [:]
 
-    /// Nil, with an error logged, where the node is not a mapping.
+    /// Nil, with an error logged, if the node is not a mapping.
     init?(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) {
         guard let entries = node.entries else {
             log.error(
@@ -33,7 +33,7 @@ final class Fields {
         }
     }
 
-    /// The entry of a key; where several can be meant, the one that is written as the key is.
+    /// The entry for a key. If several match, the exact spelling wins.
     private func entry(_ key: String) -> YAMLNode.Entry? {
         if !asked.contains(key) { asked.append(key) }
         let plain = Spelling.plain(key)
@@ -59,8 +59,7 @@ final class Fields {
         take(key).flatMap { Fields($0, noun, log) }
     }
 
-    /// The first entry of the mapping whose key is one of `keys`, which it then has as they write it; all of them count
-    /// as asked for.
+    /// The first entry whose key is one of `keys`, spelled as in `keys`. All of them count as known.
     func firstKey(among keys: [String]) -> YAMLNode.Entry? {
         let present = keys.compactMap { key in entry(key).map { (key: key, position: positions[$0.key] ?? 0) } }
         guard let first = present.min(by: { $0.position < $1.position }) else { return nil }
@@ -68,7 +67,7 @@ final class Fields {
         return YAMLNode.Entry(key: first.key, keyPlace: found.keyPlace, value: found.value)
     }
 
-    /// The keys as files of ours write them: `restartAfter` where it says `restart-after` or `Restart after`.
+    /// The keys in canonical spelling: `restartAfter` for `restart-after` or `Restart after`.
     var keys: [String] { entries.map { Fields.joined($0.key) } }
 
     private static func joined(_ key: String) -> String {
@@ -80,10 +79,10 @@ final class Fields {
             + words.dropFirst().map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()
     }
 
-    /// Logs every key that nobody asked for.
+    /// Logs every key that was not read.
     func finish() {
         for entry in entries where found[Spelling.plain(entry.key)] != entry.key {
-            // What to write instead is dear to find out.
+            // Finding a suggestion is expensive.
             guard !log.isFull else {
                 log.omit()
                 continue
@@ -103,7 +102,7 @@ final class Fields {
     }
 }
 
-/// Scalars of files of ours.
+/// Scalars in Rehearse's own files.
 extension Fields {
     func text(_ key: String) -> String? {
         guard let node = take(key) else { return nil }
@@ -134,7 +133,7 @@ extension Fields {
         return (value, node.place)
     }
 
-    /// A mapping of names to single values, in its order; empty, with an error logged, where it is something else.
+    /// A mapping of names to single values, in its order; empty, with an error logged, if it is something else.
     func texts(_ key: String, _ why: String, instead: String) -> [(key: String, text: String, place: Place)] {
         guard let node = take(key) else { return [] }
         guard let entries = node.entries else {
@@ -148,7 +147,7 @@ extension Fields {
 }
 
 extension YAMLNode {
-    /// The value under a key in a file of ours, where keys mind neither letter case nor what joins their words.
+    /// The value under a key, ignoring case and word separators.
     subscript(alike key: String) -> YAMLNode? {
         self[key] ?? entries?.first { Spelling.plain($0.key) == Spelling.plain(key) }?.value
     }

@@ -1,6 +1,6 @@
 import SavedText
 
-/// Conversions of single values, each logging what is wrong and answering nil.
+/// Conversions of single values. Each logs an error and returns nil on failure.
 enum Scalars {
     static func text(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) -> String? {
         if let text = node.text { return text }
@@ -29,7 +29,7 @@ enum Scalars {
         return nil
     }
 
-    /// Letter case and what joins words make no difference, as in keys.
+    /// Ignores case and word separators, as keys do.
     static func choice<Value: RawRepresentable & CaseIterable>(
         _ node: YAMLNode, _ noun: String, _ type: Value.Type, _ log: DiagnosticLog
     ) -> Value? where Value.RawValue == String {

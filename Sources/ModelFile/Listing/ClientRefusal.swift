@@ -1,8 +1,8 @@
 import SavedText
 
-/// What `redis-cli` and `kubectl` print where they have no answer to pass on, and somebody pipes that in or saves it.
+/// An error message of `redis-cli` or `kubectl` that was piped in or saved instead of their output.
 struct ClientRefusal {
-    /// What stands in the file.
+    /// What the file contains.
     let what: String
     let why: String
     let instead: String
@@ -44,7 +44,7 @@ struct ClientRefusal {
 
     private struct Entry {
         let client: String
-        /// Any of them in a line.
+        /// The entry matches a line that contains any of these.
         let signs: [String]
         let why: String
         let instead: String
@@ -52,7 +52,7 @@ struct ClientRefusal {
 
     private static let kubectl = "kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb -n NAMESPACE -o yaml | rehearse run -"
 
-    /// The particular before the general.
+    /// Specific entries come before general ones.
     private static let table = [
         Entry(
             client: "redis-cli", signs: ["NOAUTH", "WRONGPASS"], why: "the server asks for a password",

@@ -1,13 +1,13 @@
 /// What `redis-cli --cluster check` prints of the nodes, as CLUSTER NODES would say it (clusterManagerShowNodes): a
 /// line with the id and the address of each, and under it its slots or its master.
 enum ClusterCheckText {
-    /// As many lines, each node in the line of its id; nil for any other text.
+    /// Converts the text line for line, with each node on the line of its id; nil for any other text.
     static func listing(_ lines: [Substring]) -> [Substring]? {
         var listed = Array(repeating: Substring(), count: lines.count)
         var node: (line: Int, id: Substring, address: Substring, isMaster: Bool)?
         var count = 0
         for (number, line) in lines.enumerated() {
-            // Manifests have a million lines, and none of them begins so.
+            // A quick test, because manifests can have a million lines.
             guard node != nil || line.first(where: { !$0.isWhitespace }).map("MS".contains) == true else { continue }
             let words = line.split(whereSeparator: \.isWhitespace)
             if words.count == 3, words[0] == "M:" || words[0] == "S:", PastedListing.isID(words[1]) {

@@ -2,23 +2,22 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// What `CLUSTER NODES` printed, or a nodes.conf holds, as somebody pasted it: who owns which slots, who follows whom,
-/// and on which hosts.
+/// Pasted output of `CLUSTER NODES`, or a nodes.conf: slot owners, replication and hosts.
 struct ClusterListing {
-    /// Masters in the order of their slots, then replicas as they are listed: so processes are numbered.
+    /// Masters in slot order, then replicas as listed. Processes are numbered in this order.
     let members: [ClusterView.Node]
     /// The masters, and the master of each replica by number.
     let shape: ClusterShape
     /// Ids, epochs and slots as they are.
     let standing: StandingCluster
-    /// The host of each member: all of an address, and all of loopback, unless somebody knows better.
+    /// The host of each member. By default there is one host per address, and one for all loopback addresses.
     var hosts: [String]
     /// Where it begins.
     let place: Place
-    /// What was made of it, and what is not as it should be today, and is well in a rehearsal.
+    /// Assumptions, and warnings about current faults that the simulation starts without.
     private(set) var notes = Notes()
 
-    /// Nil, with an error logged, where there is no cluster in it to begin with.
+    /// Nil, with an error logged, if there is no cluster in it to begin with.
     init?(_ file: SourceFile, _ log: DiagnosticLog) {
         let text = PastedListing(file)
         place = text.place(ofLine: text.first, column: 1)
@@ -94,7 +93,7 @@ struct ClusterListing {
         return warnings
     }
 
-    /// What a healthy cluster has not.
+    /// Warnings about signs of an unhealthy cluster.
     private static func doubts(
         _ members: [ClusterView.Node], _ shape: ClusterShape, at place: Place
     ) -> [Diagnostic] {
@@ -124,7 +123,7 @@ struct ClusterListing {
         standing.slots = slots.ranges
         let epochs = members.prefix(masters).map(\.configEpoch)
         let highest = max(epochs.max() ?? 0, view.vars?.currentEpoch ?? 0)
-        // Elections must have room to count on, whatever the text says.
+        // Keep the epochs only if elections can still increment them.
         if highest < 1 << 48 {
             standing.configEpochs = epochs
             standing.currentEpoch = highest
@@ -164,9 +163,9 @@ struct ClusterListing {
         "\(members[member].address.ip) \(members[member].address.hostname ?? "")"
     }
 
-    /// For pods: as if commands had made just this cluster.
+    /// For pods: the commands that would have created exactly this cluster.
     ///
-    /// - Parameter names: of members, by which the pods are known.
+    /// - Parameter names: the members' names, which identify the pods.
     func creation(_ names: [String]) -> ClusterCreation {
         let replicas = names.indices.dropFirst(shape.masters).map { index in
             let master = names[shape.master(of: index) ?? 0]
@@ -179,13 +178,13 @@ struct ClusterListing {
 }
 
 extension ClusterView {
-    /// Whether its observer has no link to anybody.
+    /// Whether the node that printed it is connected to no other node.
     fileprivate var isLonely: Bool {
         myself != nil && nodes.count > 1 && !nodes.contains { $0.isConnected && !$0.flags.has(.myself) }
     }
 }
 
-/// Who is master and who replica, with what of the listing is left out.
+/// The masters and replicas of a listing, and remarks on the nodes that are left out.
 private struct ListedRoles {
     private(set) var masters: [ClusterView.Node] = []
     private(set) var replicas: [ClusterView.Node] = []
@@ -217,7 +216,7 @@ private struct ListedRoles {
         let followed = Dictionary(uniqueKeysWithValues: others.map { ($0.id, $0.master) })
         for node in others {
             var master = node.master
-            // Replicas of replicas are fed by the same master in the end.
+            // Follow a chain of replicas to its master.
             for _ in others.indices {
                 guard let next = master, let further = followed[next] else { break }
                 master = further
@@ -239,13 +238,13 @@ private struct ListedRoles {
     }
 }
 
-/// The slots of each master as one range. Which ones they are changes nothing in a rehearsal, how many does.
+/// The slots of each master as one range. Only their number matters in a simulation.
 private struct ListedSlots {
     /// By master; nil for one that owns none.
     private(set) var ranges: [ClosedRange<Int>?] = []
     private(set) var remark: String?
 
-    /// Nil where a slot has no owner, or several.
+    /// Nil if a slot has no owner, or several.
     init?(_ masters: [ClusterView.Node]) {
         let all = masters.flatMap(\.slots).sorted { $0.lowerBound < $1.lowerBound }
         var next = 0

@@ -1,14 +1,14 @@
 import Foundation
 import SavedText
 
-/// The lines of CLUSTER NODES however somebody has copied them: numbered, with bullets, in a table, as CSV, or wrapped
-/// at any width. Each node stands whole in the line where it begins, and the other lines are empty.
+/// Recovers the lines of CLUSTER NODES from a copy that is numbered, bulleted, in a table, CSV, or wrapped at any
+/// width. Each node is joined onto its first line, and the other lines are empty.
 struct NodeLines {
     private(set) var nodes: [Int: String] = [:]
     /// Lines that belong to a node, from 0.
     private(set) var taken: Set<Int> = []
 
-    /// More lines than this nobody wraps: `CLUSTER NODES` of thousands of servers.
+    /// The most lines that are unwrapped, enough for `CLUSTER NODES` of thousands of servers.
     private static let mostLines = 100_000
 
     init(_ lines: [Substring]) {
@@ -57,12 +57,12 @@ struct NodeLines {
             && ["connected", "disconnected"].contains(words[7])
     }
 
-    /// The fields of a node, whatever stands between them; nil where they are no node's.
+    /// A node's fields, with any separators; nil if the text is not a node.
     static func node(_ text: Substring) -> String? {
         let words = text.split { $0.isWhitespace || "|│┃║;,\"'`".contains($0) }.map(String.init)
         guard words.count > 6, words[1].contains(":") else { return nil }
         var index = 2
-        // A host's name and what else 7.0 has behind the address.
+        // The hostname and the other fields that 7.0 prints after the address.
         while index < words.count, !flags.contains(words[index]), index < 8 { index += 1 }
         let address = words[1..<index].joined(separator: ",")
         let first = index
@@ -90,7 +90,7 @@ struct NodeLines {
 
     // MARK: Wrapped lines
 
-    /// Nil where no node goes on in the next line.
+    /// Nil if no node continues on the next line.
     private static func wrapped(
         _ lines: [Substring], known: [Int: String]
     ) -> (nodes: [Int: String], taken: Set<Int>)? {
@@ -114,7 +114,7 @@ struct NodeLines {
         return isWrapped && nodes.count >= known.count ? (nodes, taken) : nil
     }
 
-    /// Whether the text from a line on is an id and an address, which a narrow window breaks too.
+    /// Whether these lines begin with an id and an address, which a narrow window may also have wrapped.
     private static func beginsNode(_ lines: ArraySlice<Substring>) -> Bool {
         guard let first = lines.first?.utf8.first, isHex(first) else { return false }
         var start = ""
@@ -126,7 +126,7 @@ struct NodeLines {
         return host.isEmpty || host.count { $0 == "." } == 3 || host.count < 5
     }
 
-    /// A terminal breaks lines anywhere, a mail between words: whatever makes a node of them is how these were broken.
+    /// Terminals wrap anywhere and mail wraps between words. Use the first way of joining that yields a node.
     private static func node(of lines: ArraySlice<Substring>, _ width: Int) -> (String, last: Int)? {
         let joints: [(Substring) -> String] = [{ $0.count >= width ? "" : " " }, { _ in " " }, { _ in "" }]
         for end in lines.indices.reversed() {

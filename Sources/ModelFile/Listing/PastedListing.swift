@@ -2,18 +2,17 @@ import Foundation
 import SavedText
 import YAML
 
-/// The lines of CLUSTER NODES in a text that somebody pasted: with the prompt above them, in quotes with `\n` as JSON
-/// has them, in a table, or from one node after another.
+/// The lines of CLUSTER NODES in pasted text: below a prompt, in a JSON string with `\n`, in a table, or from several
+/// nodes in a row.
 struct PastedListing {
-    /// One line for each node, and for what stood between them an empty one.
+    /// One line per node; any other line is empty.
     let text: String
     /// The first line with a node, from 1.
     let first: Int
-    /// Where the text speaks of a node again, and says something else of it; else where another node calls itself
-    /// `myself`. Lines from 1.
+    /// The one-based line that lists a node again with a different state, or else on which a second node is `myself`.
     private(set) var otherView: (line: Int, isOfSameCluster: Bool)?
     private let path: String
-    /// All was one line of the file, with `\n` in it.
+    /// The whole listing was on one line, separated by `\n`.
     private let isEscaped: Bool
 
     init(_ file: SourceFile) {
@@ -22,7 +21,7 @@ struct PastedListing {
         isEscaped = escaped != nil
         let lines = ClusterCheckText.listing(file.lines) ?? escaped ?? file.lines
         let found = NodeLines(lines)
-        // Where several nodes list the same one, who knows of its latest epoch knows best.
+        // If a node is listed several times, the line with the latest epoch wins.
         var known: [Substring: (line: Int, epoch: UInt64, state: [String])] = [:]
         var kept: [Substring] = []
         var hasMyself = false
@@ -30,7 +29,7 @@ struct PastedListing {
             kept.append("")
             if found.nodes[number] == nil, found.taken.contains(number) { continue }
             let plain = Self.unquoted(line)
-            // Where it is wrapped what it owns may stand in the next one.
+            // In a wrapped listing the slots may be on the next line.
             let goesOn =
                 found.taken.contains(number + 1) && (number + 1 < lines.count) && found.nodes[number + 1] == nil
             let line = NodeLines.isPlain(plain) && !goesOn ? plain : found.nodes[number]?[...] ?? plain
@@ -57,14 +56,14 @@ struct PastedListing {
         .file(path, line: isEscaped ? 1 : line, column: isEscaped ? 1 : column)
     }
 
-    /// The lines of a text in quotes; nil where the file has lines of its own.
+    /// The lines of a text in quotes; nil if the file has lines of its own.
     private static func escaped(_ lines: [Substring]) -> [Substring]? {
         let escaped = lines.filter { $0.contains("\\n") && words(of: $0).count >= 8 }
         guard escaped.count == 1, !lines.contains(where: { !$0.contains("\\n") && isNode($0) }) else { return nil }
         return escaped[0].replacingOccurrences(of: "\\r", with: "").components(separatedBy: "\\n").map { $0[...] }
     }
 
-    /// What a node says of another, without what differs from one to the next: roles and slots.
+    /// A node's role and slots, without the fields that differ between observers.
     private static func state(_ words: [Substring]) -> [String] {
         guard words.count > 7 else { return [] }
         let flags = words[2].split(separator: ",").filter { $0 != "myself" && $0 != "fail?" }
@@ -104,7 +103,7 @@ struct PastedListing {
         return ["master", "slave", "replica", "noflags", "handshake", "noaddr"].contains { words[2].contains($0) }
     }
 
-    /// Or what is left of one.
+    /// Whether a word is a node id, possibly truncated.
     static func isID(_ word: Substring) -> Bool { word.count > 30 && word.allSatisfy(\.isHexDigit) }
 
     private static func words(of line: Substring) -> [Substring] {
@@ -113,7 +112,7 @@ struct PastedListing {
 
     private static func unquoted(_ line: Substring) -> Substring {
         var line = line
-        // Mails quote with angles.
+        // Mail quotes lines with `>`.
         while let sign = line.first, "\"'> ".contains(sign) { line = line.dropFirst() }
         while let sign = line.last, sign == "\"" || sign == "'" || sign == "," { line = line.dropLast() }
         return line

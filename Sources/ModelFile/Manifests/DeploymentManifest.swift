@@ -3,7 +3,7 @@ import SavedText
 
 /// Deployments, ReplicaSets and ReplicationControllers whose pods are servers.
 enum DeploymentManifest {
-    /// The workload as what makes its pods.
+    /// The workload as a set of server pods.
     static func servers(_ workload: OtherWorkload, _ node: YAMLNode, _ notes: ManifestNotes) -> StatefulSet {
         let path = workload.kind.rawValue
         var set = StatefulSet(
@@ -29,10 +29,10 @@ enum DeploymentManifest {
 /// How a Deployment replaces its pods when their template changes.
 struct DeploymentStrategy {
     let isRecreate: Bool
-    /// So many pods go before others are Ready in their place; with 0 a new pod comes first.
+    /// How many pods may be down before their replacements are Ready; with 0 a new pod starts first.
     let unavailable: Int
 
-    /// Shares of new pods are rounded up, of missing ones down; where both are none, one pod may be missing
+    /// Percentages round up for maxSurge and down for maxUnavailable. If both are 0, one pod may be unavailable
     /// (deployment/util/deployment_util.go, ResolveFenceposts).
     init(_ spec: YAMLNode?, replicas: Int) {
         let strategy = spec?["strategy"]

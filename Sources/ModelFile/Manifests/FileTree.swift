@@ -1,8 +1,8 @@
 import Foundation
 import SavedText
 
-/// The files of a directory and of its subfolders, within bounds. What is hidden stays out; links are followed, and
-/// nothing is met twice.
+/// The files of a directory and its subfolders, within limits. Hidden files are skipped, links are followed, and
+/// nothing is visited twice.
 struct FileTree {
     /// Deeper than people nest manifests.
     static let depthLimit = 12
@@ -55,7 +55,7 @@ struct FileTree {
         for name in names {
             let entry = folder.isEmpty ? name : "\(folder)/\(name)"
             var status = stat()
-            // A link that leads nowhere is listed: reading it then says so.
+            // A dangling link is listed, so that reading it reports the error.
             let isThere = stat(path(entry), &status) == 0
             let identity = Identity(device: UInt64(status.st_dev), number: UInt64(status.st_ino))
             if isThere, !seen.insert(identity).inserted { continue }

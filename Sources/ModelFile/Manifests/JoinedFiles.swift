@@ -2,13 +2,13 @@ import RedisCluster
 import SavedText
 import YAML
 
-/// Files that `cat` has joined and piped in: where one ends without a line of dashes, the next one's first keys stand
-/// twice in a mapping.
+/// Files that were concatenated by `cat` and piped in. Without `---` between them, the next file's first keys appear
+/// twice in one mapping.
 enum JoinedFiles {
-    /// More than this nobody joins; the text is read as it stands.
+    /// With more parts than this the text is read as one file.
     private static let most = 200
 
-    /// The files with their lines where they are; the text itself where it is one, or lies in a file.
+    /// The separate files, with line numbers preserved; the text itself if it is one file or was not piped in.
     static func parts(_ file: SourceFile) -> [SourceFile] {
         guard SourceFile.isPiped(file.path) else { return [file] }
         var starts = [1]
@@ -27,7 +27,7 @@ enum JoinedFiles {
         return zip(starts, starts.dropFirst().map(Optional.some) + [nil]).map { file.part(from: $0, to: $1) }
     }
 
-    /// A redis.conf among manifests: directives begin lines that nothing indents, where YAML has a key and its colon.
+    /// Splits off a redis.conf among manifests: its directives are unindented lines without YAML's key and colon.
     static func withoutConfiguration(_ file: SourceFile) -> (rest: SourceFile, configuration: SourceFile)? {
         guard SourceFile.isPiped(file.path) else { return nil }
         let found = TextBytes.edges(of: file.lines).filter { index in

@@ -1,6 +1,6 @@
 import SavedText
 
-/// A kustomization.yaml: which files it is made of, and whether they are its objects as they stand.
+/// A kustomization.yaml: which files it uses, and whether it changes their objects.
 struct Kustomization {
     static let names = ["kustomization.yaml", "kustomization.yml", "kustomization"]
 
@@ -9,7 +9,7 @@ struct Kustomization {
     let folder: String
     /// Files and folders that it names, below the root.
     let parts: [String]
-    /// True where the objects differ from what stands in those files.
+    /// True if the rendered objects differ from those in the files.
     let needsRendering: Bool
 
     /// Fields that change nothing that matters here: all objects are in one namespace with or without them.
@@ -49,7 +49,7 @@ struct Kustomization {
     {
         let others = (node.entries ?? []).filter { !harmless.contains($0.key) && !texts(in: $0.value).isEmpty }
         guard others.allSatisfy({ objects.contains($0.key) }), hasManifests else { return true }
-        // Of what is piped in nobody knows where it lay.
+        // The directory of piped input is unknown.
         guard path != SourceFile.standardInput else { return false }
         let folder = path.split(separator: "/", omittingEmptySubsequences: false).dropLast()
         return others.flatMap { texts(in: $0.value) }.contains { name in

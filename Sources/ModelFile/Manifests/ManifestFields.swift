@@ -1,18 +1,18 @@
 import Kubernetes
 package import SavedText
 
-/// What reading manifests leaves behind besides the objects.
+/// The errors and notes collected while manifests are read.
 final class ManifestNotes {
     let log: DiagnosticLog
     /// Fields that the model ignores, and warnings about those that look like a misspelling.
     private(set) var all = Notes()
     private var positions: [String: Int] = [:]
-    /// Said once.
+    /// Ensures that DeploymentConfigs are reported once.
     var hasDeploymentConfig = false
 
     init(log: DiagnosticLog) { self.log = log }
 
-    /// What stands in a text of the object and only looks like what it should be.
+    /// Records an object's warnings about lookalike characters.
     func remark(on node: YAMLNode) {
         for remark in node.remarks where !all.warnings.contains(remark) { all.warnings.append(remark) }
     }
@@ -32,7 +32,7 @@ final class ManifestNotes {
         return true
     }
 
-    /// Said once for each path, however many objects share the slip.
+    /// Warns once per path, however many objects have the same typo.
     func suspect(_ path: String, of meant: String, at place: Place) {
         guard positions[path].map({ all.ignored[$0].count }) == 1 else { return }
         let written = path.split(separator: ".").last.map(String.init) ?? path
@@ -52,7 +52,7 @@ final class ManifestNotes {
         "StorageClass", "PodDisruptionBudget", "Namespace", "ReplicaSet", "ReplicationController", "Deployment",
     ]
 
-    /// A whole kind of object that is left out (`configmap objects`) although its author means one that is read.
+    /// Warns about an ignored kind (`configmap objects`) that is a misspelling of one that is read.
     private func suspectKind(_ path: String, at place: Place) {
         guard positions[path] == nil, path.hasSuffix(" objects") else { return }
         let kind = String(path.dropLast(" objects".count))
@@ -84,7 +84,7 @@ final class ManifestFields {
     private let entries: [YAMLNode.Entry]
     private var asked: Set<String> = []
 
-    /// Nil, with an error logged, where the node is not a mapping.
+    /// Nil, with an error logged, if the node is not a mapping.
     init?(_ node: YAMLNode, _ path: String, _ notes: ManifestNotes) {
         guard let entries = node.entries else {
             notes.log.error(
@@ -101,7 +101,7 @@ final class ManifestFields {
 
     private func take(_ key: String) -> YAMLNode? {
         asked.insert(key)
-        // A plain loop: closures cost where nothing is optimised, and a listing has thousands of pods.
+        // A plain loop: closures are slow in unoptimised builds, and a listing has thousands of pods.
         for index in entries.indices where entries[index].key == key {
             return entries[index].value.isNull ? nil : entries[index].value
         }
@@ -111,10 +111,10 @@ final class ManifestFields {
     /// Marks fields as known although nothing depends on them.
     func skip(_ keys: String...) { asked.formUnion(keys) }
 
-    /// Notes every field that nobody asked for.
+    /// Notes every field that was not read.
     func finish() {
         for entry in entries where !asked.contains(entry.key) {
-            // Whatever looks like another field is told of once, however many objects have it.
+            // A likely typo is reported once, however many objects have it.
             guard notes.ignore("\(path).\(entry.key)", at: entry.keyPlace) else { continue }
             let absent = asked.filter { name in !entries.contains { $0.key == name } }
             let alike = absent.filter { Spelling.plain($0) == Spelling.plain(entry.key) }
@@ -135,7 +135,7 @@ final class ManifestFields {
         elements(key).compactMap { ManifestFields($0, "\(path).\(key)[]", notes) }
     }
 
-    /// The values of a list; none, with an error logged, where it isn't one.
+    /// The values of a list; none, with an error logged, if it isn't one.
     func elements(_ key: String) -> [YAMLNode] {
         guard let node = take(key) else { return [] }
         if let elements = node.elements { return elements }
@@ -179,7 +179,7 @@ extension ManifestFields {
 
     func boolean(_ key: String) -> Bool {
         guard let node = take(key) else { return false }
-        // As the API server's reader of YAML has them.
+        // The spellings that the API server's YAML reader accepts.
         switch node.text {
         case "true", "True", "TRUE", "yes", "Yes", "YES", "on", "On", "ON": return true
         case "false", "False", "FALSE", "no", "No", "NO", "off", "Off", "OFF": return false
@@ -189,7 +189,7 @@ extension ManifestFields {
         }
     }
 
-    /// A whole number from 0 (or `range`), nil where absent.
+    /// A whole number from 0 (or `range`), nil if absent.
     func integer(_ key: String, in range: ClosedRange<Int> = 0...Int(Int32.max)) -> Int? {
         guard let node = take(key) else { return nil }
         if let text = node.text, let value = Int(text), range.contains(value) { return value }
@@ -213,7 +213,7 @@ extension ManifestFields {
         }
     }
 
-    /// The quantities of the resources besides cpu and memory. A name that the API server would refuse is none.
+    /// The quantities of resources other than cpu and memory. Names that the API server would reject don't count.
     func amounts() -> ResourceAmounts {
         var amounts = ResourceAmounts()
         for entry in node.entries ?? [] where ResourceAmounts.isResource(entry.key) {
@@ -232,7 +232,7 @@ extension ManifestFields {
         }
     }
 
-    /// One of the values of an enumeration that Kubernetes defines, nil where absent or empty.
+    /// One of the values of an enumeration that Kubernetes defines, nil if absent or empty.
     func value<Value: RawRepresentable & CaseIterable>(_ key: String, _ type: Value.Type) -> Value?
     where Value.RawValue == String {
         guard let node = take(key), node.text != "" else { return nil }

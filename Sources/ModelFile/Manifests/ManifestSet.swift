@@ -1,9 +1,9 @@
 import Kubernetes
 import SavedText
 
-/// All manifests of a model: the objects, where each stands, and what was not read.
+/// All manifests of a model: the objects, their locations, and what was not read.
 struct ManifestSet {
-    /// One object as it stands in a file, for what the typed objects don't carry.
+    /// One object as written in a file, for what the typed objects don't carry.
     struct Source {
         var kind: String
         var namespace: String
@@ -24,9 +24,9 @@ struct ManifestSet {
         sources.first { $0.kind == kind && $0.namespace == namespace && $0.name == name }
     }
 
-    /// Has Deployments and the like stand among the StatefulSets where their pods are the servers: those that
-    /// environment.yaml names, else those that can be nothing else. Where there is no such object, the pods tell of it;
-    /// returns what they tell of.
+    /// Adds Deployments and similar workloads to the StatefulSets if their pods are the servers: those that
+    /// environment.yaml names, else those that clearly run servers. A missing workload is inferred from its pods;
+    /// returns the inferred ones.
     mutating func takeInServers(named names: [String]) -> [String] {
         let workloads = ServerWorkloads(manifests: self)
         for source in workloads.sources(named: names) {
@@ -45,7 +45,7 @@ struct ManifestSet {
         objects.statefulSets.append(set)
         sources.append(Source(kind: "StatefulSet", namespace: set.namespace, name: set.name, node: node))
         guard set.controller == .deployment else { return }
-        // What its pods are spread by.
+        // Its selector is used for spreading its pods.
         objects.otherWorkloads.append(
             OtherWorkload(
                 kind: .replicaSet, namespace: set.namespace, name: set.name, replicas: set.replicas,
@@ -53,7 +53,7 @@ struct ManifestSet {
         namePods(of: set)
     }
 
-    /// Each new pod of a Deployment has another name. Here they have names that stay, in the order of their own.
+    /// A Deployment's pods get random names. This gives them stable names, in the order of their real ones.
     private mutating func namePods(of set: StatefulSet) {
         func isGone(_ pod: Pod) -> Bool { pod.isFinished || pod.isTerminating }
         let own = objects.pods.indices.filter { set.hasMade(objects.pods[$0]) }.sorted { one, other in
@@ -69,9 +69,9 @@ struct ManifestSet {
         }
     }
 
-    /// Manifests that people apply with `-n NAMESPACE` don't name it, and listings of the same cluster do: the former
-    /// are taken to be where the pods of their workloads are, and what a listing has too is as the listing has it.
-    /// Returns that namespace where there is one.
+    /// Manifests that are applied with `-n NAMESPACE` omit the namespace, while listings include it. Such objects are
+    /// put in the namespace of their workloads' pods, and the listing wins if it has the same object. Returns that
+    /// namespace, if any.
     mutating func findNamespace() -> String? {
         let homeless = sources.filter { source in
             source.namespace == "default" && source.node["metadata"]?["namespace"] == nil
@@ -157,7 +157,7 @@ struct ManifestSet {
         register(kind: kind, name: name, node)
     }
 
-    /// Listings overlap: the same object with the same words is one.
+    /// Listings may overlap, so an identical duplicate is skipped.
     private func isKnown(_ node: YAMLNode, _ kind: String) -> Bool {
         guard let metadata = node["metadata"], let name = metadata["name"]?.text else { return false }
         let namespace = metadata["namespace"]?.text ?? "default"
@@ -191,7 +191,7 @@ struct ManifestSet {
         case "Namespace":
             let metadata = Metadata(of: fields)
             fields.skip("spec", "status")
-            // Bundles of manifests each bring the one that they need.
+            // Bundles of manifests often repeat the same Namespace.
             objects.namespaces.removeAll { $0.name == metadata.name }
             objects.namespaces.append(Namespace(name: metadata.name, labels: metadata.labels))
         case "ReplicaSet", "ReplicationController", "Deployment":

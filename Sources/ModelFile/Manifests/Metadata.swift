@@ -37,7 +37,7 @@ struct Metadata {
 }
 
 extension ManifestFields {
-    /// A label selector; nil where the manifest has none.
+    /// A label selector; nil if the manifest has none.
     func selector(_ key: String) -> LabelSelector? {
         guard let fields = child(key) else { return nil }
         let labels = fields.labels("matchLabels") ?? [:]

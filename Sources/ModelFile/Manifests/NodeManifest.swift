@@ -24,7 +24,7 @@ enum NodeManifest {
             return found
         }
         node.ready = isTrue("Ready", in: status) ?? true
-        // The other parts of nodeInfo say nothing to the model, and nobody wants them listed.
+        // The rest of nodeInfo is irrelevant and is not listed as ignored.
         let information = status?.child("nodeInfo")
         node.kubeletVersion = information.flatMap(kubeletVersion)
         node.kernelVersion = information?.text("kernelVersion")
@@ -35,7 +35,7 @@ enum NodeManifest {
         return node
     }
 
-    /// The controllers whose pods v1.17 keeps away; none where the annotation can't be read, as upstream takes it.
+    /// The controllers whose pods v1.17 keeps away; none if the annotation can't be read, as upstream takes it.
     private static func avoidedOwners(_ annotations: Labels) -> [AvoidedOwner] {
         let name = "scheduler.alpha.kubernetes.io/preferAvoidPods"
         guard let text = annotations[name],
@@ -96,7 +96,7 @@ enum NodeManifest {
         resources.finish()
     }
 
-    /// Whether a condition of the status is True; nil where it isn't listed.
+    /// Whether a condition of the status is True; nil if it isn't listed.
     static func isTrue(_ type: String, in status: ManifestFields?) -> Bool? {
         var answer: Bool?
         for condition in status?.children("conditions") ?? [] {
@@ -108,6 +108,6 @@ enum NodeManifest {
 }
 
 extension KubernetesNode {
-    /// True where its manifest does not say how much it has.
+    /// True if its manifest does not give its capacity.
     var isUnmeasured: Bool { annotations[NodeManifest.unmeasured] != nil }
 }

@@ -128,7 +128,7 @@ enum PodManifest {
             initialDelaySeconds: fields.integer("initialDelaySeconds") ?? 0,
             periodSeconds: fields.integer("periodSeconds") ?? 10,
             successThreshold: fields.integer("successThreshold") ?? 1)
-        // A server that runs answers whatever else it is asked, and in time.
+        // A running server is assumed to pass any other check in time.
         let asked =
             fields.node["exec"]?["command"]?.elements?.compactMap(\.text).map(ProbeCommand.withoutComments) ?? []
         probe.waitsForLink = asked.contains { $0.contains("master_link_status") }
@@ -142,7 +142,7 @@ enum PodManifest {
         return probe
     }
 
-    /// What a command asks is seen where the scripts are that it runs: `ProbeCommand`.
+    /// `ProbeCommand` works out what the command checks, once its scripts are known.
     private static func livenessProbe(_ fields: ManifestFields) -> LivenessProbe {
         let probe = LivenessProbe(
             initialDelaySeconds: fields.integer("initialDelaySeconds") ?? 0,

@@ -1,7 +1,7 @@
 import Foundation
 import SavedText
 
-/// Objects that are read as others which say the same.
+/// Objects that are converted to equivalent objects before they are read.
 enum ReadAsOthers {
     static func object(_ node: YAMLNode, kind: String?, _ notes: ManifestNotes) -> (YAMLNode, kind: String?) {
         switch kind {
@@ -13,8 +13,8 @@ enum ReadAsOthers {
 
     // MARK: ConfigMaps
 
-    /// With the texts among `binaryData` under `data`: a single letter of an older code page, in a comment, has kubectl
-    /// write a whole file there.
+    /// Moves text from `binaryData` to `data`. A single legacy-encoded character in a comment makes kubectl put the
+    /// whole file there.
     private static func withTexts(_ node: YAMLNode) -> YAMLNode {
         let own = node["data"]?.entries ?? []
         let texts = (node["binaryData"]?.entries ?? []).compactMap { entry -> YAMLNode.Entry? in
@@ -33,7 +33,7 @@ enum ReadAsOthers {
 
     // MARK: OpenShift
 
-    /// A DeploymentConfig is OpenShift's Deployment from before there were any.
+    /// A DeploymentConfig is OpenShift's predecessor of the Deployment.
     private static func deployment(_ node: YAMLNode, _ notes: ManifestNotes) -> YAMLNode {
         let name = node["metadata"]?["name"]?.text ?? ""
         if !notes.hasDeploymentConfig {

@@ -14,10 +14,10 @@ extension YAMLReader {
     }
 }
 
-/// What is never looked at in listings of kubectl. A namespace has thousands of pods that are no servers: of these only
-/// what they take from their nodes counts.
+/// The fields of kubectl listings that are never read. A namespace may have thousands of pods that are not servers, and
+/// only their use of node resources matters.
 enum UnreadFields {
-    /// Shorter texts are read at once.
+    /// Shorter texts are parsed completely.
     private static let shortest = 100_000
 
     /// Nil for a short text.
@@ -27,7 +27,7 @@ enum UnreadFields {
             everywhere: ["metadata": ["managedFields"]], inItems: ofOtherPods, ofKind: "Pod", without: ofServers, text)
     }
 
-    /// Whoever has one of these words may be a server, or look after some.
+    /// A pod that contains one of these words may be a server, or manage servers.
     private static let ofServers = ["edis", "EDIS", "alkey", "ALKEY", "6379", "luster", "keydb"]
 
     private static let ofOtherPods: [String: Set<String>] = [

@@ -2,11 +2,11 @@ import Foundation
 import SavedText
 import YAML
 
-/// Something of which a command makes manifests: a Helm chart, a kustomization, a template. It holds no objects yet.
+/// A source of manifests that must be rendered first: a Helm chart, a kustomization, a template.
 struct UnrenderedManifests {
     /// What listings call it: `Helm chart kubernetes/redis`.
     var name: String
-    /// Says which command renders it; an error where the servers are nowhere else.
+    /// Names the command that renders it. It is an error if no other file has the servers.
     var refusal: Diagnostic
 
     /// - Parameters:
@@ -53,7 +53,7 @@ struct UnrenderedManifests {
                     + "directory of the chart that it is from"))
     }
 
-    /// A chart whose file somebody names, or pipes in.
+    /// A chart whose file is named on the command line or piped in.
     static func chart(named path: String, at place: Place) -> Diagnostic {
         let folder = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
         let target = path == SourceFile.standardInput ? "FOLDER" : ShellArgument.quoted(folder)
@@ -75,7 +75,7 @@ struct UnrenderedManifests {
             ))
     }
 
-    /// The first action of a Helm template in a text; nil where there is none.
+    /// The first action of a Helm template in a text; nil if there is none.
     static func templateAction(in file: SourceFile) -> Place? {
         let signs = [".Values.", ".Release.", ".Chart.", "include \"", "template \""]
         guard TextBytes.has("{{", in: file.text), signs.contains(where: file.text.contains) else { return nil }
@@ -96,7 +96,7 @@ struct UnrenderedManifests {
         return trimmed.isEmpty ? "redis" : String(trimmed)
     }
 
-    /// A file of the manifests that is not there yet.
+    /// A manifest file name that is not in use yet.
     private static func freeFile(_ name: String, _ tree: FileTree) -> String {
         let candidates = [name, "\(name)-rendered"] + (2...9).map { "\(name)-rendered-\($0)" }
         return tree.path((candidates.first { !SourceFile.exists(tree.path($0 + ".yaml")) } ?? name) + ".yaml")

@@ -58,7 +58,7 @@ enum VolumeManifest {
         for kind in builtIn where volume.driver.isEmpty && spec.has(kind) { volume.driver = kind }
     }
 
-    /// Kinds of volumes that need no driver, or did not once.
+    /// Kinds of volume that are, or once were, built into Kubernetes.
     private static let builtIn = [
         "local", "hostPath", "awsElasticBlockStore", "gcePersistentDisk", "azureDisk", "azureFile", "cinder", "cephfs",
         "rbd", "iscsi", "fc", "glusterfs", "vsphereVolume", "portworxVolume", "flexVolume", "quobyte", "scaleIO",
@@ -114,8 +114,8 @@ enum VolumeManifest {
         return NodeSelectorTerm(matchExpressions: requirements)
     }
 
-    /// The annotation of old comes first (component-helpers/storage/volume/helpers.go, GetPersistentVolumeClaimClass
-    /// and GetPersistentVolumeClass).
+    /// The legacy annotation takes precedence (component-helpers/storage/volume/helpers.go,
+    /// GetPersistentVolumeClaimClass and GetPersistentVolumeClass).
     private static func className(_ spec: ManifestFields, _ metadata: Metadata) -> String? {
         let name = spec.text("storageClassName")
         return metadata.annotations["volume.beta.kubernetes.io/storage-class"] ?? name

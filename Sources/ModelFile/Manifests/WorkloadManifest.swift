@@ -2,7 +2,7 @@ import Kubernetes
 
 /// StatefulSets, the workloads whose selectors take part in spreading, Services and ConfigMaps.
 enum WorkloadManifest {
-    /// More pods than this in one StatefulSet are taken for a slip of the keyboard.
+    /// More pods than this in one StatefulSet are treated as a typo.
     static let replicaLimit = 5000
 
     static func statefulSet(_ object: ManifestFields) -> StatefulSet {
@@ -60,7 +60,7 @@ enum WorkloadManifest {
             kind == .replicationController
             ? spec?.labels("selector").map { LabelSelector(matchLabels: $0) } : spec?.selector("selector")
         let replicas = spec?.integer("replicas") ?? 1
-        // Read where its pods turn out to be servers.
+        // These are read later if its pods turn out to be servers.
         spec?.skip("template", "strategy", "minReadySeconds", "revisionHistoryLimit", "progressDeadlineSeconds")
         spec?.finish()
         object.skip("status")

@@ -2,7 +2,7 @@ package import SavedText
 
 /// What `check` has to say: how the files were understood, and what a careful engineer would remark.
 package struct CheckReport: Sendable {
-    /// One statement about the model, with the place it rests on where there is one.
+    /// One statement about the model, with the place it rests on if there is one.
     package struct Line: Sendable, Equatable {
         package var subject: String
         package var text: String

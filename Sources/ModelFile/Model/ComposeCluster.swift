@@ -30,7 +30,7 @@ struct ComposeCluster {
         return services.contains { $0.value["image"] != nil || $0.value["build"] != nil || $0.value["command"] != nil }
     }
 
-    /// Nil where none of its services is a server of a cluster.
+    /// Nil if none of its services is a server of a cluster.
     init?(_ root: YAMLNode, at path: String) {
         guard Self.isOne(root) else { return nil }
         (self.root, self.path) = (root, path)
@@ -71,7 +71,7 @@ struct ComposeCluster {
             || replicasPerMaster != nil
     }
 
-    /// As the command that creates the cluster says it, in any of the services.
+    /// From the command that creates the cluster, in any of the services.
     private var replicasPerMaster: Int? {
         for service in others {
             let words = service.words.flatMap { ShellText.split($0) }
@@ -92,7 +92,7 @@ struct ComposeCluster {
             content: .mapping(entries.map { .init(key: $0.0, keyPlace: root.place, value: $0.1) }), place: root.place)
     }
 
-    /// The same as environment.yaml says it.
+    /// The cluster as an environment.yaml document.
     var environment: YAMLNode {
         let count = servers.reduce(0) { $0 + $1.count }
         let replicas = min(replicasPerMaster ?? (count >= 6 ? 1 : 0), 20)
@@ -111,7 +111,7 @@ struct ComposeCluster {
         ])
     }
 
-    /// A server whose command says something else than the first one's: a model has one configuration for all.
+    /// Reports a server whose options differ from the first server's, since a model has one configuration for all.
     var difference: Diagnostic? {
         let first = options(of: servers[0])
         for server in servers.dropFirst() {
@@ -126,7 +126,7 @@ struct ComposeCluster {
         return nil
     }
 
-    /// What a server's command sets, but for what each has for itself.
+    /// The options of a server's command, except those that are specific to each server.
     private func options(of server: Service) -> [(name: String, value: String)] {
         let words = server.words.flatMap { $0.contains(" ") ? ShellText.split($0) : [$0] }
         let start = words.firstIndex { $0.hasSuffix("-server") }.map { $0 + 1 } ?? 0

@@ -1,8 +1,8 @@
-/// How a model came by one of its files, the strongest last: what somebody names is what he wants.
+/// How a file came to be part of a model, in rising priority. A file that the user names wins.
 enum Claim: Int, Comparable {
-    /// Its text says what it is.
+    /// Recognised by its content.
     case found
-    /// It is called as such a file is in a model's directory.
+    /// It has the conventional name in a model's directory.
     case usual
     case named
 
@@ -19,7 +19,7 @@ struct Contenders<Value> {
 
     private(set) var all: [Contender] = []
 
-    /// Somebody may name a file of the directory, which then counts by that.
+    /// A file of the directory that is also named explicitly gets the higher priority.
     mutating func add(_ value: Value, _ path: String, _ claim: Claim) {
         all.removeAll { $0.path == path && $0.claim < claim }
         all.append(Contender(value: value, path: path, claim: claim))
@@ -32,7 +32,7 @@ struct Contenders<Value> {
         return all.first { $0.claim == strongest }
     }
 
-    /// The first that has as good a claim as the winner. Of files with the usual names the first counts.
+    /// The first file that ties with the winner. Among files with conventional names the first simply wins.
     var rival: Contender? {
         guard let winner, winner.claim != .usual else { return nil }
         return all.filter { $0.claim == winner.claim }.dropFirst().first

@@ -3,9 +3,9 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// Whose rules a container's servers follow where nobody names an engine.
+/// Chooses the engine for a container's servers if none is specified.
 ///
-/// It speaks once: an assumption where the image tells the version, a warning where others' rules are taken.
+/// It reports once: an assumption if the image gives the version, a warning if another version's rules are used.
 struct EngineChoice {
     private(set) var engine: Engine
 

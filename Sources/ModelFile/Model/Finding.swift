@@ -16,16 +16,16 @@ package struct Finding: Sendable, Equatable {
     package var object: String
     package var sentence: String
     package var advice: String
-    /// True of nearly every cluster: worth a word, unless somebody asks for more.
+    /// True of nearly every cluster, so it is shown briefly unless the user asks for more.
     package let isCommon: Bool
-    /// It changes every other answer, and so stands before the others of its severity.
+    /// It affects every other answer, so it is listed first within its severity.
     package let isFundamental: Bool
-    /// What forecasts make of it, where it keeps the servers from being a cluster.
+    /// The defect that forecasts simulate, if it keeps the servers from forming a cluster.
     package let defect: Defect?
-    /// The same for all of its kind, whatever they are about: `too-few-masters`.
+    /// The rule id, shared by all findings of its kind: `too-few-masters`.
     package let rule: String
 
-    /// - Parameter name: of the property or function that finds it.
+    /// - Parameter name: the name of the property or function that produces it.
     package init(
         _ severity: Severity, _ object: String, _ sentence: String, advice: String, causing defect: Defect? = nil,
         isFundamental: Bool = false, isCommon: Bool = false, _ name: String = #function
@@ -40,7 +40,7 @@ package struct Finding: Sendable, Equatable {
         self.advice = advice
     }
 
-    /// What is the matter, without what follows from it.
+    /// The problem without its consequence.
     package var headline: String {
         sentence.firstRange(of: ": ").map { String(sentence[..<$0.lowerBound]) } ?? sentence
     }

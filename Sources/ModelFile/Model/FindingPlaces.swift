@@ -20,8 +20,7 @@ package struct FindingPlaces: Sendable {
         model = directory.files.keys.sorted().first.map { .start(of: $0) } ?? .start(of: directory.path)
     }
 
-    /// That of its object, or of the first of several; else of the directive that it speaks of; else the model's first
-    /// file.
+    /// The location of its first object; else of the directive that it mentions; else the model's first file.
     package func place(of finding: Finding) -> Place {
         let object = finding.object.split(separator: ",").first.map(String.init) ?? finding.object
         if let place = objects[object] { return place }

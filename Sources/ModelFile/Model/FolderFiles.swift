@@ -1,7 +1,7 @@
 import Foundation
 import SavedText
 
-/// What lies in a model's directory: manifests, and whatever else says in its text what it is.
+/// The files in a model's directory: manifests, and other files that are recognised by their content.
 extension ModelDirectory {
     /// Manifests are those of kubernetes/; else those that lie in the model's directory itself, where it has no other
     /// model.
@@ -28,7 +28,7 @@ extension ModelDirectory {
         if hasManifests { manifestRoot = path } else { unread = [] }
     }
 
-    /// What belongs to the model itself by its name, and is no manifest.
+    /// The file and folder names that belong to the model itself and are not manifests.
     private static func ownNames(in directory: String) -> [String] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
         return names.filter { name in
@@ -62,7 +62,7 @@ extension ModelDirectory {
         }
     }
 
-    /// Returns the files that are no objects as they stand, since a kustomization changes them.
+    /// Returns the files that can't be read as they are, because a kustomization changes them.
     private mutating func readKustomizations(_ tree: FileTree, _ log: DiagnosticLog) -> Set<String> {
         var others: [Kustomization] = []
         for file in tree.files where Kustomization.names.contains(Self.name(of: file).lowercased()) {
@@ -97,7 +97,7 @@ extension ModelDirectory {
         do {
             let documents = try YAMLReader.manifests(of: read, counting: &values)
             if documents.contains(where: Self.isTemplate), leaveTemplate(file, read, tree) { return }
-            // Values of charts, pipelines, dashboards: YAML of other kinds lies beside manifests.
+            // Other YAML may be next to manifests: chart values, pipelines, dashboards.
             let others = takeOwn(documents, of: read, .found)
             if documents.isEmpty || others.contains(where: Self.isObject) {
                 manifests += Self.apart(others)
@@ -110,7 +110,7 @@ extension ModelDirectory {
         }
     }
 
-    /// False where the file is no template of Helm.
+    /// False if the file is no template of Helm.
     private mutating func leaveTemplate(_ file: String, _ read: SourceFile, _ tree: FileTree) -> Bool {
         guard let place = UnrenderedManifests.templateAction(in: read) else { return false }
         files[read.path] = nil
@@ -118,7 +118,7 @@ extension ModelDirectory {
         return true
     }
 
-    /// Whether something stands in {{ }} where objects have names and numbers.
+    /// Whether the document has {{ }} in place of names or numbers.
     private static func isTemplate(_ document: YAMLNode) -> Bool {
         func hasAction(_ node: YAMLNode) -> Bool {
             if let text = node.text { return text.contains("{{") }
@@ -134,21 +134,21 @@ extension ModelDirectory {
         }
     }
 
-    /// Whether a document is meant for Kubernetes, if with a slip.
+    /// Whether a document is meant for Kubernetes, even if it has a typo.
     static func isObject(_ document: YAMLNode) -> Bool {
         if let elements = document.elements { return !elements.isEmpty && elements.allSatisfy(isObject) }
         return document["kind"] != nil || document["apiVersion"] != nil || document["items"] != nil
             || document["metadata"] != nil && document["spec"] != nil
     }
 
-    /// By the name of a file: programs, pictures and pages are not looked into.
+    /// Decides by the file name: programs, images and web pages are not opened.
     private static func mayHoldText(_ file: String) -> Bool {
         let name = name(of: file).lowercased()
         return !name.contains(".") || isYAML(name)
             || [".txt", ".conf", ".cnf", ".cfg", ".out", ".log"].contains(where: name.hasSuffix)
     }
 
-    /// Of a file whose name does not say what it holds.
+    /// Whether a file is clearly a manifest, although its name does not say so.
     private static func isPlainly(manifest path: String) -> Bool {
         let name = name(of: path)
         guard !name.contains(".") || name.lowercased().hasSuffix(".txt"), let file = try? SourceFile.read(path) else {

@@ -16,7 +16,7 @@ package struct InputFile: Sendable, Equatable {
         self.sha256 = sha256
     }
 
-    /// Of a directory: named by its path from where the user is.
+    /// The same file with its directory prefixed to the path.
     package func below(_ directory: String) -> InputFile {
         InputFile(path: directory.hasSuffix("/") ? directory + path : "\(directory)/\(path)", sha256: sha256)
     }
@@ -28,7 +28,7 @@ package struct InputDigest: Sendable, Equatable, CustomStringConvertible {
 
     package init() {}
 
-    /// Of what `sha256sum` prints of the files, in their order, followed by `set KEY=VALUE` for each `--set`.
+    /// The digest of what `sha256sum` prints for the files, in order, followed by `set KEY=VALUE` for each `--set`.
     package init(_ files: [InputFile], settings: [String]) {
         for file in files { add(line: "\(file.sha256)  \(file.path)") }
         for setting in settings { add(line: "set \(setting)") }

@@ -3,7 +3,7 @@ import Kubernetes
 import SystemModel
 
 extension KubernetesModelReader {
-    /// The environment with what it leaves to the release, to the nodes and to the deployment.
+    /// The environment with defaults filled in from the release, the nodes and the deployment.
     func completed(_ environment: Environment, _ deployment: KubernetesDeployment) -> Environment {
         var environment = environment
         if environment.kubernetes.nodeMonitorGrace == nil, let release {
@@ -14,7 +14,7 @@ extension KubernetesModelReader {
         }
         if !deployment.rhythm.removesInRounds { environment.setPromptRemoval(insteadOf: SettingsReader.builtIn) }
         settleStarts(&environment, deployment)
-        // One kernel speaks for all: that of the first node that names its own.
+        // The first node that reports a kernel version decides for all.
         if let kernel = manifests.objects.nodes.lazy.compactMap(\.kernelVersion).first {
             environment.setLinearSynTimeouts(of: kernel)
         }
@@ -23,11 +23,10 @@ extension KubernetesModelReader {
         return environment
     }
 
-    /// What a file leaves open of starts and ends is as usual for what starts the containers, or as it was for these
-    /// pods themselves.
+    /// Fills in omitted start and stop times from the container runtime's defaults, or from the pods' own timestamps.
     private func settleStarts(_ environment: inout Environment, _ deployment: KubernetesDeployment) {
         let asksRegistry = deployment.containers.contains { ImagePull(of: $0) == .always }
-        // One worker speaks for all.
+        // One worker's runtime decides for all.
         let workers = manifests.objects.nodes.filter { !$0.isControlPlane } + manifests.objects.nodes
         let name = workers.lazy.compactMap(\.runtimeVersion).first { ContainerRuntime($0) != nil }
         let rules = KubernetesRelease(major: 1, minor: deployment.version == .v117 ? 17 : 35)

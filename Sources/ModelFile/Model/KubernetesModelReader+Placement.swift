@@ -3,7 +3,7 @@ import SavedText
 import SystemModel
 
 extension KubernetesModelReader {
-    /// Pods that are there and don't run, where it is known where all are.
+    /// Marks the pods that exist but are not running, if the placement is known.
     mutating func takeDown(_ deployment: inout KubernetesDeployment) {
         let down = PodsThatAreDown(manifests, deployment.roster, deployment.containers)
         guard deployment.placement != nil, file.placement.isEmpty, !down.pods.isEmpty else { return }
@@ -11,8 +11,8 @@ extension KubernetesModelReader {
         notes.findings += down.findings
     }
 
-    /// Where the pods are, by number: as environment.yaml pins it, or as the Pod objects say. Nil unless every pod is
-    /// accounted for: then the scheduler places them, anew in each replication.
+    /// The node of each pod, by number: as environment.yaml pins it, or as the Pod objects say. Nil unless all pods
+    /// have one; the scheduler then places them in each replication.
     mutating func placement(of roster: PodRoster, _ containers: [Container]) -> [String?]? {
         for pin in file.placement { check(pin, of: roster) }
         let pinned = file.placement.compactMap { pin in roster.number(ofPod: pin.pod).map { ($0, pin.node) } }

@@ -13,15 +13,15 @@ struct KubernetesModelReader {
     let overrides: [Override]
     let log: DiagnosticLog
     var notes = Notes()
-    /// Those that findings on the finished model name.
+    /// The defects that findings on the finished model report.
     private var defects: [Defect] = []
     private(set) var conf: RedisConfReader
     private(set) var manifests: ManifestSet
     /// The cluster as CLUSTER NODES has it, where that lists these pods.
     private(set) var standing: StandingCluster?
-    /// The workers, as Node objects or others tell them.
+    /// The workers, from Node objects or inferred.
     private(set) var nodes: [KubernetesNode] = []
-    /// How it is known who is master.
+    /// How the roles are known.
     private(set) var roles = RoleKnowledge(.assumed)
 
     init(_ directory: ModelDirectory, _ file: EnvironmentFile, _ overrides: [Override], log: DiagnosticLog) {
@@ -33,11 +33,11 @@ struct KubernetesModelReader {
         manifests = ManifestSet(notes: ManifestNotes(log: log))
     }
 
-    /// Nil, with errors logged, where the files don't describe a Redis Cluster.
+    /// Nil, with errors logged, if the files don't describe a Redis Cluster.
     mutating func read() -> (deployment: KubernetesDeployment, shape: ClusterShape)? {
         for document in directory.manifests { manifests.add(document) }
         refuseProcessSettings()
-        // A field that can't be read has a default now, which would contradict the rest.
+        // An unreadable field now has its default, which would cause misleading errors.
         guard log.errors.isEmpty else { return nil }
         settleObjects()
         guard log.errors.isEmpty else { return nil }
@@ -101,7 +101,7 @@ struct KubernetesModelReader {
         return pods.start.unseen != nil && ImageConventions.refreshesPeers(pods.container.image, variables)
     }
 
-    /// The gravest thing that keeps the servers from being a cluster.
+    /// The most serious defect that keeps the servers from forming a cluster.
     var defect: Defect? {
         let found = defects + notes.findings.compactMap(\.defect)
         return Defect.allCases.first(where: found.contains)
@@ -122,7 +122,7 @@ struct KubernetesModelReader {
         }
     }
 
-    /// Finds out where the manifests belong, and what makes the servers' pods.
+    /// Determines the manifests' namespace and the workloads of the server pods.
     private mutating func settleObjects() {
         if let namespace = manifests.findNamespace() {
             notes.assume("namespaces", "objects without one are in \(namespace), where their pods are")
@@ -132,7 +132,7 @@ struct KubernetesModelReader {
         }
     }
 
-    /// Where `--set` asks for another size than the manifests have: no environment.yaml of that size would fit them.
+    /// Errors for a `--set` size that differs from the manifests, which no environment.yaml of that size would fit.
     func misfits(of roster: PodRoster) -> [Diagnostic] {
         roster.sets.compactMap { set in
             let written = manifests.objects.statefulSets.first { ($0.namespace, $0.name) == (set.namespace, set.name) }
@@ -168,7 +168,7 @@ struct KubernetesModelReader {
             + objects.persistentVolumeClaims.filter { $0.namespace == roster.namespace && named.contains($0.name) }
         objects.storageClasses += implied.classes(of: claims)
         notes.findings += implied.findings(of: claims)
-        // What holds for the claims of several sets is said once.
+        // A note that applies to the claims of several sets is added once.
         for line in claims.compactMap({ implied.reach(of: $0, objects) })
         where !notes.assumed.contains(where: { $0.text == line.text }) {
             notes.assumed.append(line)
@@ -228,7 +228,7 @@ struct KubernetesModelReader {
         manifests.source("StatefulSet", set.namespace, set.name)?.node.place ?? file.place
     }
 
-    /// The containers that run Redis; nil, with an error logged, where a set has none.
+    /// The containers that run Redis; nil, with an error logged, if a set has none.
     private func containers(of sets: [StatefulSet]) -> [Container]? {
         let containers = sets.map(RedisChoice.container)
         for (set, container) in zip(sets, containers) where container == nil {
@@ -252,7 +252,7 @@ struct KubernetesModelReader {
                 + "environment.yaml chooses others")
     }
 
-    /// A part of a cluster is another cluster, with masters that have no replicas, or replicas taken for masters.
+    /// Warns if only part of a cluster is selected: masters would lack replicas, or replicas would count as masters.
     private mutating func warnOfRelatives(_ sets: [StatefulSet], _ choice: RedisChoice) {
         guard let family = choice.family(of: sets[0]), !family.sets.allSatisfy(sets.contains) else { return }
         let names = family.sets.map(\.name).joined(separator: ", ")
@@ -334,7 +334,7 @@ struct KubernetesModelReader {
 }
 
 extension RedisConfReader {
-    /// Applies a `--set` that names a directive; others are not its business.
+    /// Applies a `--set` that names a directive, and ignores others.
     mutating func apply(_ override: Override) {
         guard case .directive(let name) = override.reach else { return }
         apply(name, value: override.value, at: override.place, origin: "--set")

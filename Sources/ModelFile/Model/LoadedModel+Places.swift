@@ -1,7 +1,7 @@
 import SavedText
 import SystemModel
 
-/// A rack or a zone can be lost even where nobody says how the servers stand: then they are taken to stand as usual.
+/// Scenarios can lose a rack or a zone even if the files give no layout: a default layout is then assumed.
 extension LoadedModel {
     /// The model on the hosts that a scenario needs: its own, unless that scenario loses a place and all servers are on
     /// one host.
@@ -56,7 +56,7 @@ extension LoadedModel {
         scenarioFiles.first { $0.name == scenario }?.isOfUsualPlaces ?? false
     }
 
-    /// Nil where the files say how the servers stand, or they are too few to be spread over racks.
+    /// Nil if the files give a layout, or there are too few servers to spread over racks.
     static func spread(_ model: SystemModel) -> SystemModel? {
         guard case .processes(let deployment) = model.deployment, deployment.hosts.count == 1,
             deployment.places.isEmpty, model.shape.nodes >= HostLayout.fewestServers

@@ -8,18 +8,18 @@ package struct LoadedModel: Sendable {
     package var scenarioNames: [String] { scenarioFiles.map(\.name) }
     /// Names of those in files of the model.
     package var ownScenarioNames: [String] { scenarioFiles.filter { !$0.isBuiltIn }.map(\.name) }
-    /// The one that is asked where none is named: a master dies.
+    /// The default scenario: a master dies.
     package let firstScenario: String
-    /// That one is a file that was named beside the model's.
+    /// Whether that scenario is a file named on the command line.
     package let isScenarioGiven: Bool
     /// How the files were understood, for people.
     package let understood: [CheckReport.Line]
     package internal(set) var assumed: [CheckReport.Line]
     package internal(set) var guessed: [CheckReport.Line]
     package let ignored: [IgnoredField]
-    /// What does something else than the user may expect, and is no error.
+    /// Input that is valid but may not do what the user expects.
     package internal(set) var warnings: [Diagnostic]
-    /// What the model's own demand file says; nil where it has none.
+    /// What the model's own demand file says; nil if it has none.
     package internal(set) var demand: Demand?
     let demandFile: SourceFile?
     let scenarioFiles: [ScenarioFile]
@@ -27,23 +27,23 @@ package struct LoadedModel: Sendable {
     let spread: SystemModel?
     /// Where the model was read from.
     let directoryPath: String
-    /// Else files were named one by one.
+    /// False if the files were named one by one.
     let isDirectory: Bool
     /// The files that were read, scenarios not among them.
     let modelFiles: [SourceFile]
-    /// Directives of redis.conf that a rehearsal does not follow, and `save`, of which it follows only whether it is.
+    /// Directives that are not simulated, plus `save`, of which only on or off is simulated.
     let otherDirectives: [(name: String, arguments: [String], place: Place)]
 
-    /// Why an environment.yaml of the model would not be read beside its manifests.
+    /// Why an environment.yaml written for this model would conflict with its manifests.
     let misfits: [Diagnostic]
 
-    /// Remarks that rest on more than the model holds.
+    /// Findings that need information which the model does not keep.
     package let readersFindings: [Finding]
     /// Where the lines are that findings are about.
     package let places: FindingPlaces
-    /// Names of the directives that anybody has set.
+    /// Names of the directives that are set explicitly.
     package let givenDirectives: [String]
-    /// Where these stand.
+    /// Where those directives are set.
     let directivePlaces: [(name: String, place: Place)]
 
     init(

@@ -2,7 +2,7 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// A redis.conf that lies beside manifests whose servers have a configuration of their own, and says something else.
+/// A redis.conf next to the manifests that differs from the servers' own configuration.
 enum LooseConfiguration {
     static func warnings(_ directory: ModelDirectory, _ conf: RedisConfReader, _ engine: Engine) -> [Diagnostic] {
         guard let loose = directory.redisConf, !loose.isNamed, loose.isWhole else { return [] }

@@ -18,7 +18,7 @@ struct ModelDirectory {
     var hasManifests = false
     /// Where the manifests are: kubernetes/, or the model's directory itself.
     var manifestRoot: String
-    /// What only a command makes manifests of.
+    /// Charts, kustomizations and templates that are not rendered.
     var unrendered: [UnrenderedManifests] = []
     /// Sorted by name.
     var scenarios: [ScenarioFile] = []
@@ -26,13 +26,13 @@ struct ModelDirectory {
     var size = 0
     var values = 0
 
-    /// Whatever may be one of the files that a model has one of; `settle` has the last word.
+    /// Candidates for the files of which a model has only one; `settle` chooses among them.
     var environments = Contenders<YAMLNode>()
     var configurations = Contenders<SourceFile>()
     var demands = Contenders<SourceFile>()
     var listings = Contenders<SourceFile>()
     var info: ServerInfo? { infos.first }
-    /// Files that are what CONFIG GET said, maybe of some directives only.
+    /// Files that hold output of CONFIG GET, possibly for only some directives.
     var answers: Set<String> = []
     /// What INFO says of servers, one each.
     var infos: [ServerInfo] = []
@@ -40,7 +40,7 @@ struct ModelDirectory {
     var composed: [ComposeCluster] = []
 
     var environment: YAMLNode? { environments.winner?.value }
-    /// What applications want, which tells how large the dataset is.
+    /// The demand file, which gives the size of the dataset.
     var demand: SourceFile? { demands.winner?.value }
     /// What the servers read, with what it includes.
     var redisConf: NamedConfiguration?
@@ -51,12 +51,11 @@ struct ModelDirectory {
     /// The files of the directory itself have been looked through for manifests.
     var isLookedThrough = false
 
-    /// Of those that are named one by one; nil of a directory.
+    /// The first of the files that were named one by one; nil for a directory.
     private let firstFile: String?
     var isFolder: Bool { firstFile == nil }
 
-    /// Where a command's output makes one more file of manifests, as the end of a shell command. No file that is there
-    /// is written over.
+    /// The end of a shell command that saves its output as a new manifest file, without overwriting any.
     ///
     /// - Parameter names: what the file may be called, without its ending.
     func newFile(_ names: String...) -> String {
@@ -81,7 +80,7 @@ struct ModelDirectory {
         name = Self.folderName(path)
         let isEmpty = readEnvironment(log)
         readManifests(log)
-        // An empty file says as little as none, and manifests can do without: it may be the one about to be written.
+        // An empty file counts as absent if there are manifests: the shell may have just created it for our output.
         if let isEmpty, !hasManifests {
             environments.add(YAMLNode(content: .mapping([]), place: .start(of: isEmpty)), isEmpty, .usual)
         }
@@ -94,14 +93,14 @@ struct ModelDirectory {
         listScenarios(log)
     }
 
-    /// `.` and `..` are called as the folders that they are.
+    /// Resolves `.` and `..` to the folder's real name.
     private static func folderName(_ path: String) -> String {
         let last = path.split(separator: "/").last.map(String.init) ?? path
         guard last == "." || last == ".." else { return last }
         return URL(filePath: path).standardizedFileURL.lastPathComponent
     }
 
-    /// The demand file of a model's directory; nil where it has none.
+    /// The demand file of a model's directory; nil if it has none.
     static func demandPath(in directory: String) -> String? {
         ["demand.yaml", "demand.yml", "demand.json"].map { "\(directory)/\($0)" }.first { SourceFile.exists($0) }
     }
@@ -112,7 +111,7 @@ struct ModelDirectory {
 
     static let environmentNames = ["environment.yaml", "environment.yml", "environment.json"]
 
-    /// Returns the path of an environment that says nothing; nil where there is none.
+    /// Returns the path of an environment that says nothing; nil if there is none.
     private mutating func readEnvironment(_ log: DiagnosticLog) -> String? {
         let there = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
         let present = Self.environmentNames.flatMap { name in there.filter { $0.lowercased() == name }.sorted() }.map {
@@ -141,13 +140,13 @@ struct ModelDirectory {
         isFolder && file.hasPrefix(path + "/") ? String(file.dropFirst(path.count + 1)) : file
     }
 
-    /// Lists what is there and is not read.
+    /// Records a file that exists but is not read.
     mutating func passOver(_ file: String, _ kind: String = "file") {
         files[file] = nil
         unread.append(IgnoredField(path: "\(kind) \(relative(file))", count: 1, first: .start(of: file)))
     }
 
-    /// A file of the model, while there is room for it.
+    /// Reads a file of the model, unless the total size limit is exceeded.
     mutating func source(at file: String, isNamed: Bool = false, _ log: DiagnosticLog) -> SourceFile? {
         guard size <= Self.sizeLimit else { return nil }
         do {
@@ -192,7 +191,7 @@ struct ModelDirectory {
         scenarios.sort { $0.name < $1.name }
     }
 
-    /// The visible names in a directory, sorted; nil where there is none.
+    /// The visible names in a directory, sorted; nil if there is none.
     func names(in directory: String, _ log: DiagnosticLog) -> [String]? {
         guard SourceFile.exists(directory) else { return nil }
         guard let found = try? FileManager.default.contentsOfDirectory(atPath: directory) else {
@@ -222,17 +221,17 @@ struct ModelDirectory {
     }
 }
 
-/// A scenario's file, read together with the model's: what a result says was read is what was simulated. One that can't
-/// be read is an error where it is asked for.
+/// A scenario's file. It is read with the model, so that a result's input digest matches what was simulated. A read
+/// error is reported only when the scenario is used.
 struct ScenarioFile: Sendable {
     let name: String
     let path: String
     let source: Result<SourceFile, Diagnostic>
     /// It came with the tool.
     var isBuiltIn = false
-    /// Somebody named this file, and so wants to ask it.
+    /// The user named this file, so it is the scenario to run.
     var isGiven = false
-    /// It is about zones and racks that nobody has named.
+    /// It uses the default layout of zones and racks.
     var isOfUsualPlaces = false
 
     init(name: String, path: String, source: Result<SourceFile, Diagnostic>, isBuiltIn: Bool = false) {

@@ -56,7 +56,7 @@ package struct Assumption: Sendable, Equatable {
         case reader
         /// Given on the command line.
         case set
-        /// With a source.
+        /// Stated with a source.
         case stated
 
         package init(source: String) {

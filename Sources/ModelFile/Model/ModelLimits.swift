@@ -6,14 +6,14 @@ enum ModelLimits {
     /// Processes of one cluster: Redis' own documentation recommends no more than 1,000 nodes, and Valkey is tried with
     /// twice as many.
     static let processes = 2000
-    /// Each has a slot.
+    /// Each master needs a slot.
     static let masters = 16384
     /// What one simulation keeps for each node's view of each other, bytes; measured at 1,000 and 2,000 nodes.
     private static let view = 250.0
     /// Kubernetes supports clusters of no more than 5,000 nodes (kubernetes.io, "Considerations for large clusters").
     static let machines = 5000
 
-    /// False, with an error logged, where the cluster is too large.
+    /// False, with an error logged, if the cluster is too large.
     static func admit(_ shape: ClusterShape, at place: Place, _ log: DiagnosticLog) -> Bool {
         if shape.nodes <= processes { return true }
         log.error(
@@ -27,7 +27,7 @@ enum ModelLimits {
         Int((view * Double(nodes) * Double(nodes) / 1e9).rounded(.up))
     }
 
-    /// False, with an error logged, where there are too many machines of a kind (`hosts`, `Nodes`).
+    /// False, with an error logged, if there are too many machines of a kind (`hosts`, `Nodes`).
     static func admit(_ count: Int, _ noun: String, at place: Place, _ log: DiagnosticLog) -> Bool {
         if count <= machines { return true }
         log.error(

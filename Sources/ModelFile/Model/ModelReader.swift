@@ -18,8 +18,8 @@ package enum ModelReader {
 
     /// The same for sizing, where more directives count.
     ///
-    /// - Parameter observed: further overrides, which a live cluster told: the user's win over them, and nobody is
-    ///   warned of what he has not typed.
+    /// - Parameter observed: further overrides from a live cluster. The user's overrides win, and only those cause
+    ///   warnings.
     package static func readToSize(
         _ paths: [String], observed: [String] = [], overrides texts: [String]
     ) throws(ModelError) -> LoadedModel {
@@ -33,7 +33,7 @@ package enum ModelReader {
         let typed = texts.compactMap { Override($0, log: log) }
         let overrides = observed.compactMap { Override($0, log: log) } + typed
         let directory = try ModelDirectory.read(paths, log)
-        // What can't be parsed would only look like something missing further on.
+        // Stop here: a parse error would later look like missing input.
         try log.throwIfFailed()
         let environment = environmentNode(of: directory, overrides, log)
         guard let environment else {
@@ -77,7 +77,7 @@ package enum ModelReader {
         }
         for override in overrides {
             guard case .environment(let path) = override.reach else { continue }
-            // The size that the file has is no other size: what it says of single servers holds.
+            // Setting the size that the file already has is not a resize, so its per-server lists stay valid.
             if path.first == "cluster", path.reduce(root["spec"], { $0?[$1] })?.text == override.value { continue }
             if let replaced = root.replacing(["spec"] + path[...], by: override.node) {
                 root = replaced
@@ -111,7 +111,7 @@ package enum ModelReader {
     ) -> LoadedModel? {
         var reader = KubernetesModelReader(directory, file, overrides, log: log)
         guard let (deployment, shape) = reader.read() else {
-            // A slip may be why the rest makes no sense.
+            // A typo may be the cause of the errors.
             reader.manifests.remarks.warnings.forEach(log.add)
             return nil
         }

@@ -1,7 +1,7 @@
 import Foundation
 import SavedText
 
-/// A model of files that the user names one by one, or pipes in: what each of them holds tells what it is.
+/// A model from files that the user names one by one or pipes in. Each is recognised by its content.
 extension ModelDirectory {
     /// - Parameter paths: one directory at most, and files, of which `-` is standard input.
     static func read(_ named: [String], _ log: DiagnosticLog) throws(ModelError) -> ModelDirectory {
@@ -24,8 +24,8 @@ extension ModelDirectory {
         return model
     }
 
-    /// The directory whose every file the shell has named for `DIRECTORY/*`: it is meant as a whole. Nil where
-    /// somebody has chosen some of them, or all can be read one by one.
+    /// The directory, if the paths are a shell's expansion of `DIRECTORY/*`. Nil if the user chose only some files, or
+    /// all can be read one by one.
     private static func folder(writtenOutAs paths: [String]) -> String? {
         guard paths.count > 1, let slash = paths.first.map({ $0.lastIndex(of: "/") }) else { return nil }
         let folder = slash.map { String(paths[0][..<$0]) } ?? "."
@@ -39,7 +39,7 @@ extension ModelDirectory {
             FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory) && isDirectory.boolValue
                 || !isYAML(path) && name(of: path).contains(".") && !path.hasSuffix(".txt") && !path.hasSuffix(".conf")
         }
-        // A folder has its copies and backups left aside, and whoever names one means it.
+        // Reading a folder skips copies and backups, but a backup that is named explicitly is meant.
         return isMixed && !paths.contains(where: isBackup) && Set(names) == Set(found.filter { !$0.hasPrefix(".") })
             ? folder : nil
     }
@@ -103,7 +103,7 @@ extension ModelDirectory {
         do {
             for part in JoinedFiles.parts(file) { documents += try YAMLReader.manifests(of: part, counting: &values) }
         } catch {
-            // What a client complains of is no YAML either, nor is a script.
+            // A client's error message or a script also fails to parse as YAML.
             return refuse(file, log) || takeScript(file) ? () : log.add(error)
         }
         if let chart = documents.first(where: { Self.isChart($0, path: file.path) }) {
@@ -146,7 +146,7 @@ extension ModelDirectory {
         return name(of: path).hasPrefix("values") && SourceFile.exists(folder + "Chart.yaml")
     }
 
-    /// A script or a README with the command that made the cluster: it says who is master, and whom the others follow.
+    /// Takes a script or README with the command that created the cluster, which gives the roles.
     private mutating func takeScript(_ file: SourceFile) -> Bool {
         guard ["--cluster create", "redis-trib.rb create"].contains(where: file.text.contains) else { return false }
         let place = Place.start(of: file.path)
@@ -154,7 +154,7 @@ extension ModelDirectory {
         func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
             YAMLNode(content: .mapping(entries.map { .init(key: $0.0, keyPlace: place, value: $0.1) }), place: place)
         }
-        // As if it lay in a ConfigMap, whose scripts somebody may run by hand.
+        // Treat it as a ConfigMap script that is run by hand.
         let name = Self.name(of: file.path)
         manifests.append(
             mapping([
@@ -165,7 +165,7 @@ extension ModelDirectory {
         return true
     }
 
-    /// The lines of the command alone, which a page has among others.
+    /// Extracts the lines of the command from a page of text.
     private static func commands(in file: SourceFile) -> String {
         guard !file.text.hasPrefix("#!"), !file.path.hasSuffix(".sh") else { return file.text }
         var lines: [Substring] = []
@@ -181,7 +181,7 @@ extension ModelDirectory {
         return lines.joined(separator: "\n")
     }
 
-    /// Whether a client had no answer to pass on, which is told.
+    /// Whether the file holds a client's error message, which is then logged.
     private func refuse(_ file: SourceFile, _ log: DiagnosticLog) -> Bool {
         guard let refusal = ClientRefusal(file.text) else { return false }
         log.error(at: .start(of: file.path), refusal.what, refusal.why, instead: refusal.instead)

@@ -1,14 +1,14 @@
 import SavedText
 
-/// What reading leaves behind besides the model. Who reads a part of it is given the notes, and adds its own.
+/// What reading produces besides the model. Each reader is passed the notes and adds its own.
 struct Notes {
     /// What the files leave open and the reader decided.
     var assumed: [CheckReport.Line] = []
     /// What the model doesn't read.
     var ignored: [IgnoredField] = []
-    /// What does something else than the user may expect, and is no error.
+    /// Input that is valid but may not do what the user expects.
     var warnings: [Diagnostic] = []
-    /// Remarks that rest on more than the model holds.
+    /// Findings that need information which the model does not keep.
     var findings: [Finding] = []
 
     mutating func assume(_ subject: String, _ text: String, at place: Place? = nil) {

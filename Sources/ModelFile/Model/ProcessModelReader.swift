@@ -106,7 +106,7 @@ struct ProcessModelReader {
         file.hosts.isEmpty ? directory.listing?.deployment.hosts ?? ["host"] : file.hosts.map(\.name)
     }
 
-    /// In the zones and racks that `cluster` asks for; what the file says of hosts is for others.
+    /// Lays the servers out in the zones and racks that `cluster` asks for, ignoring the file's hosts.
     private mutating func laidOut(_ shape: ClusterShape) -> ProcessDeployment? {
         guard let layout = file.layout(shape, log) else { return nil }
         if !file.hosts.isEmpty || directory.listing != nil {

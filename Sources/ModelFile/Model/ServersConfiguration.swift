@@ -7,15 +7,15 @@ import SavedText
 struct NamedConfiguration {
     var path: String
     var text: RedisConfText
-    /// Somebody has named it: it counts whatever the manifests hold.
+    /// The user named it, so it overrides the manifests.
     var isNamed: Bool
-    /// Else it is what INFO tells, which leaves most of it open.
+    /// False if it comes from INFO, which shows only a few directives.
     var isWhole = true
 }
 
 /// Which redis.conf is the servers'.
 extension ModelDirectory {
-    /// Adds the one that has the usual name, where there is one.
+    /// Adds the one that has the usual name, if there is one.
     mutating func addConfiguration(at file: String, _ log: DiagnosticLog) {
         guard SourceFile.exists(file), let source = source(at: file, log) else { return }
         configurations.add(source, file, .usual)
@@ -24,12 +24,12 @@ extension ModelDirectory {
     /// Whether most of a text's lines are directives.
     static func isRedisConf(_ file: SourceFile) -> Bool {
         var (known, others) = (0, 0)
-        // In a file of YAML a colon is at home.
+        // In a YAML file a colon is normal syntax, not a mistyped directive.
         let joints = isYAML(file.path) ? "=" : ":="
         for line in file.lines {
             guard let first = line.first(where: { !$0.isWhitespace }), first != "#" else { continue }
             let words = line.split(maxSplits: 1, whereSeparator: \.isWhitespace)
-            // A misspelt one is told of where directives are read.
+            // Misspelt directives are reported when they are read.
             let name = plain(words[0].lowercased().prefix { !joints.contains($0) })
             if name == "sentinel" { return false }
             let isKnown = RedisDirective.named(name) != nil || words.count > 1 && name.hasPrefix("rename-command")
@@ -37,12 +37,12 @@ extension ModelDirectory {
             // Manifests have a million lines.
             if others > 100, known < others { return false }
         }
-        // The name of a file says something too, of a few lines with a slip among them.
+        // The file name helps to recognise a short file with a typo.
         let isNamedSo = name(of: file.path).lowercased().contains(".conf") || name(of: file.path).hasSuffix("conf")
         return known > 0 && known >= others * 3 || isNamedSo && known + others > 0 && known * 2 >= others
     }
 
-    /// A directive's name without signs of web pages and options' dashes: what is wrong with it is told later.
+    /// A directive's name without lookalike characters and leading dashes. Those mistakes are reported later.
     private static func plain(_ word: some StringProtocol) -> String {
         let hyphens = "\u{2010}\u{2011}\u{2012}\u{2013}\u{2014}\u{2212}_"
         let shown = word.filter { !"\u{AD}\u{200B}\u{2060}".contains($0) }
@@ -77,15 +77,15 @@ extension ModelDirectory {
             path: winner.path, text: text, isNamed: winner.claim == .named, isWhole: !answers.contains(winner.path))
     }
 
-    /// The files that an include means. One that names its place on the servers is looked for by the end of its path: a
-    /// copy of /etc/redis/conf.d may lie beside redis.conf as conf.d. Nil where there is none.
+    /// The files that an include refers to. An absolute path is matched by its end, since a copy of /etc/redis/conf.d
+    /// may be next to redis.conf as conf.d. Nil if there is none.
     private mutating func included(
         _ pattern: String, beside directory: String, _ log: DiagnosticLog
     ) -> [IncludedFile]? {
         let parts = pattern.split(separator: "/").map(String.init)
         guard !parts.isEmpty, !parts.contains("..") else { return nil }
         for dropped in 0..<(pattern.hasPrefix("/") ? parts.count : 1) {
-            // By its last part alone a pattern would mean whatever lies there.
+            // A wildcard alone would match every file in the directory.
             if dropped > 0, dropped == parts.count - 1, ShellPattern.isOne(parts[dropped]) { break }
             let found = Self.files(matching: parts[dropped...], in: directory)
             guard !found.isEmpty else { continue }

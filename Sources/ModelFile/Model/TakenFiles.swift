@@ -1,8 +1,8 @@
 import SavedText
 
-/// What a file is, its text tells, whether somebody names it or it lies in a model's directory.
+/// Files are recognised by their content, whether they are named or found in a model's directory.
 extension ModelDirectory {
-    /// Takes CLUSTER NODES or a redis.conf that lies in the directory; false where the text is neither.
+    /// Takes CLUSTER NODES or a redis.conf that lies in the directory; false if the text is neither.
     @discardableResult
     mutating func takeText(_ file: SourceFile) -> Bool {
         if PastedListing.isOne(file) {
@@ -44,7 +44,7 @@ extension ModelDirectory {
                 hasManifests = true
                 continue
             }
-            // Of several documents in one text each is a file of its own.
+            // Each document of a text counts as a separate file.
             func part() -> SourceFile {
                 guard documents.count > 1, case .file(_, let first, _) = document.place else { return file }
                 guard index + 1 < documents.count, case .file(_, let next, _) = documents[index + 1].place else {
@@ -56,14 +56,14 @@ extension ModelDirectory {
             case "environment": environments.add(document, file.path, claim)
             case "demand": demands.add(part(), file.path, claim)
             case "clusternodes":
-                // What `kubectl rehearse` asked a server, behind the objects.
+                // The server's reply that `kubectl rehearse` appends to the objects.
                 let text = document["text"]?.text ?? ""
                 listings.add(SourceFile(path: file.path, text: text), file.path, claim)
             case "scenario":
-                // What comes by a pipe has no name but its own.
+                // A piped scenario has no file name, so its metadata names it.
                 let isNameless = documents.count > 1 || !Self.isYAML(file.path)
                 addScenario(part(), called: isNameless ? document["metadata"]?["name"]?.text : nil, claim)
-                // It is read for those who ask it, as one of a directory is.
+                // Like a scenario in a directory, it counts as input only when it is run.
                 if documents.count == 1 { files[file.path] = nil }
             default: others.append(document)
             }
@@ -71,13 +71,13 @@ extension ModelDirectory {
         return others
     }
 
-    /// What a file of Rehearse's own is; nil for those of others.
+    /// The kind of a Rehearse file; nil for other files.
     private static func ownKind(of document: YAMLNode) -> String? {
         let kind = document["kind"]?.text.map(Spelling.plain)
         if let version = document["apiVersion"]?.text {
             return version.lowercased().hasPrefix("rehearse/") ? kind : nil
         }
-        // Nothing of Kubernetes is called so, and the missing line is asked for where the file is read.
+        // Kubernetes has no such kinds. The missing apiVersion is reported when the file is read.
         return document["spec"] != nil && ["environment", "demand", "scenario"].contains(kind) ? kind : nil
     }
 
@@ -89,7 +89,7 @@ extension ModelDirectory {
         scenarios.sort { $0.name < $1.name }
     }
 
-    /// Of the files that a model has one of, decides which counts, once all are known.
+    /// Once all files are known, chooses among the candidates for each file of which a model has only one.
     mutating func settle(_ log: DiagnosticLog) {
         if !hasManifests, environments.all.isEmpty, listings.all.isEmpty { settleComposed(log) }
         choose("environment", environments, log)
@@ -122,12 +122,12 @@ extension ModelDirectory {
             notes.warn(
                 at: .start(of: other.path), "a second \(what), which is ignored",
                 "\(relative(winner.path)) has the name that such a file has",
-                instead: "name it after the directory if it is meant: rehearse run \(ShellArgument.quoted(path)) "
+                instead: "to use it, pass it after the directory: rehearse run \(ShellArgument.quoted(path)) "
                     + ShellArgument.quoted(other.path))
         }
     }
 
-    /// - Parameter isNeeded: else nobody would have read either of them.
+    /// - Parameter isNeeded: false if neither file would have been read.
     func refuseSecond(
         _ what: String, _ second: String, _ first: String, _ log: DiagnosticLog, at place: Place? = nil,
         isNeeded: Bool = true
@@ -137,7 +137,7 @@ extension ModelDirectory {
             at: place ?? .start(of: second), "a second \(what)",
             "a model has one, and \(relative(first)) is it already",
             instead: isFolder
-                ? "name the one that counts after the directory, or move the other away" : "name one of the two files")
+                ? "pass the one that counts after the directory, or move the other away" : "name one of the two files")
     }
 
     private mutating func settleListing(_ log: DiagnosticLog) {
@@ -149,7 +149,7 @@ extension ModelDirectory {
         listing = ClusterListing(winner.value, log)
     }
 
-    /// INFO says what a server is, and not who belongs to the cluster.
+    /// INFO describes one server, not the members of the cluster.
     private func refuseLoneInfo(_ log: DiagnosticLog) {
         guard let info, listing == nil, !hasManifests, environment == nil, log.errors.isEmpty,
             let refusal = ClientRefusal("redis_version:")
@@ -157,7 +157,7 @@ extension ModelDirectory {
         log.error(at: .start(of: info.path), refusal.what, refusal.why, instead: refusal.instead)
     }
 
-    /// Those that are named or piped in, as those of a directory are.
+    /// Rejects kustomizations that are named or piped in, like those in a directory.
     private func refuseKustomizations(_ log: DiagnosticLog) {
         for (node, path) in kustomizations {
             guard Kustomization.needsRendering(node, at: path, beside: files.keys.sorted(), hasManifests) else {

@@ -114,7 +114,7 @@ enum Understanding {
     private static func sets(of deployment: KubernetesDeployment) -> [CheckReport.Line] {
         let roster = deployment.roster
         var lines: [CheckReport.Line] = []
-        // What a dozen sets of one server have in common is said once.
+        // What several sets have in common is reported once.
         var alike: [(sets: [StatefulSet], text: String)] = []
         for set in roster.sets {
             let policy = set.controller == .deployment ? "recreated at once" : set.podManagementPolicy.rawValue
@@ -140,7 +140,7 @@ enum Understanding {
             let names = roster.names.enumerated().map { "\($0.offset) \($0.element)" }
             lines.append(CheckReport.Line("cluster/pods", "by number: \(names.joined(separator: ", "))"))
         }
-        // Of each set where they differ.
+        // One line per set if they differ.
         let isAlike = deployment.stops.allSatisfy { $0 == deployment.stops[0] }
         for (pod, stop) in zip(isAlike ? ["a pod"] : roster.sets.map { "a pod of \($0.name)" }, deployment.stops) {
             let steps = stop.hook.map(\.spoken) + (stop.signalReachesServer ? [] : ["waits for SIGKILL"])

@@ -1,12 +1,12 @@
 import SavedText
 import SystemModel
 
-/// Replicas of which INFO says that they have lost their masters: whoever forecasts their promotion is wrong.
+/// Replicas whose link to their master is down according to INFO. They can't be promoted.
 struct UnsyncedReplicas {
     /// By process.
     private(set) var replicas: Set<Int> = []
 
-    /// - Parameter names: what the model calls its processes, such as `10.0.0.7:6379`; nil where it names none.
+    /// - Parameter names: what the model calls its processes, such as `10.0.0.7:6379`; nil if it names none.
     init(
         _ infos: [ServerInfo], _ shape: ClusterShape, _ standing: StandingCluster, names: [String]? = nil,
         _ notes: inout Notes

@@ -4,9 +4,9 @@ import SavedText
 /// What `redis-cli CONFIG GET '*'` prints: each directive in a line, and its value in the next; or both numbered and in
 /// quotes, as a terminal shows them.
 enum ConfigurationAnswer {
-    /// The same as a redis.conf, each directive where it stands; nil for any other text.
+    /// Converts it to a redis.conf, keeping each directive's line number; nil for any other text.
     static func configuration(_ file: SourceFile) -> SourceFile? {
-        // All that a server has are some 400 lines.
+        // A server's full configuration is about 400 lines.
         guard file.lines.count <= 5000 else { return nil }
         if let first = file.text.first(where: { !$0.isWhitespace }), first == "{" || first == "[" {
             return ofJSON(file)
@@ -80,7 +80,7 @@ enum ConfigurationAnswer {
         RedisDirective.named(text.lowercased()) != nil
     }
 
-    /// As a redis.conf has it; nothing for what only says that there is none.
+    /// The directive as a redis.conf line; empty if the value only means unset.
     private static func line(_ directive: RedisDirective, _ name: String, _ value: String) -> String {
         let version = EngineVersion.all.last { $0.version.product == .redis }?.version ?? EngineVersion.all[0].version
         let words = RedisConfText.words(of: value)?.map(\.text) ?? [value]
@@ -115,7 +115,7 @@ struct ServerInfo {
         return ServerVersion(product: "redis", version: fields["redis_version"] ?? "")
     }
 
-    /// Of a replica that has lost its master, and gets no copy: where that is, and its own port.
+    /// For a replica whose master link is down and that is not syncing: the master's address, and its own port.
     var lostMaster: (ip: String, port: Int, own: Int)? {
         guard fields["role"] == "slave", fields["master_link_status"] == "down",
             fields["master_sync_in_progress"] != "1",
@@ -125,7 +125,7 @@ struct ServerInfo {
         return (ip, port, own)
     }
 
-    /// Directives that it tells of.
+    /// The directives that INFO reveals.
     var configuration: String {
         let told = [
             ("aof_enabled", "appendonly"), ("maxmemory", "maxmemory"), ("maxmemory_policy", "maxmemory-policy"),

@@ -3,13 +3,13 @@ import SavedText
 
 /// One of the files that an `include` means.
 struct IncludedFile {
-    /// Tells it from all others of the model.
+    /// Unique within the model.
     var path: String
     var text: RedisConfText
 }
 
 extension RedisConfText {
-    /// More files than this that include others are a tangle that nobody wrote by hand.
+    /// The most includes that are followed; hand-written files have far fewer.
     private static let inclusionLimit = 1000
 
     /// The lines with those of the included files where redis.conf includes them, as redis-server reads them (config.c,
@@ -17,7 +17,7 @@ extension RedisConfText {
     ///
     /// - Parameters:
     ///   - path: of this text.
-    ///   - find: the files that a pattern means, in glob's order; nil where nobody can tell.
+    ///   - find: the files that a pattern means, in glob's order; nil if unknown.
     func withIncludes(at path: String, _ log: DiagnosticLog, find: (String) -> [IncludedFile]?) -> RedisConfText {
         var inclusions = 0
         return withIncludes(within: [path], counting: &inclusions, log, find)
@@ -60,7 +60,7 @@ extension RedisConfText {
 }
 
 extension RedisConfText.Line {
-    /// What the line includes; nil where it is another directive.
+    /// What the line includes; nil if it is another directive.
     fileprivate var included: (text: String, column: Int)? {
         guard let words = RedisConfText.words(of: text), words.count == 2, words[0].text.lowercased() == "include"
         else { return nil }

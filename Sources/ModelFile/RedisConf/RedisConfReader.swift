@@ -10,7 +10,7 @@ struct RedisConfReader {
         var name: String
         var value: String
         var place: Place
-        /// What listings call the text that it stands in: `redis.conf`, `ConfigMap redis`, `--set`.
+        /// The name of its source in listings: `redis.conf`, `ConfigMap redis`, `--set`.
         var origin: String
     }
 
@@ -19,27 +19,27 @@ struct RedisConfReader {
     private(set) var given: [Given] = []
     /// Directives that change nothing in the model, nor in its sizing.
     private(set) var ignored: [IgnoredField] = []
-    /// Directives that no rehearsal follows, with their arguments: sizing asks for some of them. Of one given twice the
+    /// Directives that are not simulated, with their arguments: sizing asks for some of them. Of one given twice the
     /// last wins.
     private(set) var others: [(name: String, arguments: [String], place: Place)] = []
-    /// It includes files that nobody has shown: whatever it leaves out may stand there.
+    /// It includes files that are not available, which may set any directive that it omits.
     private(set) var hasUnseenFiles = false
     /// Directives whose last value only the pods know.
     private var unknown: Set<String> = []
-    /// What is passed over, and may matter.
+    /// Warnings about skipped input that may matter.
     private var remarks: [Diagnostic] = []
-    /// Directives that nobody here knows, and that servers may.
+    /// Directives that Rehearse doesn't know but the servers may.
     private var strange: [(name: String, place: Place)] = []
     private let engine: Engine
-    /// Whose directives these are; nil where that is not known, and any version's may be among them.
+    /// The version whose directives are valid; nil if unknown, which allows those of any version.
     private let release: ServerVersion?
     private let log: DiagnosticLog
     /// What is read now is in a Secret, and is not quoted.
     private var isHidden = false
-    /// The servers read the very text: nothing in it is filled in before.
+    /// The servers read the text as it is, without variable substitution.
     var isLiteral = false
 
-    /// More remarks than this nobody reads.
+    /// The most remarks that are reported.
     private static let remarkLimit = 20
 
     /// Begins with the defaults of the engine's servers, and knows their directives.
@@ -55,7 +55,7 @@ struct RedisConfReader {
         conf = engine.defaults
     }
 
-    /// For servers whose being in a cluster is not said in a redis.conf.
+    /// For servers whose cluster mode is enabled outside redis.conf.
     mutating func enableCluster() { conf.clusterEnabled = true }
 
     mutating func read(_ text: RedisConfText) {
@@ -81,7 +81,7 @@ struct RedisConfReader {
         }
     }
 
-    /// The line with the signs that it seems to have; each kind of those that it has instead is told once.
+    /// Replaces lookalike characters in a line, and reports each kind once.
     private mutating func plain(_ line: RedisConfText.Line, _ signs: inout LookalikeSigns) -> RedisConfText.Line {
         let known = signs.replacements.count
         var plain = line
@@ -105,19 +105,19 @@ struct RedisConfReader {
         unknown.insert(directive.name)
     }
 
-    /// Whether a directive that no rehearsal follows is set, to whatever value.
+    /// Whether a directive that is not simulated is set, to whatever value.
     func isSet(_ name: String) -> Bool {
         others.contains { RedisDirective.named($0.name)?.name == name } || isUnknown(name)
     }
 
     func isUnknown(_ name: String) -> Bool { unknown.contains(name) }
 
-    /// A directory that a relative `dir` begins in.
+    /// Resolves a relative `dir` against a directory.
     mutating func begin(in directory: String) {
         if !conf.directory.hasPrefix("/") { conf.directory = "\(directory)/\(conf.directory)" }
     }
 
-    /// Where a server keeps its files, as far as the pods alone know it: `/data/$(POD_NAME)`.
+    /// Takes a file path that is fully known only in the pod: `/data/$(POD_NAME)`.
     mutating func takePlace(_ name: String, _ value: String, at place: Place, origin: String) {
         guard let directive = known(name), directive.isOfPlace, directive.take(&conf, value) else { return }
         given.removeAll { $0.name == directive.name }
@@ -132,7 +132,7 @@ struct RedisConfReader {
             isAnother: false)
     }
 
-    /// - Parameter isAnother: it is a line more of the servers' own configuration, where save points add up.
+    /// - Parameter isAnother: it is a further line of the servers' own configuration, in which save points add up.
     private mutating func apply(
         _ written: String, _ arguments: [String], directivePlace: Place, valuePlace: Place, origin: String,
         isAnother: Bool
@@ -171,7 +171,7 @@ struct RedisConfReader {
                     at: valuePlace, "\(name) \(quoted(value))",
                     "its value is known in the pods only, and is left out", instead: "set it with --set \(name)=VALUE")
             }
-            // All of a word's options belong to the first.
+            // Several options in one word are parsed as arguments of the first.
             let isJoined = arguments.dropFirst().contains { $0.hasPrefix("--") }
             log.error(
                 at: valuePlace, "\(name) \(quoted(value))", error.why,
@@ -179,8 +179,8 @@ struct RedisConfReader {
         }
     }
 
-    /// Where a line has one pair only, the server passes over others; the first line of all, whatever it has, takes the
-    /// place of the default points. Nil where nothing follows.
+    /// Versions that take one pair per line ignore other `save` lines, but the first line always replaces the default
+    /// points. Nil if the line has no effect.
     private mutating func savePoints(_ arguments: [String], at place: Place) -> [String]? {
         guard let release, !Engine.nearest(to: release).rules.savesInOneLine, arguments.count != 2, arguments != [""]
         else { return arguments }
@@ -192,7 +192,7 @@ struct RedisConfReader {
 
     // MARK: Others
 
-    /// Nil where the servers don't know the name.
+    /// Nil if the servers don't know the name.
     private func known(_ name: String) -> RedisDirective? {
         guard let directive = RedisDirective.named(name) else { return nil }
         // Where the version is not known it may be the newest.
@@ -200,7 +200,7 @@ struct RedisConfReader {
         return directive.names(knownTo: version).contains(name) ? directive : nil
     }
 
-    /// A directive that no rehearsal follows.
+    /// A directive that is not simulated.
     private mutating func note(
         _ directive: RedisDirective, _ name: String, _ arguments: [String], directivePlace: Place, valuePlace: Place
     ) {
@@ -215,7 +215,7 @@ struct RedisConfReader {
             ignored.append(IgnoredField(path: "redis.conf: \(name)", count: 1, first: directivePlace))
         }
         let arguments = isLiteral ? arguments.map(ShellText.literal) : arguments
-        // Whoever asks for sizes quotes those that it can't read.
+        // Sizing would quote an invalid value, so one from a Secret is rejected here.
         guard !isHidden || directive.use != .sizing || (try? directive.value(of: arguments, for: engine.version)) != nil
         else {
             return remark(
@@ -223,7 +223,7 @@ struct RedisConfReader {
         }
         unknown.remove(directive.name)
         others.append((name, arguments, valuePlace))
-        // What scripts fill in, and what newer versions take, is nobody's mistake.
+        // Values that scripts fill in, or that newer versions may accept, are not errors.
         let isWritten = arguments.allSatisfy { ShellText.isKnown($0) && !$0.contains("{{") }
         guard isWritten, let release, RedisDirective.isCovered(release) else { return }
         do {
@@ -236,8 +236,8 @@ struct RedisConfReader {
         }
     }
 
-    /// A directive that the servers don't know: an error, unless they may be newer than what is known here.
-    /// What follows a sign that some other format has there is a value, and may be a password.
+    /// A directive that the servers don't know is an error, unless they may be newer than Rehearse knows. Text after
+    /// `=` or `:` is a value and may be a password.
     private mutating func passOver(_ written: String, _ name: String, at place: Place) {
         let joint = written.first { "=:".contains($0) }
         let written = String(written.prefix { !"=:".contains($0) })
@@ -271,7 +271,7 @@ struct RedisConfReader {
         log.error(at: place, "unknown directive \(what)", why, instead: instead)
     }
 
-    /// Why a version does not start with a directive: nobody knows it, it has another name there, or others know it.
+    /// Why a version rejects a directive: it is unknown, has another name there, or exists only in other versions.
     private func refusal(of name: String, _ release: ServerVersion) -> (why: String, instead: String) {
         let why = "\(release.server) would not start with it"
         guard let directive = RedisDirective.named(name) else {
@@ -292,8 +292,8 @@ struct RedisConfReader {
 
     var notes: Notes { Notes(ignored: ignored, warnings: warnings) }
 
-    /// What is passed over, and may matter: files that nobody could show, values that servers refuse, and in one
-    /// sentence all directives that may be newer than what is known here.
+    /// Warnings about missing include files and values that servers reject, and one warning for all directives that may
+    /// be newer than Rehearse knows.
     var warnings: [Diagnostic] {
         guard let first = strange.first else { return remarks }
         let names = strange.map { YAMLNode.shortened($0.name) }

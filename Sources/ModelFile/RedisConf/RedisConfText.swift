@@ -4,11 +4,11 @@ import SavedText
 struct RedisConfText {
     struct Line {
         var text: String
-        /// Where the line's first character stands.
+        /// The location of the line's first character.
         var start: Place
-        /// False where all lines share one place, as in a quoted JSON string.
+        /// False if all lines share one place, as in a quoted JSON string.
         var hasColumns: Bool
-        /// What listings call the text that it stands in: `redis.conf`, `ConfigMap redis`.
+        /// The name of its source in listings: `redis.conf`, `ConfigMap redis`.
         var origin: String
         /// It comes from a Secret: nothing of it is quoted.
         var isHidden = false
@@ -21,7 +21,7 @@ struct RedisConfText {
 
     var lines: [Line]
 
-    /// A file of its own, without what came along when it was pasted.
+    /// Reads a standalone file, dropping prompts and code fences from pasting.
     init(file: SourceFile, origin: String) {
         lines = file.lines.enumerated().map { index, text in
             // A command that printed the file, and the fences around it.
@@ -56,7 +56,7 @@ struct RedisConfText {
     }
 
     /// Splits a line into words as redis-server does (sds.c, sdssplitargs): double quotes with escapes, single quotes
-    /// with only \', and white space. Nil where a quote is not closed or runs into another word.
+    /// with only \', and white space. Nil if a quote is not closed or runs into another word.
     static func words(of line: String) -> [(text: String, column: Int)]? {
         var words: [(text: String, column: Int)] = []
         let characters = Array(line.unicodeScalars)

@@ -1,11 +1,11 @@
 import SavedText
 import SystemModel
 
-/// What people have large clusters for: a rack, half of a zone or a zone is lost, and servers are restarted in turn.
+/// Scenarios for large clusters: losing a rack, half a zone or a zone, and a rolling restart of the servers.
 extension BuiltInScenarios {
     static let namesOfPlaces = ["lose-rack", "lose-half-zone", "lose-zone"]
 
-    /// - Parameter layout: in words, where nobody has said how the servers stand.
+    /// - Parameter layout: a description of the assumed layout, if the files give none.
     func ofPlaces(taking layout: String? = nil) -> [ScenarioFile] {
         let taken = layout.map { " Assumed: \($0)." } ?? ""
         let (zones, racks) = (names.places("zone"), names.places("rack"))
@@ -50,7 +50,7 @@ extension BuiltInScenarios {
             "restart: {type: duration, default: 3s, description: from a server's exit to its start}",
         ]
         var step = "atOnce: $at-once, restartAfter: $restart"
-        // Without replicas there is nobody to hand over to.
+        // A handover needs replicas.
         if model.shape.isReplicated {
             parameters.append(
                 "failover: {type: boolean, default: true, description: masters first hand over (CLUSTER FAILOVER)}")

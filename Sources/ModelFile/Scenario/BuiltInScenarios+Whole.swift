@@ -1,6 +1,6 @@
 import SystemModel
 
-/// What hits everybody, or somebody for good.
+/// Faults that hit all servers, or one server permanently.
 extension BuiltInScenarios {
     var ofTheWhole: [ScenarioFile] {
         let ending = "When are all slots served again?"

@@ -2,11 +2,11 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// Questions that fit any model, for which nobody has to write a file. A model's own scenario of the same name wins.
+/// Scenarios that fit any model and need no file. A model's own scenario of the same name overrides one.
 ///
-/// They are texts as a file under scenarios/ has them, so that one reader serves both and people can begin with them.
+/// They are texts in the format of scenarios/, so that one reader handles both and users can copy them.
 struct BuiltInScenarios {
-    /// Those that the model can be asked.
+    /// The built-in scenarios that apply to the model.
     var files: [ScenarioFile] {
         (names.isKubernetes ? ofPods : []) + ofServers + ofMachines + ofPlaces() + ofTheWhole + ofStorage
     }
@@ -18,7 +18,7 @@ struct BuiltInScenarios {
 
     let names: SystemNames
     let model: SystemModel
-    /// One whose loss is fatal, if there is one; else where a master runs, so that the question is not an idle one.
+    /// A machine whose loss is fatal, if there is one; else one that runs a master, so that the scenario has an effect.
     let machine: String?
 
     init(_ model: SystemModel) {
@@ -36,7 +36,7 @@ struct BuiltInScenarios {
         }
     }
 
-    /// Where the scheduler places the pods: the loss of a node that takes none of them would always be survived.
+    /// For scheduled pods, picks a usable worker: losing a node without pods would always be survived.
     private static func worker(of deployment: KubernetesDeployment) -> String? {
         deployment.usableWorkers.first ?? deployment.objects.nodes.first?.name
     }
@@ -91,7 +91,7 @@ struct BuiltInScenarios {
         return files
     }
 
-    /// From so many masters on several can die.
+    /// The fewest masters for which the scenario that kills several is offered.
     static let manyMasters = 2
     static let nameOfMassFailure = "kill-masters"
 
@@ -104,7 +104,7 @@ struct BuiltInScenarios {
             steps: ["kill: {role: master, count: $count}"])
     }
 
-    /// A pod's container is started again by its kubelet, another server by whatever watches over it.
+    /// The kubelet restarts a pod's container; a supervisor restarts a bare server.
     private var outOfMemory: ScenarioFile {
         let when =
             "when: {type: choice, choices: [now, loaded], default: now, description: 'killed once, or again whenever "

@@ -4,7 +4,7 @@ import SystemModel
 struct EarlierSteps {
     /// In the order of the file; nil in place of those that could not be read.
     private(set) var actions: [Action?] = []
-    /// What they are called, by position; nil where a step has no label.
+    /// What they are called, by position; nil if a step has no label.
     private(set) var labels: [String?] = []
 
     var isEmpty: Bool { labels.isEmpty }

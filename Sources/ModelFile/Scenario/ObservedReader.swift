@@ -9,7 +9,7 @@ struct ObservedReader {
 
     let log: DiagnosticLog
 
-    /// Nil where there is none, and, with errors logged, where it is not as it must be.
+    /// Nil if there is none, or if it is invalid, in which case errors are logged.
     func read(_ node: YAMLNode?) -> ObservedCase? {
         guard let node, let fields = Fields(node, "observed", log) else { return nil }
         let source = fields.require(

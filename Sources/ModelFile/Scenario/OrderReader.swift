@@ -2,7 +2,7 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// Reads what operators tell servers to do: whom the command is sent to, and who else has a part in it.
+/// Reads operator commands: the server that receives each, and the other servers involved.
 struct OrderReader {
     let extent: TargetExtent
     let targets: TargetReader
@@ -26,7 +26,7 @@ struct OrderReader {
         return .replicate(target, of: other)
     }
 
-    /// `forget: {process: 5}`, by all the others unless it says by whom.
+    /// `forget: {process: 5}`, sent to all other servers unless `by` is given.
     func forget(_ fields: Fields) -> Action? {
         let node = fields.take("by")
         guard let target = targets.read(fields) else { return nil }
@@ -54,7 +54,7 @@ struct OrderReader {
         return .reset(target, isHard: isHard)
     }
 
-    /// `meet: {process: 5, with: process/0}`, with any master unless it says with whom.
+    /// `meet: {process: 5, with: process/0}`, with any master unless `with` is given.
     func meet(_ fields: Fields) -> Action? {
         let node = fields.take("with")
         guard let target = targets.read(fields) else { return nil }
@@ -81,13 +81,13 @@ struct OrderReader {
         return .moveSlots(from: source, to: target, count: count, duration: duration)
     }
 
-    // MARK: Who can be meant
+    // MARK: Targets
 
     private var example: String {
         targets.names.isKubernetes ? "pod/\(targets.names.pods.first ?? "NAME")" : "process/0"
     }
 
-    /// One server.
+    /// A target that must be exactly one server.
     private func partner(_ node: YAMLNode, _ key: String) -> Target? {
         guard let target = targets.alone(node) else { return nil }
         switch target {
@@ -100,7 +100,7 @@ struct OrderReader {
         }
     }
 
-    /// Roles change with time: only the first step knows them by number.
+    /// Roles change over time, so a process number implies a role only in the first step.
     private func isOfMasters(_ target: Target) -> Bool {
         switch target {
         case .masters, .successorOf: true

@@ -12,7 +12,7 @@ struct PlaceReader {
     let names: SystemNames
     let log: DiagnosticLog
 
-    /// Its nodes; nil, with an error logged, where the model has no such place.
+    /// Its nodes; nil, with an error logged, if the model has no such place.
     func read(_ key: String, _ node: YAMLNode) -> Target? {
         guard key == "topology" else {
             return check(node, as: key).map { name in target(name, in: names.places(key)) }
@@ -28,7 +28,7 @@ struct PlaceReader {
         return check(value, as: label.text ?? "").map { target($0, in: places) }
     }
 
-    /// So much of a place, in the order of its machines: bare hosts go rack by rack.
+    /// A share of a place's machines, in order. Bare hosts are ordered rack by rack.
     func part(of target: Target, _ share: YAMLNode) -> Target? {
         guard let value = share.text.flatMap(UnitText.share), value > 0 else {
             log.error(

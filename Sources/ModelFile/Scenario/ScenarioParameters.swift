@@ -8,7 +8,7 @@ struct ScenarioParameters {
     struct Parameter {
         var name: String
         var kind: Kind
-        /// Empty where the file has none.
+        /// Empty if the file has none.
         var description: String
         /// The default, or what `--set scenario.NAME=VALUE` put in its place.
         var value: YAMLNode
@@ -20,7 +20,7 @@ struct ScenarioParameters {
     private static let endless = ["forever", "never"]
 
     private(set) var parameters: [Parameter] = []
-    /// Names whose declarations are wrong: that has been said, and their use is no further error.
+    /// Names whose declarations are invalid. That is already reported, so using them is not another error.
     private var misdeclared: [String] = []
     private var used: Set<String> = []
     private let names: SystemNames

@@ -15,7 +15,7 @@ struct ScenarioReader {
         var summary: ScenarioSummary
     }
 
-    /// Nil, with errors logged, where the file is not a valid scenario of the model.
+    /// Nil, with errors logged, if the file is not a valid scenario of the model.
     func read(file: ScenarioFile, _ overrides: [Override]) -> Reading? {
         guard let root = document(of: file), let fields = Fields(root, "a scenario", log) else { return nil }
         FileHeader.check(fields, kind: "Scenario")
@@ -121,13 +121,13 @@ struct ScenarioReader {
         return steps.count == elements.count ? steps : nil
     }
 
-    /// The steps with their times after the first one, whatever time the file gives that.
+    /// The steps with times relative to the first step.
     private static func fromFirstStep(_ steps: [Scenario.Step]) -> [Scenario.Step] {
         let start = steps.first?.at ?? 0
         return steps.map { Scenario.Step(at: $0.at - start, action: $0.action) }
     }
 
-    /// ns. The horizon does not wait for the end of what lasts longer.
+    /// In ns. The horizon is not extended for faults that last longer.
     private static let longestWait: Int64 = 3_600_000_000_000
 
     /// When observation ends, in ns after the first step.
@@ -158,7 +158,7 @@ struct ScenarioReader {
             horizon += span
         }
         guard until == nil else { return horizon }
-        // What comes back needs time to come right; nobody waits for what is away for days.
+        // Allow time for recovery after a fault ends, unless the fault lasts very long.
         let start = steps.first?.at ?? 0
         let last =
             steps.map { step -> Int64 in
@@ -168,13 +168,13 @@ struct ScenarioReader {
         return max(horizon, last + defaultHorizon / 2)
     }
 
-    /// What a rolling restart of bare processes may take, ns. It is no longer watched than it takes.
+    /// The longest that a rolling restart of bare processes may take, ns. Observation stops when it ends.
     private func longestRestart(_ action: Action) -> Int64 {
         guard case .restartServers(let atOnce, let downtime, _) = action else { return 0 }
         let process = model.environment.process
         let loading = [process.startUp, process.loading, process.fullCopy].reduce(0) { $0 + $1.quantile(0.99) }
         let rounds = Int64((model.shape.nodes + atOnce - 1) / atOnce + 1)
-        // Answers name it.
+        // Whole seconds, because results print this time.
         let seconds = (downtime + Int64(loading)) / 1_000_000_000 + 30
         let (time, isEndless) = (seconds * 1_000_000_000).multipliedReportingOverflow(by: rounds)
         let day = 24 * Self.longestWait

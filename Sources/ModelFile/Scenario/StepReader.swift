@@ -21,7 +21,7 @@ struct StepReader {
     private var names: SystemNames { targets.names }
     private var orders: OrderReader { OrderReader(extent: extent, targets: targets, log: log) }
 
-    /// The step and its label; nil, with errors logged, where it isn't one.
+    /// The step and its label; nil, with errors logged, if it isn't one.
     func read(_ node: YAMLNode) -> (step: Scenario.Step, label: String?)? {
         guard let fields = Fields(node, "a step", log) else { return nil }
         let at = fields.require("at", "a step happens at a time", instead: "add at: 0s")
@@ -108,12 +108,12 @@ struct StepReader {
         guard let fields = Fields(entry.value, entry.key, log) else { return nil }
         let errors = log.errors.count
         let action = read(fields)
-        // After an error not every key has been asked for.
+        // After an error some valid keys may not have been read.
         if log.errors.count == errors { fields.finish() }
         return log.errors.count == errors ? action : nil
     }
 
-    /// A verb that hits somebody for a while.
+    /// A verb that affects a target for a duration.
     private func lasting(
         _ entry: YAMLNode.Entry, _ read: (Fields) -> Target?, _ action: (Target, Int64?) -> Action
     ) -> Action? {
@@ -131,7 +131,7 @@ struct StepReader {
         let after = restartAfter(fields)
         if need == .now, let lasting {
             log.error(
-                at: lasting.place, "for, but the server is OOM-killed only once", "it is killed, and that is all",
+                at: lasting.place, "a duration (for) on a single OOM kill", "it is killed, and that is all",
                 instead: "add when: loaded, or copying, to have it killed again, or leave it out")
         }
         return targets.read(fields).map { .outOfMemory($0, need, duration: duration, restartAfter: after) }
@@ -261,7 +261,7 @@ struct StepReader {
         return Scalars.duration(node, "restartAfter", log)
     }
 
-    /// How long a fault lasts; nil is for good, which is also meant where the step doesn't say.
+    /// How long a fault lasts; nil means forever, which is the default.
     private func duration(_ fields: Fields) -> Int64? {
         guard let node = fields.take("for"), node.text != "forever",
             let duration = Scalars.duration(node, "for", log)
@@ -300,7 +300,7 @@ struct StepReader {
 
     private var extent: TargetExtent { TargetExtent(model: model, names: names) }
 
-    /// Roles change with time: only the first step knows them by number.
+    /// Roles change over time, so a process number implies a role only in the first step.
     private func failover(_ target: Target, _ mode: FailoverMode, _ place: Place) -> Action? {
         var isOfMasters = targets.earlier.isEmpty && extent.isMastersOnly(target)
         switch target {

@@ -7,9 +7,9 @@ struct SystemNames {
     let pods: [String]
     /// Workers, or hosts of bare processes.
     let nodes: [String]
-    /// The workers with their labels, which say where they stand.
+    /// The workers with their topology labels.
     let labelled: [KubernetesNode]
-    /// Where bare hosts stand.
+    /// The zones and racks of bare hosts.
     let hostPlaces: [FaultDomain]
     let processCount: Int
     let isKubernetes: Bool

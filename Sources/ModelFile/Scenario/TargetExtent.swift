@@ -1,11 +1,11 @@
 import SystemModel
 
-/// What can be said of a step's targets before anything has happened.
+/// What is known about a step's targets before the simulation runs.
 struct TargetExtent {
     let model: SystemModel
     let names: SystemNames
 
-    /// The processes that a target means whatever happens before; nil where chance or the course of things decides.
+    /// The processes that a target always selects; nil if that depends on chance or on earlier events.
     func processes(of target: Target) -> Set<Int>? {
         switch target {
         case .process(let index): return [index]
@@ -30,7 +30,7 @@ struct TargetExtent {
         }
     }
 
-    /// What both targets surely hit, in words; nil where they may be apart.
+    /// What both targets surely hit, in words; nil if they may be apart.
     func overlap(_ first: Target, _ second: Target) -> String? {
         if let machine = first.machines.first(where: second.machines.contains) { return "node \(machine)" }
         guard let left = processes(of: first), let right = processes(of: second),
@@ -39,7 +39,7 @@ struct TargetExtent {
         return names.isKubernetes ? "pod \(names.pods[shared])" : "process \(shared)"
     }
 
-    /// Everybody it means is a master, as far as the roles at the beginning tell.
+    /// Whether the target selects only masters, judging by the initial roles.
     func isMastersOnly(_ target: Target) -> Bool {
         if case .masters = target { return true }
         return processes(of: target).map { !$0.isEmpty && $0.allSatisfy { $0 < model.shape.masters } } ?? false

@@ -1,7 +1,7 @@
 import SavedText
 import SystemModel
 
-/// Reads whom a step hits.
+/// Reads the target of a step.
 ///
 /// In a step's own mapping by one of the keys `pod`, `process`, `node`, `role` (with `count`), `shard`, `replicasOf`,
 /// `sameAs`, `successorOf`, `target`, `zone`, `rack`, `topology`; where a target stands alone also as text: `one`,
@@ -19,7 +19,7 @@ struct TargetReader {
     let earlier: EarlierSteps
     let log: DiagnosticLog
 
-    /// The target among the keys of a step; nil, with an error logged, where there is none.
+    /// The target among the keys of a step; nil, with an error logged, if there is none.
     func read(_ fields: Fields) -> Target? {
         let present = fields.keys.filter { Self.keys.contains($0) }
         guard let entry = fields.firstKey(among: Self.keys) else {
@@ -52,7 +52,7 @@ struct TargetReader {
 
     private var places: PlaceReader { PlaceReader(names: names, log: log) }
 
-    /// The machines among the keys of a step that hits machines; nil, with an error logged, where there are none.
+    /// The machines among the keys of a step that hits machines; nil, with an error logged, if there are none.
     func machines(_ fields: Fields) -> Target? {
         let present = fields.keys.filter { $0 == "node" || PlaceReader.keys.contains($0) }
         guard present.count < 2 else {
@@ -185,7 +185,7 @@ struct TargetReader {
         return nil
     }
 
-    /// Only who has slots has a successor, and only where somebody can follow him.
+    /// Only a master has a successor, and only if it has a replica.
     private func successorOf(_ node: YAMLNode) -> Target? {
         guard shape.isReplicated else {
             log.error(
@@ -194,7 +194,7 @@ struct TargetReader {
             return nil
         }
         guard let step = step(called: node, "successorOf") else { return nil }
-        // What is wrong with that step has been told.
+        // That step's error is already reported.
         guard let action = earlier.actions[step] else { return nil }
         let victims = action.victims
         var isOfReplicas = victims.map { self.isOfReplicas($0, isFirst: step == 0) } ?? false

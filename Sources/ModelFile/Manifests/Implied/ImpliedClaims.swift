@@ -1,7 +1,7 @@
 import Kubernetes
 
-/// The claims of a cluster, with those that templates name and the manifests don't hold: somebody has made them, or no
-/// pod would run.
+/// The claims of a cluster, including those that templates name but the manifests lack. They must exist, or no pod
+/// would run.
 struct ImpliedClaims {
     private(set) var claims: [PersistentVolumeClaim]
 
@@ -29,8 +29,8 @@ struct ImpliedClaims {
                 advice: "run \(command)"))
     }
 
-    /// Who may not list volumes has none among the manifests. One that was made where its first pod came to can't leave
-    /// that place: it is bound again there.
+    /// Users who may not list volumes have none in their manifests. A volume that was provisioned where its pod first
+    /// ran can't move, so the claim is bound there again.
     private mutating func bindAnewWhereVolumesAreMissing(_ objects: ClusterObjects) {
         let names = Set(objects.persistentVolumes.map(\.name))
         for index in claims.indices where claims[index].phase == .bound {
@@ -41,8 +41,8 @@ struct ImpliedClaims {
         }
     }
 
-    /// A claim names its volume where it has it. Few may read volumes, and a claim without its status, as files that
-    /// are kept have it, has one all the same.
+    /// A claim that names a volume is bound, even if the volume is not listed (few users may read volumes) or the claim
+    /// was saved without its status.
     private mutating func bindNamedVolumes(_ volumes: [PersistentVolume]) {
         let byName = Dictionary(volumes.map { ($0.name, $0) }) { first, _ in first }
         for index in claims.indices where claims[index].phase == .pending {

@@ -2,18 +2,17 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// StorageClasses that claims ask for and that the manifests don't hold: listings of pods and volumes go without them,
-/// and the pods run all the same.
+/// StorageClasses that claims use but the manifests lack. Listings of pods and volumes omit them, yet the pods run.
 struct ImpliedClasses {
     private let manifests: ManifestSet
     private var objects: ClusterObjects { manifests.objects }
 
-    /// Where a driver notes the ids that nodes have with it.
+    /// The annotation in which CSI drivers record their node ids.
     private static let drivers = "csi.volume.kubernetes.io/nodeid"
 
     init(_ manifests: ManifestSet) { self.manifests = manifests }
 
-    /// Who makes the volumes of classes that have the names which charts, clouds and guides give them.
+    /// The provisioners of the class names that charts, clouds and guides commonly use.
     private static let usual: [(part: String, provisioner: String)] = [
         ("juicefs", "csi.juicefs.com"), ("azurefile-csi-nfs", "nfs.csi.k8s.io"), ("efs", "efs.csi.aws.com"),
         ("azurefile", "file.csi.azure.com"), ("filestore", "filestore.csi.storage.gke.io"),
@@ -49,7 +48,7 @@ struct ImpliedClasses {
         return found
     }
 
-    /// Claims for a class that is not there, though other classes are: a slip, and nobody makes their volumes.
+    /// Reports claims for a missing class when other classes are listed: probably a typo, so no volume is provisioned.
     func findings(of claims: [PersistentVolumeClaim]) -> [Finding] {
         let known = objects.storageClasses.map(\.name)
         var named: [String] = []
@@ -71,7 +70,7 @@ struct ImpliedClasses {
         }
     }
 
-    /// True where no volume that is there can be meant, and no class that is known.
+    /// True if no listed volume or class can serve the claim.
     private func isMissing(_ claim: PersistentVolumeClaim) -> Bool {
         guard let name = claim.storageClass else {
             return !objects.storageClasses.contains(where: \.isDefault) && objects.persistentVolumes.isEmpty
@@ -80,12 +79,12 @@ struct ImpliedClasses {
             && !objects.persistentVolumes.contains { $0.storageClass == name && $0.claim == nil }
     }
 
-    /// Who has made the volumes of the class that are there; else the one driver of disks that the nodes know.
+    /// The provisioner of the class's existing volumes; else the only disk driver that the nodes know.
     private func provisioner(of name: String) -> String? {
         let volumes = manifests.sources.lazy.filter { $0.kind == "PersistentVolume" }.map(\.node)
         let made = volumes.first { $0["spec"]?["storageClassName"]?.text == name }
         if let text = made?["metadata"]?["annotations"]?["pv.kubernetes.io/provisioned-by"]?.text { return text }
-        // The controller notes on a claim who is to make its volume.
+        // The controller records the provisioner in an annotation on the claim.
         let notes = ["volume.kubernetes.io/storage-provisioner", "volume.beta.kubernetes.io/storage-provisioner"]
         for source in manifests.sources
         where source.kind == "PersistentVolumeClaim" && source.node["spec"]?["storageClassName"]?.text == name {

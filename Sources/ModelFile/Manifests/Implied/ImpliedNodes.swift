@@ -2,13 +2,13 @@ import Foundation
 import Kubernetes
 import SavedText
 
-/// The workers of a cluster whose Node objects are missing: few may read these. Pods, volumes and environment.yaml name
-/// workers; where nothing does, as many equal ones are taken as the pods' own rules need.
+/// Infers the workers if there are no Node objects, which few users may read. Pods, volumes and environment.yaml may
+/// name workers; otherwise as many identical ones are assumed as the pods' rules need.
 struct ImpliedNodes {
     private(set) var nodes: [KubernetesNode] = []
-    /// Workers that nothing names.
+    /// The number of assumed workers that nothing names.
     private(set) var invented = 0
-    /// Labels by which pods are spread, whose values nothing tells.
+    /// Topology labels whose values had to be guessed.
     private(set) var guessedKeys: [String] = []
 
     private let objects: ClusterObjects
@@ -16,7 +16,7 @@ struct ImpliedNodes {
     private let pods: [Pod]
 
     private static let hostname = "kubernetes.io/hostname"
-    /// The fewest that spread three masters.
+    /// The fewest workers that can spread three masters.
     private static let fewest = 3
 
     /// - Parameter pins: where environment.yaml has pods, by name.
@@ -74,7 +74,7 @@ struct ImpliedNodes {
         one.nodeSelector == other.nodeSelector && one.affinity.node.required == other.affinity.node.required
     }
 
-    /// Each kind of worker must be there, and several where a set's own pods keep apart.
+    /// Each kind of worker must exist, and several of it if a set's pods avoid each other.
     private var neededByPlaces: Int {
         let kinds = demands.count
         guard kinds > 1 else { return 1 }
@@ -96,7 +96,7 @@ struct ImpliedNodes {
         return listed + chosen + roster.sets.compactMap { $0.template.spec.nodeSelector[Self.hostname] }
     }
 
-    /// Enough for all pods on one worker, so that nothing is refused for want of what nobody knows.
+    /// Enough resources for all pods on one worker, so that unknown capacity never blocks a pod.
     static func room(_ objects: ClusterObjects, _ roster: PodRoster, _ version: KubernetesVersion) -> Resources {
         let pods = roster.seats.indices.map { roster.pod($0, version: version) }
         var room = Resources(cpuMilli: 1000, memoryBytes: 1 << 30)
@@ -110,7 +110,7 @@ struct ImpliedNodes {
         return room
     }
 
-    /// What is assumed, once: a warning where nothing tells a worker, else a note.
+    /// Reports the assumption once: as a warning if workers had to be invented, else as a note.
     func remark(at place: Place, shownBy command: String) -> Notes {
         let names = nodes.prefix(4).map(\.name).joined(separator: ", ") + (nodes.count > 4 ? ", ..." : "")
         let room = "each with room for all pods"
@@ -199,7 +199,7 @@ struct ImpliedNodes {
         return keys
     }
 
-    /// How many values of a label it takes to keep apart what must be.
+    /// How many values a label needs to satisfy the rules that keep pods apart.
     private func needed(by key: String) -> Int {
         firsts.map { pod in
             let apart = pod.spec.affinity.podAnti.required.filter { $0.topologyKey == key }.map { term in
@@ -215,7 +215,7 @@ struct ImpliedNodes {
         }.max() ?? 1
     }
 
-    /// Gives the nodes the labels that the pods' rules speak of and nothing tells, a value each in turn.
+    /// Adds the missing labels that the pods' rules use, assigning values round-robin.
     private mutating func spread() {
         for key in topologies where key != Self.hostname && nodes.contains(where: { $0.labels[key] == nil }) {
             guessedKeys.append(key)

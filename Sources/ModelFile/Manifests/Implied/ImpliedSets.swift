@@ -1,8 +1,8 @@
 import Kubernetes
 import SavedText
 
-/// What makes the pods that run servers, where a listing has the pods alone, or something other than a StatefulSet
-/// makes them, as operators have it: the pods tell all of it that matters.
+/// Infers the workloads of server pods, if a listing has only the pods or an operator creates them without a
+/// StatefulSet. The pods contain everything that matters.
 struct ImpliedSets {
     struct Implied {
         var set: StatefulSet
@@ -14,7 +14,7 @@ struct ImpliedSets {
 
     private(set) var sets: [Implied] = []
 
-    /// Labels that each pod has for itself.
+    /// Labels that differ from pod to pod.
     private static let ownLabels = [
         "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index", "controller-revision-hash",
         "pod-template-hash",

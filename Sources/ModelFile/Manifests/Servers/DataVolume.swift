@@ -5,21 +5,21 @@ package import SystemModel
 
 /// The volume on which a pod's Redis keeps nodes.conf, and what it is.
 package struct DataVolume {
-    /// Nil where the file is on no volume: it then lives and dies with the container.
+    /// Nil if the file is on no volume: it then lives and dies with the container.
     package let volume: String?
     /// The claim template that the volume is made from, if it is.
     let template: PersistentVolumeClaim?
-    /// The claim, and the place of nodes.conf on it, where the template's volumes name a claim directly: all pods that
-    /// have the same there have one file.
+    /// The claim and the path of nodes.conf on it, if the template names a claim directly. Pods with the same value
+    /// share one file.
     let shared: (claim: String, path: String)?
-    /// The same of the AOF and snapshots, where each server has a nodes.conf of its own name beside them.
+    /// The same for the AOF and snapshots, if each server has its own nodes.conf next to them.
     let sharedData: String?
-    /// The worker's directory that nodes.conf is in, where pods on one worker have the same.
+    /// The host directory of nodes.conf, if pods on one worker share it.
     let hostPath: String?
     package let kind: StorageKind
     /// The NFS servers that can hold the data, each once, in the volumes' order.
     package let servers: [String]
-    /// What a server that starts again finds.
+    /// Which files survive a restart.
     package let files: ServerFiles
     /// Where nodes.conf is, as the container names it.
     package let identityPath: String
@@ -64,10 +64,10 @@ package struct DataVolume {
             directory: conf.directory, identityFile: conf.clusterConfigFile)
     }
 
-    /// Volumes in a pod's template that are the same one for each pod.
+    /// Kinds of volume in a pod template that all pods share.
     private static let sharedKinds = ["nfs", "cephfs", "glusterfs", "azureFile", "flexVolume"]
 
-    /// How long nodes.conf lasts where scripts delete it before the server starts: each container's own, or each pod's.
+    /// How long nodes.conf survives if scripts delete it before the server starts: for one container, or for one pod.
     func identity(after deleted: WrittenFiles.Deletions, in container: Container) -> ServerFiles.Survival {
         let own = RedisChoice.identity(of: identityPath, in: container)
         func isHit(_ patterns: [String]) -> Bool {
@@ -77,7 +77,7 @@ package struct DataVolume {
         return isHit(deleted.before) ? min(files.identity, .pod) : files.identity
     }
 
-    /// Of a set of the roster, whose servers may have their files elsewhere than the others'.
+    /// For one set of the roster, whose file paths may differ from those of the other sets.
     package init(of set: StatefulSet, in deployment: KubernetesDeployment, _ conf: RedisConf) {
         var conf = conf
         let sets = deployment.roster.sets
@@ -118,7 +118,7 @@ private struct ServerPaths {
         let start = container?.workingDirectory ?? container.flatMap { ServerPaths.home(of: $0.image) }
         dataset = ServerPaths.joined(start ?? "/data", conf.directory)
         identity = ServerPaths.joined(dataset, conf.clusterConfigFile)
-        // Images that nobody knows work where the volume is that each pod has for itself.
+        // An unknown image is assumed to work in the pod's own volume.
         let isUnknown = start == nil && !conf.directory.hasPrefix("/")
         let own =
             isUnknown ? mounts.first { mount in set.volumeClaimTemplates.contains { $0.name == mount.volume } } : nil
@@ -127,7 +127,7 @@ private struct ServerPaths {
         identityMount = isBeside ? datasetMount : ServerPaths.mount(at: identity, mounts)
     }
 
-    /// The directory in which the images that everybody knows start the server.
+    /// The working directory of well-known images.
     private static func home(of image: String) -> String? {
         let path = (image.split(separator: "@").first ?? "").split(separator: "/")
         let name = path.last?.split(separator: ":").first ?? ""
@@ -137,7 +137,7 @@ private struct ServerPaths {
         return isOfficial && ["redis", "valkey", "redis-stack-server"].contains(name) ? "/data" : nil
     }
 
-    /// As a server takes a path that begins in a directory.
+    /// Resolves a path against a directory, as the server does.
     private static func joined(_ directory: String, _ path: String) -> String {
         var parts: [Substring] = []
         for part in (path.hasPrefix("/") ? path : directory + "/" + path).split(separator: "/") where part != "." {

@@ -2,14 +2,14 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// Rollouts of Deployments that never end: a new pod comes first, and waits for what the old one holds until it goes.
+/// Deployment rollouts that hang: the new pod starts first and waits for what the old pod still holds.
 struct DeploymentRollouts {
     /// Names of the Deployments.
     private var stuck: Set<String> = []
 
     init(_ deployment: KubernetesDeployment, _ manifests: ManifestSet, _ notes: inout Notes) {
         for (set, files) in zip(deployment.roster.sets, deployment.files) {
-            // On other storage a new pod begins as somebody else.
+            // On other storage the new pod starts with a new identity.
             guard set.controller == .deployment, files.identity == .volume,
                 let source = manifests.source("Deployment", set.namespace, set.name),
                 DeploymentStrategy(source.node["spec"], replicas: set.replicas).unavailable == 0
@@ -25,7 +25,7 @@ struct DeploymentRollouts {
         }
     }
 
-    /// What a rollout that hangs replaces: nobody.
+    /// A rollout that hangs replaces no pod.
     func apply(to roster: inout PodRoster) {
         roster.changeSets { set in
             if stuck.contains(set.name) { set.updateStrategy = .onDelete }

@@ -1,17 +1,17 @@
 import Kubernetes
 import SavedText
 
-/// Says why manifests hold no servers, and which command has them.
+/// Explains why the manifests contain no servers, and which command prints them.
 struct MissingServers {
     let choice: RedisChoice
 
     private var directory: ModelDirectory { choice.directory }
     private var log: DiagnosticLog { choice.log }
 
-    /// False where nothing explains it, and a StatefulSet is there.
+    /// False if there is a StatefulSet and no explanation applies.
     func refuse() -> Bool {
         if !directory.unrendered.isEmpty {
-            // Templates lie about in numbers, and one command renders them all.
+            // There are usually many templates, and one command renders them all.
             let (templates, others) = (
                 directory.unrendered.filter { $0.name.hasPrefix("template") },
                 directory.unrendered.filter { !$0.name.hasPrefix("template") }
@@ -64,8 +64,8 @@ struct MissingServers {
 
     private var target: String { directory.newFile("cluster", "objects", "running") }
 
-    /// An object of which an operator makes servers, or a controller a whole installation: `RedisCluster`,
-    /// `ValkeyCluster`, `HelmRelease`.
+    /// An object from which an operator or controller creates the servers: `RedisCluster`, `ValkeyCluster`,
+    /// `HelmRelease`.
     private var operatorsObject: YAMLNode? {
         objects.first { object in
             let kind = object["kind"]?.text?.lowercased() ?? ""

@@ -2,7 +2,7 @@ import Kubernetes
 import SavedText
 
 extension ManifestSet {
-    /// The Pod objects, with a label for the role that only an annotation tells.
+    /// The Pod objects, with a role annotation copied to a label.
     var podsWithRoles: [Pod] {
         var noted: [String: YAMLNode.Entry] = [:]
         for source in sources where source.kind == "Pod" {

@@ -1,7 +1,7 @@
 import Kubernetes
 import SavedText
 
-/// Pods of the cluster that are there and don't run, as their objects tell it.
+/// Pods of the cluster that exist but are not running, according to their objects.
 struct PodsThatAreDown {
     /// By number, with the reason: `CrashLoopBackOff`.
     private(set) var pods: [(number: Int, why: String)] = []
@@ -34,7 +34,7 @@ struct PodsThatAreDown {
         return condition.flatMap { $0["status"]?.text == "True" ? nil : "not Ready" }
     }
 
-    /// Each pod with its reason; the same of several is said once.
+    /// One finding per reason, naming its pods.
     var findings: [Finding] {
         var reasons: [(why: String, pods: [String])] = []
         for (number, why) in pods {

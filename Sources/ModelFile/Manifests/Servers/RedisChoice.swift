@@ -15,7 +15,7 @@ struct RedisChoice {
     }
 
     /// The StatefulSets named in environment.yaml, or those that look most like Redis: one, or several that are one
-    /// cluster. None, with an error logged, where that can't be told.
+    /// cluster. None, with an error logged, if that can't be determined.
     func statefulSets(named names: [(name: String, place: Place)]) -> [StatefulSet] {
         if let first = names.first { return statefulSets(listed: names, at: first.place) }
         let all = manifests.objects.statefulSets
@@ -38,7 +38,7 @@ struct RedisChoice {
         return []
     }
 
-    /// The sets that run one cluster together with this one, and what ties them; nil where it stands alone.
+    /// The sets that form one cluster with this one, and the evidence; nil if there are none.
     func family(of set: StatefulSet) -> (sets: [StatefulSet], tie: String)? {
         SetFamily(manifests: manifests).members(
             of: set, among: manifests.objects.statefulSets.filter { likeness($0) > 0 })
@@ -81,7 +81,7 @@ struct RedisChoice {
         return nil
     }
 
-    /// The name that tells the set from the others.
+    /// The shortest name that identifies the set.
     private func spoken(_ set: StatefulSet) -> String {
         let isAlone = manifests.objects.statefulSets.count { $0.name == set.name } == 1
         return isAlone ? set.name : "\(set.namespace)/\(set.name)"
@@ -131,7 +131,7 @@ struct RedisChoice {
 }
 
 extension Container {
-    /// Those of its command line; those of a shell's script are split at white space.
+    /// The words of its command line, with shell scripts split at white space.
     package var words: [String] {
         (command + arguments).flatMap { word in
             word.contains("redis-server ") || word.contains("valkey-server ")

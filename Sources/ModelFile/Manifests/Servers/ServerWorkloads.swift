@@ -2,8 +2,8 @@ import ContainerScripts
 import Kubernetes
 import SavedText
 
-/// Finds the workloads besides StatefulSets whose pods are the servers of a Redis Cluster. Most that have to do with
-/// Redis are something else: exporters, browsers, operators, Sentinels, caches that stand alone.
+/// Finds workloads other than StatefulSets whose pods are Redis Cluster servers. Most Redis-related workloads are
+/// something else: exporters, browsers, operators, Sentinels, standalone caches.
 struct ServerWorkloads {
     let manifests: ManifestSet
 
@@ -29,7 +29,7 @@ struct ServerWorkloads {
         return manifests.objects.statefulSets.contains { RedisChoice.runsRedis($0) && family.speaksOfCluster($0) }
     }
 
-    /// What makes servers' pods, and is not among the manifests itself.
+    /// Workloads that own server pods but are missing from the manifests.
     func implied(named names: [String]) -> [ImpliedSets.Implied] {
         let sets = manifests.objects.statefulSets
         guard names.isEmpty ? !hasServers && !sets.contains(where: RedisChoice.runsRedis) : true else { return [] }
@@ -46,7 +46,7 @@ struct ServerWorkloads {
         (node["metadata"]?["ownerReferences"]?.elements ?? []).contains { $0["kind"]?.text == "Deployment" }
     }
 
-    /// Pods that nobody makes anew, and that run servers of a cluster.
+    /// Pods that run cluster servers and that no controller recreates.
     var barePods: [ManifestSet.Source] {
         manifests.sources.filter { source in
             source.kind == "Pod" && source.node["metadata"]?["ownerReferences"] == nil
@@ -90,19 +90,19 @@ struct ServerWorkloads {
         return path?.split(separator: ":").first.map(String.init) ?? ""
     }
 
-    /// Of its command line, those of a script split at white space.
+    /// The words of its command line, with scripts split at white space.
     private static func words(in container: YAMLNode) -> [String] {
         let parts: [YAMLNode] = (container["command"]?.elements ?? []) + (container["args"]?.elements ?? [])
         return parts.compactMap(\.text).flatMap { $0.split(whereSeparator: \.isWhitespace).map(String.init) }
     }
 
-    /// What an option says of it; nil without one.
+    /// The value of `--cluster-enabled`; nil if the option is absent.
     private static func enablesCluster(_ words: [String]) -> Bool? {
         guard let option = words.lastIndex(of: "--cluster-enabled"), option + 1 < words.count else { return nil }
         return words[option + 1].contains("yes")
     }
 
-    /// What the ConfigMaps that a pod mounts say; nil where none does.
+    /// Whether the pod's ConfigMaps enable cluster mode; nil if none says.
     private func maps(of pod: YAMLNode?, _ namespace: String) -> Bool? {
         let volumes = pod?["spec"]?["volumes"]?.elements ?? []
         let projected = volumes.flatMap { $0["projected"]?["sources"]?.elements ?? [] }

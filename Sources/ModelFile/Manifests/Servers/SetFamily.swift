@@ -9,7 +9,7 @@ struct SetFamily {
     /// As many pods as the smallest cluster with a replica for each master has.
     private static let wholeCluster = 6
 
-    /// The set and those of the others that belong to it, the masters' first, with what ties them; nil for a loner.
+    /// The set and the others of its cluster, masters first, with the evidence; nil if there are no others.
     func members(of set: StatefulSet, among others: [StatefulSet]) -> (sets: [StatefulSet], tie: String)? {
         guard speaksOfCluster(set) else { return nil }
         let numbers = numbering([set] + others.filter { $0.name != set.name })
@@ -23,7 +23,7 @@ struct SetFamily {
         return (sets, first.tie)
     }
 
-    /// What makes two sets parts of one cluster; nil where nothing does.
+    /// What makes two sets parts of one cluster; nil if nothing does.
     private func tie(_ one: StatefulSet, _ other: StatefulSet, except numbers: [String]) -> String? {
         guard one.namespace == other.namespace, one.name != other.name, speaksOfCluster(other) else { return nil }
         let isOfServers = one.isOneServer && other.isOneServer
@@ -46,7 +46,7 @@ struct SetFamily {
 
     private static let alike = "their names are alike"
 
-    /// One server alone is no cluster: where nothing else ties it to others, what its pods are called does.
+    /// A single server is not a cluster, so if nothing else links it to others, its pods' application label does.
     private func application(_ one: StatefulSet, _ other: StatefulSet) -> String? {
         guard one.isOneServer, other.isOneServer, one.namespace == other.namespace, one.name != other.name,
             owner(one) == nil, owner(other) == nil, speaksOfCluster(other)
@@ -56,7 +56,7 @@ struct SetFamily {
         return "they have \(key): \(value)"
     }
 
-    /// Labels that only number servers: each has a value of its own, though the label's name speaks of a cluster.
+    /// Labels that only number the servers: each has its own value, although the label's name mentions a cluster.
     private func numbering(_ sets: [StatefulSet]) -> [String] {
         let servers = sets.filter(\.isOneServer)
         guard servers.count > 1 else { return [] }
@@ -83,8 +83,8 @@ struct SetFamily {
         manifests.source("StatefulSet", set.namespace, set.name)?.node
     }
 
-    /// Whether the configuration that its pods mount makes them a cluster; where none says, whether anything about them
-    /// is called one. Servers that stand alone, or behind Sentinel, have names alike too.
+    /// Whether the mounted configuration enables cluster mode; if it doesn't say, whether any name mentions a cluster.
+    /// Similar names are not enough, since standalone and Sentinel servers have them too.
     func speaksOfCluster(_ set: StatefulSet) -> Bool {
         let mounted = set.template.spec.volumes.flatMap { volume -> [String] in
             guard case .configMap(let name) = volume.source else { return [] }

@@ -1,7 +1,7 @@
 import Foundation
 import Kubernetes
 
-/// The part that a StatefulSet's pods play in a cluster, as labels and names tell it.
+/// The role of a StatefulSet's pods, according to labels and names.
 enum SetRole: Equatable {
     case master, replica
 
@@ -21,7 +21,7 @@ enum SetRole: Equatable {
         }
     }
 
-    /// A role, and the words that tell it: `role: leader`, or a name.
+    /// A role and its evidence: `role: leader`, or a name.
     typealias Told = (role: SetRole, by: String)
 
     /// By a label for a role or a component.
@@ -38,7 +38,7 @@ enum SetRole: Equatable {
 }
 
 extension StatefulSet {
-    /// The words of its name that are no role, number, letter or kind of part: what the sets of one cluster share.
+    /// The words of its name without roles, numbers, letters and words such as "shard". Sets of one cluster share them.
     var stem: [Substring] {
         name.split(separator: "-").filter { word in
             let letters = word.drop { $0.isNumber }

@@ -19,7 +19,7 @@ extension ModelReader {
             guard !clusters.joined().contains(set) else { continue }
             clusters.append(choice.family(of: set)?.sets ?? [set])
         }
-        // Single servers beside a cluster are none.
+        // Single servers next to a cluster don't count as clusters.
         clusters = clusters.filter { $0.reduce(0) { $0 + $1.replicas } >= 3 }
         guard clusters.count > 1 else { return [] }
         let names = clusters.joined().map(\.name)

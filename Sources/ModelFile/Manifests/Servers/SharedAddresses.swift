@@ -3,7 +3,7 @@ import SavedText
 import SystemModel
 
 extension KubernetesDeployment {
-    /// Sets whose servers tell the others the same address and port.
+    /// Sets whose servers announce the same address and port.
     var sharedAddresses: [Finding] {
         var known: [(address: String, sets: [Int])] = []
         for (index, address) in announced.enumerated() {
@@ -19,7 +19,8 @@ extension KubernetesDeployment {
             let sets = one.sets.map { roster.sets[$0] }
             return Finding(
                 .problem, sets.reference,
-                "they announce one address, \(PrintableText.line(of: one.address.replacing(" port 0", with: ""))): the other servers can reach at most one of them there",
+                "they announce one address, \(PrintableText.line(of: one.address.replacing(" port 0", with: ""))): the "
+                    + "other servers can reach at most one of them there",
                 advice: "give each an address or a port of its own: cluster-announce-ip, cluster-announce-port",
                 causing: .oneAddress)
         }

@@ -2,7 +2,7 @@ import Kubernetes
 import RedisCluster
 import SystemModel
 
-/// Servers that have each its own nodes.conf, or one on each worker, and share a directory all the same.
+/// Servers that share a directory although each has its own nodes.conf, or each worker has one.
 struct SharedDirectories {
     let deployment: KubernetesDeployment
     let conf: RedisConf

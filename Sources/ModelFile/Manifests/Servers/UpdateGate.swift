@@ -1,7 +1,7 @@
 import Kubernetes
 import SystemModel
 
-/// Several pods of a StatefulSet go together where a gate is open, as it is by default in some releases.
+/// A StatefulSet updates several pods at once only if a feature gate is enabled, as it is by default in some releases.
 enum UpdateGate {
     private static let gate = "MaxUnavailableStatefulSet"
 

@@ -6,7 +6,7 @@ struct VolumeLookup {
     let set: StatefulSet
     let objects: ClusterObjects
 
-    /// Classes whose volumes are directories of a worker, and that let a pod go elsewhere without them.
+    /// Classes whose volumes are host directories that don't pin the pod to its worker.
     private static let loose = ["k8s.io/minikube-hostpath", "docker.io/hostpath", "microk8s.io/hostpath"]
 
     func source(_ name: String?) -> PodVolume.Source? {
@@ -58,13 +58,13 @@ struct VolumeLookup {
         case .claim: return survivalOfClaim(name)
         case .emptyDir(let inMemory): return inMemory ? .memory : .pod
         case .hostPath: return .worker
-        // A claim that is made for one pod goes with it; what a driver mounts without one, too.
+        // An ephemeral claim is deleted with its pod, and so is an inline CSI volume.
         case .other("ephemeral"), .configMap: return .pod
         case .other(let kind): return kind.contains(".csi.") || kind.hasSuffix(".csi") ? .pod : .volume
         }
     }
 
-    /// A directory of a worker keeps no pod there by itself: one that goes elsewhere finds another, or none.
+    /// A host directory does not pin a pod by itself: on another worker the pod finds a different directory, or none.
     private func survivalOfClaim(_ name: String?) -> ServerFiles.Survival {
         let isLoose =
             behind(name).contains { $0.driver == "hostPath" && $0.nodeAffinity == nil }

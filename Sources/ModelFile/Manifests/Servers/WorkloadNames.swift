@@ -1,6 +1,6 @@
 package import Kubernetes
 
-/// What people and kubectl call the workload behind a set of pods: a Deployment is none of Kubernetes's StatefulSets.
+/// The names that people and kubectl use for the workload behind a set, which may be a Deployment.
 extension StatefulSet {
     /// `deployment/cache-0`
     package var reference: String { "\(controller.reference)/\(name)" }
@@ -24,7 +24,7 @@ extension [StatefulSet] {
 }
 
 extension [Finding] {
-    /// What findings about `statefulset/NAME` say of Deployments, each remark once for all of them.
+    /// Renames `statefulset/NAME` in findings about Deployments, and merges identical findings.
     func naming(_ sets: [StatefulSet]) -> [Finding] {
         let deployments = Set(sets.filter { $0.controller == .deployment }.map(\.name))
         guard !deployments.isEmpty else { return self }

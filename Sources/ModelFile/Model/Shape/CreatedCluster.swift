@@ -2,20 +2,20 @@ import ContainerScripts
 import Kubernetes
 import SystemModel
 
-/// Which pods are masters, and whom the others follow, after the commands that create a cluster.
+/// The masters, and the master of each replica, after the commands that create a cluster.
 struct CreatedCluster {
     /// Pods that no command names.
     let strangers: [PodRoster.Seat]
-    /// All pods were told by their names.
+    /// All pods were identified by name.
     private(set) var isByName = false
-    /// One command has made all of it.
+    /// A single command created the whole cluster.
     private(set) var isOfOneStep = true
 
     /// The masters first.
     let order: [PodRoster.Seat]
     let shape: ClusterShape
 
-    /// Nil where the commands are about other servers.
+    /// Nil if the commands are about other servers.
     init?(_ creation: ClusterCreation, _ names: PodNames) {
         var members = Members()
         // Where several clusters are created, it is the one that names the pods.
@@ -58,7 +58,7 @@ struct CreatedCluster {
 /// The servers of a cluster that is being created.
 private struct Members {
     private var seats: [PodRoster.Seat] = []
-    /// Of each server, by index; nil for a master.
+    /// The master of each server, by index; nil for a master.
     private var masters: [Int?] = []
     private var followers: [Int] = []
     private var indices: [Int: Int] = [:]
@@ -67,7 +67,7 @@ private struct Members {
 
     private static func key(_ seat: PodRoster.Seat) -> Int { seat.set << 32 | seat.ordinal }
 
-    /// The index of a pod's server; nil where it is not in the cluster.
+    /// The index of a pod's server; nil if it is not in the cluster.
     subscript(seat: PodRoster.Seat) -> Int? { indices[Self.key(seat)] }
 
     /// - Parameter master: one that has joined before, or joins soon.
@@ -79,7 +79,7 @@ private struct Members {
         if let master { attach(seats.count - 1, to: master) }
     }
 
-    /// Nobody follows a replica, and a master with replicas follows nobody.
+    /// A replica can't have replicas, and a master with replicas can't become one.
     mutating func attach(_ replica: Int, to master: Int) {
         guard replica != master, masters[master] == nil, followers[replica] == 0 else { return }
         if let before = masters[replica] { followers[before] -= 1 }
@@ -143,13 +143,14 @@ struct PodNames {
         return found
     }
 
-    /// Whose id a command asks for: `$(redis-cli -h cache-0 cluster myid)`, or a search in CLUSTER NODES.
+    /// The pod whose id a command looks up: `$(redis-cli -h cache-0 cluster myid)`, or a search in CLUSTER NODES.
     func seat(ofID text: String) -> PodRoster.Seat? {
         let found = seats(in: text)
         return text.contains("myid") || text.contains("myself") || text.contains("MYID") ? found.first : found.last
     }
 
-    /// The pods that `create` is given: all in their order where only the pods know which; nil for others' servers.
+    /// The pods that `create` is given; all of them in order if the hosts are known only at run time. Nil for other
+    /// servers.
     func seats(of hosts: [String]) -> (seats: [PodRoster.Seat], areNamed: Bool)? {
         var found: [PodRoster.Seat] = []
         for seat in hosts.flatMap(seats(in:)) where !found.contains(seat) { found.append(seat) }

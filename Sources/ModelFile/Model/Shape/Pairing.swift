@@ -1,11 +1,10 @@
 import SavedText
 import SystemModel
 
-/// Who follows whom when a cluster is created.
+/// How replicas are assigned to masters when a cluster is created.
 extension ClusterShape {
-    /// What `redis-cli --cluster create` makes of so many servers, each with an address of its own: what is left over
-    /// when every master has its replicas becomes replicas more, one for each master in turn
-    /// (clusterManagerCommandCreate).
+    /// The shape that `redis-cli --cluster create` gives servers with distinct addresses. Servers that are left over
+    /// become extra replicas, one for each master in turn (clusterManagerCommandCreate).
     init(servers: Int, replicas: Int) {
         let masters = max(1, servers / (1 + max(0, replicas)))
         self = ClusterShape(masters: masters, servers: servers)
@@ -36,7 +35,7 @@ extension ClusterShape {
         }
     }
 
-    /// With these masters of its replicas; the plain shape where they go in turn.
+    /// The shape with the given master for each replica; the plain shape if that is round-robin.
     func with(masterOfEach attachments: [Int]) -> ClusterShape {
         let isPlain =
             attachments.count % masters == 0
@@ -51,7 +50,7 @@ extension ClusterShape {
 }
 
 extension EnvironmentFile {
-    /// The shape of bare processes whose masters have unlike many replicas: `follows` alone tells how many there are.
+    /// The shape of bare processes whose masters have different numbers of replicas, which only `follows` gives.
     var shapeOfFollows: ClusterShape? {
         guard let masters = masters?.value, let follows, replicasPerMaster == nil, !isResized,
             follows.masters.allSatisfy({ (0..<masters).contains($0) })
@@ -59,7 +58,7 @@ extension EnvironmentFile {
         return ClusterShape(masters: masters, attachments: follows.masters)
     }
 
-    /// The shape with what `cluster.follows` says; nil where that does not fit. `--set cluster.…` overrules it.
+    /// The shape with what `cluster.follows` says; nil if that does not fit. `--set cluster.…` overrules it.
     func paired(_ shape: ClusterShape, _ log: DiagnosticLog) -> ClusterShape? {
         guard let follows, !isResized else { return shape }
         guard follows.masters.count == shape.nodes - shape.masters,

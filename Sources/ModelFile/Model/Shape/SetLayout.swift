@@ -1,26 +1,26 @@
 import Kubernetes
 import SystemModel
 
-/// The nodes of a cluster on the pods of its StatefulSets: the masters first, as far as manifests tell who they are.
+/// Maps the nodes of a cluster to the pods of its StatefulSets, masters first as far as the manifests identify them.
 struct SetLayout {
     enum Basis: Equatable {
         /// Labels or names say of every pod whether it is a master.
         case roles(String)
         /// Each set is a shard, its first pod the master.
         case shards
-        /// Nothing tells one pod from another.
+        /// Nothing distinguishes the pods.
         case none
     }
 
     let basis: Basis
     let order: [PodRoster.Seat]
-    /// 0 where nothing tells.
+    /// 0 if unknown.
     let masters: Int
     /// The master of each other pod, by number.
     let pairing: [Int]
-    /// What an operator writes on the pods says of each whether it is a master today.
+    /// An operator's labels on the pods give their current roles.
     private(set) var isOfToday = false
-    /// Sets, labels or names say who belongs to one shard.
+    /// Sets, labels or names show which pods form a shard.
     private(set) var knowsShards = false
 
     /// - Parameters:
@@ -55,12 +55,12 @@ struct SetLayout {
     private init(
         _ seats: [PodRoster.Seat], _ sets: [StatefulSet], _ told: [SetRole.Told?], isTold: Bool, stated: Int?
     ) {
-        // Three shards are the fewest that can elect anybody. A set of one pod is a server, unless called a shard.
+        // An election needs at least three shards. A set of one pod is a server, unless its name says shard.
         let areShards = sets.allSatisfy { $0.replicas > 1 } || sets.allSatisfy(\.isCalledShard)
         let isZoned = !sets.allSatisfy(\.isCalledShard) && StatefulSet.areOfZones(sets)
         let isSharded = sets.count >= 3 && areShards && !isZoned && sets.count == stated ?? sets.count
         guard isTold || isSharded else {
-            // Who has a set in each zone wants masters in all of them.
+            // With one set per zone, masters are assumed to be spread over all zones.
             let spread = seats.sorted { ($0.ordinal, $0.set) < ($1.ordinal, $1.set) }
             (basis, order, masters, pairing) = (.none, isZoned ? spread : seats, 0, [])
             return
@@ -80,7 +80,7 @@ struct SetLayout {
         }
     }
 
-    /// The shape with who follows whom, where that is told for as many masters.
+    /// The shape with this layout's pairing, if the number of masters matches.
     func paired(_ shape: ClusterShape) -> ClusterShape {
         masters == shape.masters ? shape.with(masterOfEach: pairing) : shape
     }
@@ -104,8 +104,8 @@ struct SetLayout {
         pairing = others.map { numbers.places[$0].shard }
     }
 
-    /// The pods of one set whose roles of today are known: each shard is taken to be as redis-cli made it, with another
-    /// master by now. Nil where that can't be.
+    /// For one set whose current roles are known: shards are assumed to be as redis-cli created them, possibly with
+    /// another master by now. Nil if the roles don't fit that.
     private init?(created seats: [PodRoster.Seat], _ told: [SetRole.Told?]) {
         let count = told.count { $0?.role == .master }
         guard seats.count % count == 0 else { return nil }
@@ -122,14 +122,14 @@ struct SetLayout {
         pairing = others.map { shards[$0] }
     }
 
-    /// The Pod object of each seat, where there is one.
+    /// The Pod object of each seat, if there is one.
     private static func objects(of seats: [PodRoster.Seat], _ sets: [StatefulSet], _ pods: [Pod]) -> [Pod?] {
         guard !pods.isEmpty else { return seats.map { _ in nil } }
         let byName = Dictionary(pods.map { ("\($0.namespace)/\($0.name)", $0) }) { first, _ in first }
         return seats.map { byName["\(sets[$0.set].namespace)/\(sets[$0.set].podName(ordinal: $0.ordinal))"] }
     }
 
-    /// What operators write on a pod that exists is how things are; the template is how they began.
+    /// An operator's labels on a live pod give its current role; the template gives its initial role.
     private static func role(of pod: Pod?, _ set: StatefulSet, isAlone: Bool) -> SetRole.Told? {
         today(of: pod, set) ?? (isAlone ? nil : SetRole.told(by: set))
     }
@@ -139,12 +139,12 @@ struct SetLayout {
         return SetRole.told(by: Labels(own.map { (key: $0.key, value: $0.value) }))
     }
 
-    /// What tells a master, and what a replica.
+    /// The evidence for the master role and for the replica role.
     private static func words(_ told: [SetRole.Told]) -> String {
         [SetRole.master, .replica].compactMap { role in told.first { $0.role == role }?.by }.joined(separator: " and ")
     }
 
-    /// The sets with as many pods as the shape asks for; nil where nothing says which of them grows.
+    /// The sets with as many pods as the shape asks for; nil if nothing says which of them grows.
     static func scaled(_ sets: [StatefulSet], to shape: ClusterShape) -> [StatefulSet]? {
         var scaled = sets
         if sets.count == 1 {

@@ -2,8 +2,8 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// Reads how large the cluster is, which of its pods are masters, and whom the others follow: as environment.yaml says,
-/// else as the StatefulSets tell it, else as the commands among the manifests create it, else as redis-cli would.
+/// Reads the cluster's size, masters and replication from, in order of priority: environment.yaml, the StatefulSets,
+/// the commands in the manifests, and redis-cli's defaults.
 struct ShapeReader {
     private let file: EnvironmentFile
     private let directory: ModelDirectory
@@ -14,7 +14,7 @@ struct ShapeReader {
     private let place: Place
     private let log: DiagnosticLog
     private var notes = Notes()
-    /// How it is known who is master.
+    /// How the roles are known.
     private(set) var roles = RoleKnowledge(.assumed)
 
     init(_ file: EnvironmentFile, _ directory: ModelDirectory, pods: [Pod], place: Place, log: DiagnosticLog) {
@@ -27,7 +27,7 @@ struct ShapeReader {
     }
 
     /// `--set cluster.…` scales the sets, and what it does not name stays as it was; what the files say must agree with
-    /// the sets. Nil, with an error logged, where it doesn't.
+    /// the sets. Nil, with an error logged, if it doesn't.
     mutating func read(_ sets: [StatefulSet], _ notes: inout Notes) -> (roster: PodRoster, shape: ClusterShape)? {
         defer { notes += self.notes }
         observe(sets)
@@ -73,7 +73,7 @@ struct ShapeReader {
         return paired(shape, layout, roster).map { (roster, $0) }
     }
 
-    /// Whether CLUSTER NODES says who is who.
+    /// Whether the roles come from CLUSTER NODES.
     var isObserved: Bool { creation?.isObserved ?? false }
 
     private mutating func settleRoles(_ layout: SetLayout, _ created: CreatedCluster?) {
@@ -89,7 +89,7 @@ struct ShapeReader {
         }
     }
 
-    /// What CLUSTER NODES says of today wins over commands and labels, where it means these pods.
+    /// CLUSTER NODES overrides commands and labels, if it lists these pods.
     private mutating func observe(_ sets: [StatefulSet]) {
         guard let listing = directory.listing else { return }
         let pods = PodNames(sets, pods: pods)
@@ -97,7 +97,7 @@ struct ShapeReader {
         let strangers = names.indices.filter { pods.seats(in: names[$0]).isEmpty }
         let known = names.flatMap(pods.seats(in:))
         let others = pods.seats.filter { !known.contains($0) }
-        // Who got a new address since is the one that is left.
+        // If one node and one pod are unmatched, that pod has changed its address.
         if strangers.count == 1, others.count == 1 {
             names[strangers[0]] = sets[others[0].set].podName(ordinal: others[0].ordinal)
         }
@@ -118,20 +118,20 @@ struct ShapeReader {
         "\(sets.spoken) \(sets.count == 1 ? "has" : "have")"
     }
 
-    /// A number of environment.yaml's cluster section, whatever `--set` puts in its place; nobody has checked it then.
+    /// A number from environment.yaml's cluster section, before `--set` is applied. It may not have been validated.
     private func written(_ key: String) -> Int? {
         let number = directory.environment?["spec"]?["cluster"]?[key]?.text.flatMap { Int($0) }
         return number.flatMap { (0...1000).contains($0) ? $0 : nil }
     }
 
-    /// What the manifests' own commands make of the pods. Labels and names that tell roles are newer than these, and
-    /// environment.yaml wins; nil where it says otherwise.
+    /// The cluster that the manifests' commands create. Role labels and names are newer, and environment.yaml overrides
+    /// both; nil if they disagree with the commands.
     private func created(_ sets: [StatefulSet], _ layout: SetLayout) -> CreatedCluster? {
         guard let creation, let created = CreatedCluster(creation, PodNames(sets, pods: pods)) else { return nil }
         switch layout.basis {
         case _ where creation.isObserved: break
         case .roles:
-            // The command says who follows whom, where it makes masters of those that are called so.
+            // The command's pairing is used if its masters are the pods that are labelled as masters.
             let masters = created.order.prefix(created.shape.masters)
             let called = layout.order.prefix(layout.masters)
             guard masters.count == called.count, created.isByName, created.isOfOneStep,
@@ -147,7 +147,7 @@ struct ShapeReader {
         return agrees ? created : nil
     }
 
-    /// The shape that the files alone give the sets; the numbers, not who follows whom.
+    /// The shape that the files alone give the sets: only the counts, without the pairing.
     private func writtenShape(_ count: Int, _ layout: SetLayout, _ created: CreatedCluster?) -> ClusterShape {
         if let created { return created.shape }
         let told = layout.masters > 0 ? layout.pairing.count / layout.masters : nil
@@ -157,15 +157,15 @@ struct ShapeReader {
         return ClusterShape(masters: written("masters") ?? masters, replicasPerMaster: perMaster)
     }
 
-    /// The shape with all pods: where nobody says how many replicas each master has, they are all that is no master.
+    /// The shape with all pods. If the number of replicas is not given, every pod that is not a master is one.
     private func whole(_ shape: ClusterShape, _ layout: SetLayout) -> ClusterShape {
         let others = layout.order.count - shape.nodes
         guard layout.basis == .none, file.replicasPerMaster == nil, others > 0 else { return shape }
         return ClusterShape(masters: shape.masters, servers: layout.order.count)
     }
 
-    /// One replica each, two where only that comes out even; what is left over follows somebody, too. None where that
-    /// would leave fewer than three masters, which redis-cli refuses.
+    /// One replica per master, or two if only that divides evenly; leftover pods become replicas too. Zero if there
+    /// would be fewer than three masters, which redis-cli refuses.
     private func impliedReplicas(_ count: Int) -> Int {
         if count % 3 == 0, count % 2 == 1, count >= 9 { return 2 }
         return count % 2 == 0 || count > 6 ? 1 : 0
@@ -196,7 +196,7 @@ struct ShapeReader {
                 + "under spec in environment.yaml, or other numbers there")
     }
 
-    // MARK: Who follows whom
+    // MARK: Pairing
 
     private mutating func take(
         _ created: CreatedCluster, _ sets: [StatefulSet], _ count: Int
@@ -221,7 +221,7 @@ struct ShapeReader {
         return (roster, created.shape)
     }
 
-    /// What the commands leave open, or leave worse than their author surely meant.
+    /// Warns about what the commands leave open or probably get wrong.
     private mutating func warn(of created: CreatedCluster, _ creation: ClusterCreation, _ roster: PodRoster) {
         let strangers = created.strangers.compactMap { seat in
             roster.seats.firstIndex(of: seat).map(roster.name(of:))
@@ -260,7 +260,7 @@ struct ShapeReader {
                 + "follows: \(shape.pairing.prefix(12)) under cluster, with each one's master")
     }
 
-    /// Nothing in manifests says who follows whom.
+    /// The manifests don't say which master each replica follows.
     private mutating func paired(_ shape: ClusterShape, _ layout: SetLayout, _ roster: PodRoster) -> ClusterShape? {
         if file.follows != nil { return file.paired(shape, log) }
         let isStated = layout.basis != .none || file.masters != nil && file.replicasPerMaster != nil

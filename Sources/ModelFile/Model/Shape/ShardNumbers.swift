@@ -1,11 +1,11 @@
 import Kubernetes
 
-/// Which shard each pod of several sets is in, and how far from its first server, as operators number them by labels
-/// (`valkey.io/shard-index` and `valkey.io/node-index`, `shard: "0"`) and people by names (`redis-shard0-1`).
+/// Each pod's shard and its index in the shard, from operators' labels (`valkey.io/shard-index` and
+/// `valkey.io/node-index`, `shard: "0"`) or from names (`redis-shard0-1`).
 struct ShardNumbers {
     /// By seat: the shard, in the order of their first pods, and the place in it.
     private(set) var places: [(shard: Int, node: Int)] = []
-    /// What tells it.
+    /// The evidence, in words.
     let words: String
 
     var shards: Int { (places.map(\.shard).max() ?? -1) + 1 }
@@ -35,7 +35,7 @@ struct ShardNumbers {
         places = seats.map { named[$0.set] }
     }
 
-    /// Each text by the order in which it came first.
+    /// Numbers the texts in order of first appearance.
     private static func numbers(of texts: [String]) -> [Int] {
         var known: [String: Int] = [:]
         return texts.map { text in
@@ -45,7 +45,7 @@ struct ShardNumbers {
         }
     }
 
-    /// `valkey.io/shard-index`, `shard`, `shardId`; how many there are is said by others.
+    /// Matches `valkey.io/shard-index`, `shard` and `shardId`, but not labels that count shards.
     private static func isOfShard(_ key: String) -> Bool {
         let name = key.split(separator: "/").last?.lowercased() ?? ""
         return name == "partition"
@@ -59,8 +59,7 @@ struct ShardNumbers {
             && ["node", "replica", "member", "instance", "index", "ordinal"].contains(where: name.contains)
     }
 
-    /// Of names that end in two numbers, `cache-0-1`, all alike before them; a shard has several servers, and a cluster
-    /// three shards.
+    /// Parses names with a common stem and two numbers, such as `cache-0-1`. Requires three shards of several servers.
     private static func numbers(in names: [String]) -> [(shard: Int, node: Int)]? {
         var places: [(stem: String, shard: Int, node: Int)] = []
         for name in names {
