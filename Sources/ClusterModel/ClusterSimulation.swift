@@ -5,8 +5,8 @@ package import SystemModel
 
 /// The world of one replication at a time, in simulated time.
 ///
-/// It conducts: it has the time, dispatches events, and passes on what happens from one room to the next. The rooms are
-/// the folders beside it. What a room remembers is a value here that the room alone writes; the others read it, or ask.
+/// It owns the clock, dispatches events and passes them between components, which are the folders beside this file.
+/// Each component's state is a value here that only that component writes; the others read or query it.
 ///
 /// One instance belongs to one worker and is used for many replications; its storage is reused, so that a replication
 /// in steady state allocates nothing. Everything a run depends on is in the model, the scenario and the seed.
@@ -17,7 +17,7 @@ package final class ClusterSimulation {
     let shape: ClusterShape
     let count: Int
     let rules: EngineRules
-    /// Parts of the slots that had an owner of their own at first; a resharding may cut others off them.
+    /// The number of initial slot ranges (parts), each with its own owner; resharding may split them further.
     let partCount: Int
     /// By part, the master that it was created with.
     let firstMasters: [Int]
@@ -36,15 +36,15 @@ package final class ClusterSimulation {
 
     // Process: the servers and their event loops
     let servers: Servers
-    /// What they say to each other, and the names in it.
+    /// The messages between servers, and the names they refer to.
     var bus: ClusterBus
     var queues = ProcessQueues()
     /// When each process's serverCron may have something to do.
     var alarms: Alarms
     let rhythm: Rhythm
     let costs: Costs
-    /// False looks at every tick by itself: slower, with the same outcome, as a test shows. So it is where not every
-    /// tick has a clusterCron.
+    /// If false, every tick is simulated individually: slower, with the same outcome, as a test shows. Also false if
+    /// not every tick runs clusterCron.
     package var makesUpForQuietTicks: Bool
 
     // Network, Storage, Faults, Pods
@@ -55,7 +55,7 @@ package final class ClusterSimulation {
 
     // Replication
     let links: UnsafeMutablePointer<ReplicaLink>
-    /// The last history that was given out: the first ones are those of the processes, from 1 on.
+    /// The last history ID assigned. The processes' initial histories are numbered from 1.
     var lastHistory: UInt32 = 0
 
     // Trace
@@ -95,7 +95,7 @@ package final class ClusterSimulation {
 
     deinit { links.deallocate() }
 
-    /// What each server knows of the cluster, what its process is about, and its dice.
+    /// Each server's view of the cluster, process state and random streams.
     var nodes: UnsafeMutablePointer<ClusterNode> { @inline(__always) get { servers.nodes } }
     var processes: UnsafeMutablePointer<RedisProcess> { @inline(__always) get { servers.processes } }
     var dice: UnsafeMutablePointer<ProcessDice> { @inline(__always) get { servers.dice } }
@@ -104,7 +104,7 @@ package final class ClusterSimulation {
 
     package var now: Int64 { events.now }
 
-    /// What Redis reads, in ms.
+    /// The wall-clock time that Redis sees, in ms.
     @inline(__always)
     func wall(_ time: Int64) -> Milliseconds { clock.milliseconds(at: time) }
 
@@ -122,7 +122,7 @@ package final class ClusterSimulation {
         return outcome
     }
 
-    /// A rolling restart may bring the horizon nearer, by no less than its settling.
+    /// A rolling restart may move the horizon earlier, but always leaves time for the cluster to settle.
     func runToHorizon() {
         let restarts = scenario?.timeline.contains { if case .restartServers = $0.action { true } else { false } }
         var time = max(events.now, faultTime)
@@ -184,7 +184,7 @@ package final class ClusterSimulation {
         }
     }
 
-    /// Events after which a process or a host may be reached that could not be reached before, or the other way round.
+    /// Handles events that may change whether a process or host is reachable.
     private func change(_ event: Event) {
         switch event {
         case .fault(let step): inflict(Int(step))

@@ -39,7 +39,7 @@ enum Event: BitwiseCopyable {
     case creation
     /// An operator's next command, by number.
     case order(Int32)
-    /// Somebody asks a process what it sees.
+    /// A process is queried for its view of the cluster.
     case asked(Int16)
     /// A master that exits told this replica to take over.
     case handOver(Int16, generation: UInt32)

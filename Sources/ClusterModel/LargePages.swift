@@ -2,15 +2,15 @@ import Glibc
 
 /// Memory in pages of 2 MB, for what is large and read at random.
 ///
-/// What a thousand nodes know of each other, and their connections, are 300 MB. In pages of 4 KB the processor has to
-/// look up where a page lies about as often as it reads one, and on a virtual machine that takes longer than to read.
+/// The node tables and connections of a thousand nodes take 300 MB. With 4 KB pages almost every read misses the TLB,
+/// and on a virtual machine the miss costs more than the read.
 enum LargePages {
     private static let size = 2 << 20
 
-    /// So much is worth a page of its own, of which up to three quarters are then taken in vain.
+    /// The smallest size that gets a large page; up to three quarters of it are then wasted.
     private static let worthwhile = size / 4
 
-    /// Room for values, in large pages if it is that much; from the start of a cache line on in any case.
+    /// Allocates values, in large pages if they are big enough; always aligned to a cache line.
     static func allocate<Value>(_ count: Int, of type: Value.Type) -> UnsafeMutablePointer<Value> {
         allocateIfWorthwhile(count * MemoryLayout<Value>.stride).bindMemory(to: type, capacity: count)
     }
@@ -23,7 +23,7 @@ enum LargePages {
     private static func allocateLarge(_ byteCount: Int) -> UnsafeMutableRawPointer {
         let bytes = (byteCount + size - 1) / size * size
         let base = UnsafeMutableRawPointer.allocate(byteCount: bytes, alignment: size)
-        // A wish: without large pages all works as before.
+        // Only a hint: everything works without large pages too.
         _ = madvise(base, bytes, MADV_HUGEPAGE)
         return base
     }

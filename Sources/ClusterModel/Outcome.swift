@@ -1,6 +1,6 @@
 package import Quantities
 
-/// What one replication says. Times are ns after the fault; -1 where it never happened.
+/// The result of one replication. Times are ns after the fault; -1 if it never happened.
 package struct Outcome: Sendable, Equatable {
     package var replication: Int
     package var milestones = [Int64](repeating: -1, count: Milestone.allCases.count)
@@ -10,7 +10,7 @@ package struct Outcome: Sendable, Equatable {
     package var recovered = false
     /// At the horizon some slot has no master that takes writes: its time without one has not ended.
     package var unservedAtHorizon = false
-    /// Time in which at least one slot had no master that takes writes, and the worst part's own; ns.
+    /// Time in which at least one slot had no master that takes writes, and the same for the worst slot range; ns.
     package var anySlotUnserved: Int64 = 0
     package var worstSlotUnserved: Int64 = 0
     /// Why it never recovered, if so.
@@ -19,7 +19,7 @@ package struct Outcome: Sendable, Equatable {
     package var confirmedWritesLost: Double = 0
     /// Nodes of this replication that were hit, by process index.
     package var victims: [Int] = []
-    /// What else is not there at the horizon, whether every slot takes writes or not.
+    /// What else is missing at the horizon, whether or not every slot takes writes.
     package var missing: Missing = []
 
     package init(replication: Int) { self.replication = replication }
@@ -36,13 +36,13 @@ package struct Outcome: Sendable, Equatable {
 
     package var promoted: Bool { self[.promotions] > 0 }
 
-    // Those that are asked for by name again and again.
+    // Shortcuts for frequently used figures.
     package var writesLost: Double { self[.writesLost] }
     package var elections: Int { Int(self[.elections]) }
     package var promotions: Int { Int(self[.promotions]) }
     package var falseFailovers: Int { Int(self[.falseFailovers]) }
 
-    /// What a cluster can do without until the next fault.
+    /// Deficiencies that matter only at the next fault.
     package struct Missing: OptionSet, Sendable, BitwiseCopyable {
         package let rawValue: UInt8
         package init(rawValue: UInt8) { self.rawValue = rawValue }
@@ -59,7 +59,7 @@ package struct Outcome: Sendable, Equatable {
         package static let successor = Missing(rawValue: 16)
     }
 
-    /// What stands in the way of recovery at the horizon, most fundamental first.
+    /// What prevents recovery at the horizon, most fundamental first.
     package enum Obstacle: String, Sendable, CaseIterable {
         case none
         case neverFormed = "the servers never become a cluster"
@@ -86,7 +86,7 @@ package struct Outcome: Sendable, Equatable {
     }
 }
 
-/// One line of a replication's story: who noticed what, when.
+/// One line of a replication's trace: which process observed what, and when.
 package struct StoryLine: Sendable, Equatable {
     /// Simulated ns after the fault.
     package var time: Int64
@@ -95,9 +95,9 @@ package struct StoryLine: Sendable, Equatable {
     package var text: String
     /// CLUSTER NODES lines that changed for this observer, before and after.
     package var changedLines: [(before: String, after: String)]
-    /// Of what a server sees, and others too: the same for all that say it. Nil for what it does itself.
+    /// A key shared by all servers that report the same observation. Nil for a server's own actions.
     package var news: String?
-    /// Of a large cluster: how many others say the same, and the last of them when, ns after the fault.
+    /// In a large cluster: how many others report the same, and when the last one did, ns after the fault.
     package var others = 0
     package var until: Int64 = 0
 

@@ -29,9 +29,9 @@ extension ClusterSimulation {
         pods?.retryPending(self)
     }
 
-    /// What a cluster lives through before the fault, beside a node timeout, ns. Nodes learn of pongs by gossip, in
-    /// whole seconds, and so come to ping the same peers together: on 7.0.15 the phases of pings were found in step
-    /// after about a minute, whatever they were at first. The fault itself strikes at a random phase.
+    /// The warm-up time before the fault, in addition to a node timeout, ns. Nodes learn of pongs by gossip, in whole
+    /// seconds, and so come to ping the same peers together: on 7.0.15 the phases of pings were found in step after
+    /// about a minute, whatever they were at first. The fault itself strikes at a random phase.
     package static let warmUp: Int64 = 60_000_000_000
 
     /// 2022-07-04, when the reference deployment was observed; any date will do.
@@ -47,7 +47,7 @@ extension ClusterSimulation {
         horizon = faultTime + (scenario?.horizon ?? 0)
     }
 
-    /// Every room forgets the last replication.
+    /// Resets every component for the next replication.
     private func reset() {
         events.removeAll()
         bus.reset()
@@ -84,8 +84,8 @@ extension ClusterSimulation {
     /// Whether the process has been running: a pod that no worker takes has never started, and no node has met it.
     private func isMember(_ p: Int) -> Bool { pods.map { $0.worker(of: p) >= 0 || $0.isDown(p) } ?? true }
 
-    /// The master that `p` follows in the cluster as it stands. A replica whose master has never started follows nobody
-    /// and owns nothing.
+    /// The master that `p` follows in the initial cluster. A replica whose master has never started has no master and
+    /// no slots.
     private func standingMaster(of p: Int) -> Int? { shape.master(of: p).flatMap { isMember($0) ? $0 : nil } }
 
     /// A table as it is after `redis-cli --cluster create`, or as the model says: masters in their epochs, replicas

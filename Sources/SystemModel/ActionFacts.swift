@@ -1,4 +1,4 @@
-/// What is true of an action, whoever asks. Everybody reads it here, so that a new action answers once.
+/// The properties of an action, kept in one place so that a new action defines them once.
 package struct ActionFacts: Sendable, Equatable {
     package enum Kind: Sendable {
         /// Servers fail, or lose what they need.
@@ -9,22 +9,22 @@ package struct ActionFacts: Sendable, Equatable {
         case storageFault
         /// Packets between servers are late or vanish.
         case networkFault
-        /// An order that servers obey: nobody fails by it.
+        /// A command sent to servers; no server fails.
         case order
         /// Pods or servers are stopped and come back, each in its turn.
         case maintenance
-        /// What changes how Kubernetes treats machines and pods from then on, and stops nobody.
+        /// Changes how Kubernetes treats machines and pods from then on, without stopping any server.
         case preparation
         /// The cluster is made.
         case creation
     }
 
-    /// What the servers that it hits go through, where more than the kind says it.
+    /// The effect on the targeted servers, if the kind alone does not determine it.
     package enum Impact: Sendable, Equatable {
         case other
-        /// A signal ends the process; it may come back where the others don't look for it.
+        /// A signal ends the process; it may come back at a new address.
         case ends(atNewAddress: Bool)
-        /// They run on, and nobody hears from them.
+        /// The servers keep running but are unreachable.
         case silent
         /// Pods are told to stop, and their preStop hooks run.
         case gracefulStop
@@ -33,14 +33,15 @@ package struct ActionFacts: Sendable, Equatable {
     }
 
     package var kind: Kind
-    /// What it is, as an outage is spoken of: `the deletion of a pod`.
+    /// The action's name in descriptions of an outage: `the deletion of a pod`.
     package var noun: String
-    /// Whom it hits: one target, or one for each side of a network fault; none where it is about no server. A step's
-    /// label means them.
+    /// One target, or one for each side of a network fault; empty if no server is targeted. A step's label refers to
+    /// these.
     package var targets: [Target] = []
-    /// Who else has a part in it and is not hit: whom servers shall follow or meet, who forgets them, who gets slots.
+    /// Servers involved but not hit: the master to follow, the node to meet, the nodes that forget, or the recipient of
+    /// slots.
     package var partner: Target?
-    /// For how long it lasts, or keeps its targets away, ns; nil where it has no such time, or no end.
+    /// How long the action lasts or keeps its targets down, ns; nil if it has no duration or never ends.
     package var duration: Int64?
     package var impact = Impact.other
 
@@ -116,7 +117,7 @@ extension Action {
     /// The machines that it names.
     package var machines: [String] { targets.flatMap(\.machines) }
 
-    /// Whom the servers' slots can be taken from by it; nil where it hits nobody by itself.
+    /// The servers that may lose their slots through it; nil if it hits no server directly.
     package var victims: Target? {
         switch kind {
         case .serverFault, .machineFault, .storageFault, .maintenance: targets.first
@@ -124,6 +125,6 @@ extension Action {
         }
     }
 
-    /// It means whom an earlier step hit.
+    /// Whether it refers to the targets of an earlier step.
     package var refersToSteps: Bool { (targets + [partner].compactMap(\.self)).contains(where: \.refersToSteps) }
 }

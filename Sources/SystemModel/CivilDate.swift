@@ -16,7 +16,7 @@ package struct CivilDate: Sendable, Equatable, Comparable, CustomStringConvertib
         self = date
     }
 
-    /// From the first of March of year 0, whose leap day is then a year's last (Howard Hinnant, chrono-compatible
+    /// Counts from 1 March of year 0, so that the leap day is the last day of a year (Howard Hinnant, chrono-compatible
     /// low-level date algorithms).
     private init(year: Int, month: Int, day: Int) {
         let shifted = month <= 2 ? year - 1 : year

@@ -1,4 +1,4 @@
-/// What stands between the kubelet's decision to stop a container and the end of its server.
+/// What happens between the kubelet's decision to stop a container and the server's exit.
 package struct ContainerStop: Sendable, Equatable {
     /// One thing that a preStop hook does.
     package enum HookStep: Sendable, Equatable {
@@ -9,16 +9,16 @@ package struct ContainerStop: Sendable, Equatable {
         case failoverOfItself(FailoverMode)
         /// Until the replica that was asked has taken over, or the server needs what is left of the grace period.
         case awaitTakeover
-        /// In ns; `afterFailover` lets only those sleep that have asked a replica.
+        /// In ns. With `afterFailover` the hook sleeps only if it has asked a replica to take over.
         case sleep(Int64, afterFailover: Bool)
     }
 
     /// The preStop hook. SIGTERM follows its end.
     package var hook: [HookStep]
-    /// False where SIGTERM ends with a shell: it is the container's first process, has no handler, and the kernel
+    /// False if SIGTERM only reaches a shell: it is the container's first process, has no handler, and the kernel
     /// spares the first process of a namespace the default action (signal.c, sig_task_ignored).
     package var signalReachesServer: Bool
-    /// False where something else keeps the container alive: of a server that ends by itself the kubelet hears nothing.
+    /// False if something else keeps the container alive, so the kubelet does not notice when the server exits.
     package var endsWithServer: Bool
 
     package init(hook: [HookStep] = [], signalReachesServer: Bool = true, endsWithServer: Bool = true) {

@@ -1,4 +1,4 @@
-/// A slip in a configuration that nobody gets round: the servers never are a cluster, or replicas never get any data.
+/// A fatal configuration error: the servers never form a cluster, or replicas never get any data.
 package enum Defect: String, Sendable, CaseIterable {
     case noStart = "its servers never start: what their container runs can't be executed"
     case daemon = "its servers go to the background (daemonize yes), and their containers end at once"
@@ -9,6 +9,6 @@ package enum Defect: String, Sendable, CaseIterable {
     case protectedMode = "protected-mode yes without a password: its servers refuse whoever is not in their own pod"
     case refusedReplicas = "replicas have no password for their masters (masterauth), which refuse them"
 
-    /// Whoever creates the cluster waits for it in vain.
+    /// Whether cluster creation can never complete.
     package var separatesServers: Bool { self != .refusedReplicas }
 }

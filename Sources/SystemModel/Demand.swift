@@ -1,8 +1,8 @@
 package import DiscreteEvent
 import Glibc
 
-/// What the applications want of the cluster, and what its sizing rests on besides: the content of `demand.yaml`.
-/// Rates and keys are the whole cluster's; bytes and seconds unless a name says otherwise.
+/// The applications' load on the cluster and the other inputs to sizing: the content of `demand.yaml`. Rates and keys
+/// are the whole cluster's; bytes and seconds unless a name says otherwise.
 package struct Demand: Sendable {
     package var keys = Amount(0)
     /// Bytes of a key's name.
@@ -19,7 +19,8 @@ package struct Demand: Sendable {
     package var connections = Amount(0)
     /// Requests that a client sends before it reads a reply.
     package var pipelining = 1.0
-    /// The busiest shard's keys over the average shard's, at least 1; and its load's, where that is not the same.
+    /// The busiest shard's keys relative to the average shard's, at least 1; and the same ratio for load, if it
+    /// differs.
     package var hottestShard = 1.0
     package var hottestLoad: Double?
     /// Share of the reads that replicas answer.
@@ -56,9 +57,9 @@ package struct Demand: Sendable {
 
     package enum Growth: Sendable, Equatable {
         case none
-        /// So many more each month.
+        /// A fixed increase per month.
         case linear(perMonth: Double)
-        /// So much more each month, as a share of what there is: 0.05 is 5 %.
+        /// A relative increase per month: 0.05 is 5 %.
         case compound(perMonth: Double)
     }
 
@@ -67,7 +68,7 @@ package struct Demand: Sendable {
         package enum Kind: String, Sendable, CaseIterable { case string, hash, list, set, zset }
 
         package var kind = Kind.string
-        /// Of the keys, 0 ... 1.
+        /// Share of the keys, 0 ... 1.
         package var share = 1.0
         /// Elements of a key: fields, members, items. 1 for strings.
         package var elements = 1.0
@@ -79,7 +80,7 @@ package struct Demand: Sendable {
         package init() {}
     }
 
-    /// What the servers need for a job, by default as published; seconds and bytes. The pages of redis.io are
+    /// The cost of server operations, by default as published; seconds and bytes. The pages of redis.io are
     /// https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/benchmarks/ and
     /// https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/.
     package struct Server: Sendable {
@@ -100,7 +101,7 @@ package struct Demand: Sendable {
         /// Bytes of a dataset that a child writes in a second, and that a starting server loads.
         package var snapshotRate = 60e6
         package var loadRate = 100e6
-        /// Bytes of a snapshot over those of the same without compression.
+        /// Ratio of compressed to uncompressed snapshot size.
         package var compression = 1.0
         /// The allocator of redis-server's own build, as in the official image; false for the system's jemalloc.
         package var bundledAllocator = true
@@ -116,7 +117,7 @@ package struct Demand: Sendable {
         package init() {}
     }
 
-    /// Machines and wires, bytes a second.
+    /// Bandwidths, in bytes per second.
     package struct Hardware: Sendable {
         package var workerBandwidth = 125e6
         package var storageBandwidth = 125e6
@@ -124,7 +125,7 @@ package struct Demand: Sendable {
         package init() {}
     }
 
-    /// What users are to see, at the server's socket.
+    /// Service objectives, measured at the server's socket.
     package struct Expectations: Sendable {
         /// The quantile of the answer time that is bounded, and its bound in seconds.
         package var quantile = 0.99
@@ -153,7 +154,7 @@ package struct Demand: Sendable {
         return other
     }
 
-    /// True where something is to become more.
+    /// True if any amount grows.
     package var grows: Bool {
         [keys, reads, writes, connections].contains { amount in
             switch amount.growth {
@@ -182,13 +183,13 @@ package struct ByteSizes: Sendable {
 
     package var mean: Double { mean { $0 } }
 
-    /// The mean of what `value` says of the sizes.
+    /// The mean of `value` over the sizes.
     package func mean(of value: (Double) -> Double) -> Double {
         let points = points
         return points.reduce(0) { $0 + value($1) } / Double(points.count)
     }
 
-    /// Sizes of equal probability that stand for the distribution.
+    /// Sizes of equal probability that represent the distribution.
     package var points: [Double] {
         if case .constant(let value) = distribution.form { return [value] }
         let count = 200

@@ -1,8 +1,8 @@
 package import RedisCluster
 
-/// Whose rules the servers follow: a version of the table in RedisCluster, whose order they have.
+/// The server version whose rules apply: an entry of the version table in RedisCluster, in that table's order.
 package struct Engine: Sendable, Hashable, RawRepresentable, CaseIterable {
-    /// In the table.
+    /// Index in the version table.
     private let number: Int
     private var entry: EngineVersion { EngineVersion.all[number] }
 
@@ -34,13 +34,13 @@ package struct Engine: Sendable, Hashable, RawRepresentable, CaseIterable {
     /// The release whose sources were read.
     package var release: String { entry.release }
     package var rules: EngineRules { entry.rules }
-    /// What a redis.conf that says nothing means.
+    /// The configuration that an empty redis.conf gives.
     package var defaults: RedisConf { entry.defaults }
     /// The allocator that is built with it, as INFO names it.
     package var allocator: String { entry.allocator }
 
-    /// The rules of a real server, as INFO names it: `redis` with redis_version, or `valkey` with valkey_version.
-    /// Nil where the version's rules are none of the modelled ones.
+    /// The rules of a real server, as INFO names it: `redis` with redis_version, or `valkey` with valkey_version. Nil
+    /// if the version is not modelled.
     package init?(product: String, version: String) {
         guard let version = ServerVersion(product: product, version: version), let known = Engine(version) else {
             return nil
@@ -48,13 +48,13 @@ package struct Engine: Sendable, Hashable, RawRepresentable, CaseIterable {
         self = known
     }
 
-    /// Nil where the version's rules are none of the modelled ones.
+    /// Nil if the version is not modelled.
     package init?(_ version: ServerVersion) {
         guard let known = Engine.allCases.first(where: { $0.version == version }) else { return nil }
         self = known
     }
 
-    /// The newest of a product, or of one major version of it; nil where none of that is modelled.
+    /// The newest of a product, or of one major version of it; nil if none is modelled.
     package static func newest(of product: ServerVersion.Product, major: Int? = nil) -> Engine? {
         allCases.filter { $0.version.product == product && major ?? $0.version.major == $0.version.major }
             .max { $0.version.isOlder(than: $1.version) }
@@ -77,7 +77,7 @@ package struct Engine: Sendable, Hashable, RawRepresentable, CaseIterable {
     }
 }
 
-/// Those that are spoken of elsewhere; others need no name.
+/// Named constants for the versions that other code refers to.
 extension Engine {
     package static let redis62 = nearest(to: ServerVersion(.redis, 6, 2))
     package static let redis70 = nearest(to: ServerVersion(.redis, 7, 0))

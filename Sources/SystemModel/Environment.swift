@@ -28,17 +28,17 @@ package struct Environment: Sendable {
             self.source = source
         }
 
-        /// Nobody measured it.
+        /// Whether the value is a guess rather than a measurement.
         package var isGuess: Bool { Provenance.isGuess(source) }
 
-        /// Whether a source says that nobody measured it: `guess`, with or without a reason.
+        /// Whether a source is `guess`, with or without a reason.
         package static func isGuess(_ source: String) -> Bool { source.hasPrefix("guess") }
 
-        /// What the source of a setting is that the file leaves open.
+        /// The source of a setting that the file omits.
         package static let unstated = "default"
     }
 
-    /// A duration in place of one that the file leaves open, with its source.
+    /// Replaces a duration that the file omits, and records its source.
     ///
     /// - Parameters:
     ///   - path: in environment.yaml.
@@ -52,7 +52,7 @@ package struct Environment: Sendable {
         restate(path, value.description, source, insteadOf: open)
     }
 
-    /// Another value, with its source, for a setting that the file leaves open.
+    /// Records a new value and source for a setting that the file omits.
     ///
     /// - Parameter open: the source that such a setting has.
     package mutating func restate(
@@ -64,7 +64,7 @@ package struct Environment: Sendable {
         }
     }
 
-    /// Pods are removed as kubelets since 1.27 do it, where the file doesn't say how.
+    /// Uses the pod removal time of kubelets since 1.27, unless the file sets one.
     ///
     /// - Parameter open: the source that such a setting has.
     package mutating func setPromptRemoval(insteadOf open: String) {
@@ -74,7 +74,7 @@ package struct Environment: Sendable {
         restate(path, kubernetes.removal.description, "guess: kubelets since 1.27 do it at once", insteadOf: open)
     }
 
-    /// Whether acknowledgements are delayed where the file doesn't say: they are where bus messages fit one segment.
+    /// Sets the default for delayed acknowledgements, which occur when bus messages fit in one segment.
     package mutating func setDelayedAcknowledgements(byDefault isDelayed: Bool) {
         let path = "network.delayedAcknowledgements"
         guard provenance.contains(where: { $0.path == path && $0.source == Provenance.unstated }) else { return }
@@ -82,7 +82,7 @@ package struct Environment: Sendable {
         restate(path, "\(isDelayed)", Provenance.unstated)
     }
 
-    /// What the kernel does where the file doesn't say.
+    /// Takes the number of linear SYN timeouts from the kernel release, unless the file sets it.
     ///
     /// - Parameter kernel: its release, such as `5.4.0-42-generic`.
     package mutating func setLinearSynTimeouts(of kernel: String) {
@@ -95,23 +95,23 @@ package struct Environment: Sendable {
         restate(path, "\(network.linearSynTimeouts)", "Linux \(kernel) of the nodes")
     }
 
-    /// What makes a healthy server late for a while, and how often in a month of 30 days. Only questions about months
-    /// ask for these; a scenario says itself what goes wrong.
+    /// Transient delays of a healthy server, and their frequency per 30-day month. Only long-term analyses use these; a
+    /// scenario defines its own faults.
     package struct Disturbances: Sendable {
         /// fork() for a snapshot or a rewrite: 9 to 23 ms for each GB of data (redis.io, latency page).
         package var forkPause = Distribution.lognormal(p50: 20e6, p99: 200e6)
-        /// Of one server: one snapshot an hour, as `save 3600 1` asks for.
+        /// Per server: one snapshot an hour, as `save 3600 1` asks for.
         package var forkPausesPerMonth = 720.0
         /// Page faults after a fork; with transparent huge pages beyond 2 s were reported (valkey-operator#434).
         package var copyOnWritePause = Distribution.lognormal(p50: 50e6, p99: 2e9)
-        /// Of one server.
+        /// Per server.
         package var copyOnWritePausesPerMonth = 720.0
-        /// The storage of all servers together answers nobody.
+        /// The storage shared by all servers stops responding.
         package var storageStall = Distribution.lognormal(p50: 1e9, p99: 30e9)
         package var storageStallsPerMonth = 4.0
         /// One machine's packets vanish.
         package var networkLoss = Distribution.lognormal(p50: 500e6, p99: 20e9)
-        /// Of one machine.
+        /// Per machine.
         package var networkLossesPerMonth = 2.0
 
         package init() {}
@@ -127,7 +127,7 @@ package struct Environment: Sendable {
         /// bus message fits one segment, as over loopback, absent at MTU 1500 because a message of 2256 bytes is
         /// acknowledged at once. The reader of a model makes it false by default where the servers are in pods.
         package var delayedAcknowledgements = true
-        /// So many retries of a connect come at the interval of the first, a second, before intervals double
+        /// The number of connect retries at the initial interval of one second before intervals double
         /// (`net.ipv4.tcp_syn_linear_timeouts`): 4 since Linux 6.5, none before.
         package var linearSynTimeouts = 4
         /// How long a vanished pod's address, or a host that is cut off, stays silent before connects fail with
@@ -135,7 +135,7 @@ package struct Environment: Sendable {
         package var staleNeighbour = Distribution.uniform(8e9, 50e9)
         /// How long a connect takes to fail with EHOSTUNREACH once neighbour resolution is tried.
         package var unreachableAfter = Distribution.constant(3e9)
-        /// What a connect to a dead worker meets.
+        /// Determines the result of a connect to a dead worker.
         package var backend = PodNetwork.vxlan
 
         package init() {}
@@ -148,27 +148,27 @@ package struct Environment: Sendable {
         package var wakeUp = Distribution.lognormal(p50: 220_000, p99: 2.6e6)
         /// CPU time of one serverCron.
         package var tickCost = Distribution.lognormal(p50: 178_000, p99: 480_000)
-        /// CPU time to read and process one bus packet, or to take note of a refused connect.
+        /// CPU time to read and process one bus packet, or to handle a refused connect.
         package var packetCost = Distribution.lognormal(p50: 45_000, p99: 175_000)
         /// CPU time to begin one outbound connection: a tick spends it on each peer without a link.
         package var connectCost = Distribution.lognormal(p50: 105_000, p99: 400_000)
         /// From exec to the first tick, with an empty dataset.
         package var startUp = Distribution.lognormal(p50: 15e6, p99: 60e6)
-        /// What the dataset adds to that: it is read from the AOF or the snapshot, and nobody is answered meanwhile.
+        /// Additional time to load the dataset from the AOF or snapshot; no requests are served meanwhile.
         package var loading = Distribution.constant(0)
         /// What the dataset adds to a full resynchronisation: it is written, sent, and then loaded by the replica,
         /// which takes it as long as `loading`.
         package var fullCopy = Distribution.constant(0)
-        /// How long a replica that gets a full copy needs to free what it had; nobody hears from it meanwhile, but for
-        /// what `replica-lazy-flush` and its version change.
+        /// Time for a replica to free its old data in a full resynchronisation. It is silent meanwhile, depending on
+        /// `replica-lazy-flush` and its version.
         package var emptying = Distribution.constant(0)
-        /// How much of a worker's processors its other pods want, 0 ... 1. Whoever reads the model has slowed the
-        /// rest accordingly.
+        /// Share of a worker's CPU that other pods want, 0 ... 1. The model reader has already scaled the other
+        /// durations by it.
         package var busyNeighbours = 0.0
 
         package init() {}
 
-        /// The dataset is empty, or as good as that.
+        /// The dataset is empty or negligible.
         package var loadsNothing: Bool { loading.mean == 0 }
 
         /// The median time from exec to an answer, ns.
@@ -206,9 +206,9 @@ package struct Environment: Sendable {
         package var lease = Distribution.uniform(90e9, 93e9)
         /// How long open() hangs in 4.1 until a vanished client's read delegation is revoked.
         package var recall = Distribution.uniform(104e9, 106e9)
-        /// From a 3 client's return to the end of its old locks, which its statd brings about.
+        /// From an NFSv3 client's return until its statd has had its old locks released.
         package var notification = Distribution.uniform(12e9, 14e9)
-        /// From a start on a rebooted host to the lock: its old state has to go first, in 3 and in 4.1.
+        /// From a start on a rebooted host to the lock: its old state has to go first, in NFSv3 and 4.1.
         package var reclaim = Distribution.uniform(11e9, 15e9)
 
         package enum Export: String, Sendable, CaseIterable { case sync, async }
@@ -220,33 +220,33 @@ package struct Environment: Sendable {
     package struct KubernetesTimings: Sendable {
         package var schedule = Distribution.lognormal(p50: 10e6, p99: 100e6)
         package var bindToKubelet = Distribution.uniform(10e6, 100e6)
-        /// Start of a pod whose image is cached: mount, sandbox, pull check, container. This and what follows on starts
-        /// and ends is of containerd; `StartDefaults` knows others.
+        /// Start of a pod whose image is cached: mount, sandbox, pull check, container. This and the following start
+        /// and stop times are containerd's; `StartDefaults` has others.
         package var podStart = Distribution.lognormal(p50: 0.6e9, p99: 1.6e9)
         /// Probability that a start meets the kubelet's sync retry, and what it adds.
         package var startRetryProbability = 0.0
         package var startRetry = Distribution.constant(10e9)
-        /// From the containers' exit to the pod object's removal, where the kubelet is older than 1.27.
+        /// From the containers' exit to the pod object's removal, for kubelets older than 1.27.
         package var removal = Distribution.uniform(1e9, 12e9)
-        /// The same since: unmounting, and then the object goes at once (kubernetes/kubernetes#115331).
+        /// The same since 1.27: unmounting, and then the object goes at once (kubernetes/kubernetes#115331).
         package static let promptRemoval = Distribution.uniform(0.3e9, 1.5e9)
         /// From the pod's exit to the loss of its address (sandbox stopped).
         package var sandboxStop = Distribution.lognormal(p50: 200e6, p99: 1e9)
         /// From a pod's removal to its successor's creation by the StatefulSet controller.
         package var controller = Distribution.lognormal(p50: 50e6, p99: 500e6)
-        /// From a container's exit to its start in the same sandbox, the back-off not counted: the kubelet looks each
-        /// second what still runs.
+        /// From a container's exit to its start in the same sandbox, the back-off not counted: the kubelet relists
+        /// containers once a second.
         package var containerRestart = Distribution.uniform(0.2e9, 1.2e9)
-        /// What asking the registry adds to a restart under `imagePullPolicy: Always`, where the image is there:
-        /// kubelets' events tell of 0.2 to 1 s at public ones.
+        /// Time that the registry check adds to a restart under `imagePullPolicy: Always` with a cached image: kubelet
+        /// events show 0.2 to 1 s for public registries.
         package var registryCheck = Distribution.lognormal(p50: 0.4e9, p99: 1.5e9)
-        /// What the first pod on a node without the image waits for it.
+        /// Image pull time for the first pod on a node that lacks the image.
         package var imagePull = Distribution.uniform(10e9, 25e9)
-        /// What a pod that comes to another worker waits for a disk that has to be detached from the one before.
+        /// How long a pod that moves to another worker waits for its disk to be detached from the old one.
         package var diskMove = Distribution.lognormal(p50: 15e9, p99: 60e9)
         package var leaseRenew = Distribution.constant(10e9)
         package var nodeMonitorPeriod = Distribution.constant(5e9)
-        /// Nil is the release's own: 40 s before 1.32, 50 s since.
+        /// Nil means the release's default: 40 s before 1.32, 50 s since.
         package var nodeMonitorGrace: Distribution?
         package var toleration = Distribution.constant(300e9)
         package var endpoints = Distribution.uniform(10e6, 500e6)

@@ -1,8 +1,8 @@
 package import Kubernetes
 
-/// Machines that fail together because they share a place: a zone, a rack.
+/// Machines that fail together because they share a location: a zone, a rack.
 package struct FaultDomain: Sendable, Equatable {
-    /// The label of the nodes that names the place, such as `topology.kubernetes.io/zone`.
+    /// The label of the nodes that names the domain, such as `topology.kubernetes.io/zone`.
     package let key: String
     /// The label's value.
     package let name: String
@@ -15,22 +15,22 @@ package struct FaultDomain: Sendable, Equatable {
         self.machines = machines
     }
 
-    /// What people call such a place: the last part of the label.
+    /// The kind of domain: the last part of the label.
     package var kind: String { key.split(separator: "/").last.map(String.init) ?? key }
 
     package var spoken: String { "\(kind) \(name)" }
 }
 
 extension KubernetesNode {
-    /// The labels that say in which zone nodes are; the second is of releases before 1.17.
+    /// The zone labels of nodes; the second is from releases before 1.17.
     package static let zoneKeys = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"]
 }
 
 extension KubernetesDeployment {
-    /// The places that can be lost with several workers in them, zones first: of each topology that parts the workers.
+    /// The fault domains with several workers, zones first, for each topology that divides the workers.
     ///
-    /// A topology with one place says nothing, and one with a worker in each what the workers say; clouds write the
-    /// same zones under several labels.
+    /// A topology with one domain, or with one worker per domain, adds nothing. Clouds report the same zones under
+    /// several labels.
     package var faultDomains: [FaultDomain] {
         let held = Set((placement ?? []).compactMap(\.self)).union(usableWorkers)
         let workers = objects.nodes.filter { held.contains($0.name) }
@@ -52,7 +52,7 @@ extension KubernetesDeployment {
         return topologies.flatMap { $0.sorted { $0.name < $1.name } }
     }
 
-    /// Zones, whatever else Kubernetes calls a topology, racks, and what the pods are kept apart by.
+    /// Zones, other Kubernetes topology labels, racks, and the keys used to spread the pods.
     private func topologyKeys(of workers: [KubernetesNode]) -> [String] {
         let asked = roster.sets.flatMap { set in
             let apart = set.template.spec.affinity.podAnti

@@ -1,6 +1,6 @@
 package import Quantities
 
-/// How two numbers may stand to each other.
+/// A comparison operator.
 package enum Comparison: String, Sendable, CaseIterable {
     case below = "<"
     case atMost = "<="
@@ -17,7 +17,7 @@ package enum Comparison: String, Sendable, CaseIterable {
     }
 }
 
-/// A number that somebody wrote, in the unit of what it limits: ns, a share in 0 ... 1, or an amount.
+/// A user-supplied number, in the unit of what it limits: ns, a share in 0 ... 1, or an amount.
 package struct Limit: Sendable, Equatable {
     package let value: Double
     /// As it was written: `12s`, `99%`, `2`.
@@ -52,7 +52,7 @@ package struct ReplicationEvent: Sendable, Equatable, CustomStringConvertible {
         }
     }
 
-    /// Whether the quantity's value (1 is yes) makes the event.
+    /// Whether the quantity's value (1 is yes) satisfies the condition.
     package func holds(for value: Double) -> Bool {
         switch condition {
         case .holds(let wanted): (value > 0) == wanted
@@ -61,7 +61,7 @@ package struct ReplicationEvent: Sendable, Equatable, CustomStringConvertible {
     }
 }
 
-/// A number made of many replications.
+/// A number computed from many replications.
 package enum Statistic: Sendable, Equatable, CustomStringConvertible {
     /// The share of replications with the event.
     case probability(ReplicationEvent)
@@ -76,12 +76,12 @@ package enum Statistic: Sendable, Equatable, CustomStringConvertible {
         }
     }
 
-    /// What the statistic itself is: of an event, a share.
+    /// The kind of the statistic's value; a probability for an event.
     package var kind: Quantity.Kind {
         if case .probability = self { .event } else { quantity.kind }
     }
 
-    /// As an expression reads it.
+    /// The statistic in expression syntax.
     package var description: String {
         switch self {
         case .probability(let event):
@@ -103,7 +103,7 @@ package enum Statistic: Sendable, Equatable, CustomStringConvertible {
     }
 }
 
-/// What somebody holds a forecast to: `milestones.healed p99 < 12s`.
+/// A condition that a forecast must meet: `milestones.healed p99 < 12s`.
 package struct ForecastExpectation: Sendable, Equatable, CustomStringConvertible {
     package let statistic: Statistic
     package let comparison: Comparison
@@ -118,7 +118,7 @@ package struct ForecastExpectation: Sendable, Equatable, CustomStringConvertible
     package var description: String { "\(statistic) \(comparison.rawValue) \(limit.text)" }
 }
 
-/// How well a statistic is to be known: `outage.anySlot p99 within 5%`.
+/// The required precision of a statistic: `outage.anySlot p99 within 5%`.
 package struct PrecisionGoal: Sendable, Equatable, CustomStringConvertible {
     package let statistic: Statistic
     /// Largest half-width of the 95 % interval, in the statistic's unit, or in shares of its value.

@@ -15,24 +15,25 @@ package struct KubernetesDeployment: Sendable {
     package var files: [ServerFiles]
     /// Under which address they are known, by set of the roster.
     package var announced: [AnnouncedAddress]
-    /// The port at which they are known, by set of the roster; nil where one holds for all.
+    /// The port at which they are known, by set of the roster; nil if all use the same port.
     package var ports: [Int]?
     /// Before a server starts, its script writes the others' new addresses into nodes.conf.
     package var refreshesPeers = false
     package var login = ServerLogin()
-    /// Nil where neither the nodes nor the environment say it.
+    /// Nil if neither the nodes nor the environment state it.
     package var release: KubernetesRelease?
     /// True where the data volume of the pods is an NFS mount.
     package var dataOnNFS: Bool
     /// The node that is also the NFS server of the volumes, where one of the nodes is.
     package var nfsServerNode: String?
-    /// The node of each pod by number when a replication begins; nil lets the scheduler place them, anew each time.
+    /// The node of each pod by number when a replication begins; nil lets the scheduler place them, again in each
+    /// replication.
     package var placement: [String?]?
-    /// Pods, by number, that are there and don't run: the cluster has long been without them. What keeps those with a
-    /// node from running stays.
+    /// Pods, by number, that exist but have long been down. For those that have a node, the cause of the failure
+    /// persists.
     package var down: [Int] = []
 
-    /// The objects name the roster's sets as the roster has them.
+    /// Updates the objects so that their sets match the roster's.
     package init(
         version: KubernetesVersion, objects: ClusterObjects, roster: PodRoster, containers: [Container],
         stops: [ContainerStop], files: [ServerFiles]? = nil, announced: [AnnouncedAddress]? = nil, ports: [Int]? = nil,
@@ -58,20 +59,20 @@ package struct KubernetesDeployment: Sendable {
 
     package func container(of pod: Int) -> Container { containers[roster.seats[pod].set] }
 
-    /// Nil where one port holds for all.
+    /// Nil if all pods use the same port.
     package func port(of pod: Int) -> Int? { ports?[roster.seats[pod].set] }
 
     package func stop(of pod: Int) -> ContainerStop { stops[roster.seats[pod].set] }
 
-    /// Where the scheduler can put the pods, were they created anew.
+    /// Where the scheduler can put the pods if they are recreated.
     package var placementStudy: PlacementStudy {
         PlacementStudy(objects: objects, roster: roster, version: version)
     }
 
-    /// Whether the pods of a set have disks that one worker has at a time.
+    /// Whether a set's pods have disks that attach to one worker at a time.
     package func hasDisks(_ set: StatefulSet) -> Bool { Attachment.isExclusive(toPodsOf: set, in: objects) }
 
-    /// Workers that a pod could run on if it were alone. Its claims are another question.
+    /// Workers that a pod could run on if it were alone. Volume claims are ignored.
     package var usableWorkers: [String] {
         var alone = objects
         alone.pods.removeAll(where: roster.owns)

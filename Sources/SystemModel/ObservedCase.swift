@@ -1,6 +1,6 @@
 package import Quantities
 
-/// What was seen of a real case like a scenario's: an incident's numbers, and where they were written down.
+/// Observations of a real incident that matches a scenario, and their source.
 package struct ObservedCase: Sendable, Equatable {
     /// An address or a name, for people.
     package var source: String
@@ -23,15 +23,14 @@ package struct ObservedFact: Sendable, Equatable, CustomStringConvertible {
     }
 
     package enum Value: Sendable, Equatable {
-        /// The median of so many trials, one being the value itself, and the range in which the incident's own
-        /// uncertainty leaves it; ns or an amount.
+        /// The median of `trials` trials (for one trial, the value itself) and its uncertainty range; ns or an amount.
         case measured(Quantity, seen: Double, low: Double, high: Double, trials: Int)
-        /// The event came about in so many of so many trials.
+        /// The event occurred in `times` of `trials` trials.
         case counted(ReplicationEvent, times: Int, trials: Int)
     }
 
     package let finding: Value
-    /// Why the range is what it is, or what the incident's words were.
+    /// The reason for the range, or a quotation from the incident report.
     package let note: String
 
     package init(_ finding: Value, note: String) {

@@ -1,4 +1,4 @@
-/// Other roles and other pairs on the machines as they are: what CLUSTER REPLICATE and CLUSTER FAILOVER can do.
+/// New roles and master-replica pairs without moving any server: what CLUSTER REPLICATE and CLUSTER FAILOVER can do.
 package struct Rearrangement: Sendable, Equatable {
     /// A replica and the master that it shall follow from now on.
     package struct Move: Sendable, Equatable {
@@ -10,12 +10,12 @@ package struct Rearrangement: Sendable, Equatable {
     package let result: Situation
 
     /// Gives replicas other masters, so that as few shards as possible are on one machine only, or in one of the
-    /// domains; nil where nothing is gained. Replicas change places in pairs until none is gained any more, which for
-    /// one replica each finds the best there is of one topology.
+    /// domains; nil if nothing improves. Replicas are swapped in pairs until no swap helps, which is optimal for one
+    /// replica per master and one topology.
     package init?(separating situation: Situation, domains: [FaultDomain] = []) {
         var shards = situation.shards
         let seats = shards.indices.flatMap { shard in shards[shard].indices.dropFirst().map { (shard, $0) } }
-        // Of each server its machine, and its place in each topology.
+        // Each server's machine and its domain in each topology.
         let places = situation.places(in: domains)
         func together(_ shard: [Int]) -> Int {
             places.count { place in shard.allSatisfy { place[$0] == place[shard[0]] } }
@@ -54,7 +54,7 @@ package struct Rearrangement: Sendable, Equatable {
 }
 
 extension Situation {
-    /// By topology, the machines first: where each server is. One without a place is nowhere with anybody.
+    /// Each server's location by topology, machines first. A server without a domain shares it with no other.
     fileprivate func places(in domains: [FaultDomain]) -> [[String]] {
         let alone = machines.indices.map { "#\($0)" }
         var places = [machines.map { $0 ?? "" }]
@@ -77,7 +77,7 @@ package struct Promotions: Sendable, Equatable {
     package let replicas: [Int]
     package let result: Situation
 
-    /// Every choice of masters is looked at where there are at most `limit`; nil where nothing is gained.
+    /// Tries every choice of masters if there are at most `limit`; nil if nothing improves.
     package init?(
         spreading situation: Situation, machines: [String], domains: [FaultDomain] = [], limit: Int = 4096
     ) {
@@ -89,7 +89,7 @@ package struct Promotions: Sendable, Equatable {
         for shard in situation.shards where choices <= limit { choices *= shard.count }
         guard choices <= limit else { return nil }
         let before = fatal(situation)
-        // Of as good choices the one that moves no danger to another place, and then the shortest.
+        // Among equally good choices, prefer one that makes no new location fatal, then the one with fewest promotions.
         var best = (rank: [before.count, 0, 0], promoted: [Int](), situation: situation)
         func visit(_ shard: Int, _ promoted: [Int], _ reached: Situation) {
             guard shard < situation.shards.count else {

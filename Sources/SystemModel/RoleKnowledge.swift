@@ -1,19 +1,19 @@
-/// How it is known who is master, and who follows whom. Kubernetes does not know it: its objects say the same before
+/// How the roles and master-replica pairs are known. Kubernetes does not track them: its objects say the same before
 /// and after a failover.
 package struct RoleKnowledge: Sendable, Equatable {
     package enum Source: String, Sendable, CaseIterable {
-        /// CLUSTER NODES says so, or what an operator writes on the pods.
+        /// From CLUSTER NODES, or from what an operator writes on the pods.
         case observed
         /// The user says so.
         case stated
-        /// They are those that the cluster had when it was made.
+        /// Assumed to be the roles at cluster creation.
         case assumed
     }
 
     package var source: Source
-    /// Sets, labels or names say which servers are one shard, though not which of them leads it today.
+    /// Sets, labels or names say which servers are one shard, though not which is currently its master.
     package var knowsShards: Bool
-    /// Something says how many replicas each master has: six pods may as well be six masters.
+    /// The number of replicas per master is known; otherwise six pods could also be six masters.
     package var knowsReplicas: Bool
 
     package init(_ source: Source, knowsShards: Bool = false, knowsReplicas: Bool = true) {
@@ -23,21 +23,21 @@ package struct RoleKnowledge: Sendable, Equatable {
     }
 }
 
-/// What the loss of a machine comes to, whoever is master: for those who have not said it.
+/// The possible effects of losing a machine when the roles are unknown.
 package struct RoleDoubt: Sendable, Equatable {
-    /// Machines that can hold so many of the masters that nobody is promoted once they are lost.
+    /// Machines that may hold so many masters that no replica can be promoted after their loss.
     package private(set) var maybeMajority: [String] = []
     /// Machines that can hold a master and all its replicas.
     package private(set) var maybeShard: [String] = []
-    /// Nobody says that masters have replicas: where they have none, any machine's loss is fatal.
+    /// It is unknown whether masters have replicas; if they have none, the loss of any machine is fatal.
     package let mayLackReplicas: Bool
     /// Masters that a machine may hold without being fatal.
     package let mostMasters: Int
     package let masters: Int
-    /// There are so few machines that one of them holds more than that, whoever is master.
+    /// There are so few machines that one of them holds more than that, whatever the roles are.
     package let isOneFatal: Bool
 
-    /// Nil where the roles are known, or where nothing is known of the places either.
+    /// Nil if the roles are known, or if the placement is unknown too.
     package init?(_ model: SystemModel) {
         guard model.roles.source == .assumed, case .kubernetes(let deployment) = model.deployment,
             let situation = deployment.situation(model.shape)
@@ -52,7 +52,7 @@ package struct RoleDoubt: Sendable, Equatable {
         for machine in machines.sorted() {
             let own = situation.machines.indices.filter { situation.machines[$0] == machine }
             let shards = situation.shards.count { !Set($0).isDisjoint(with: own) }
-            // Where nobody says who belongs together, any servers may.
+            // If the shards are unknown, any servers may form one.
             let (leading, isWhole) =
                 model.roles.knowsShards
                 ? (shards, situation.shards.contains { $0.count > 1 && Set($0).isSubset(of: own) })

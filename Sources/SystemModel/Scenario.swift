@@ -10,9 +10,9 @@ package struct Scenario: Sendable {
     package var timeline: [Step]
     /// Observation ends here, counted from the first step.
     package var horizon: Int64
-    /// What the file holds a forecast of this scenario to.
+    /// The expectations that the file sets for a forecast of this scenario.
     package var expectations: [ForecastExpectation] = []
-    /// What was seen of a real case like it, where the file says.
+    /// Observations of a matching real incident, if the file has any.
     package var observed: ObservedCase?
 
     package init(
@@ -37,8 +37,8 @@ package struct Scenario: Sendable {
 }
 
 extension SystemModel {
-    /// How long a rehearsal is watched where nobody says, ns: Kubernetes needs minutes; the protocol up to two node
-    /// timeouts to condemn a master, and four for each election that is lost or repeated.
+    /// The default horizon, ns. Kubernetes needs minutes; the protocol needs up to two node timeouts to mark a master
+    /// as FAIL, and four for each election that is lost or repeated.
     package var usualHorizon: Int64 {
         let isKubernetes = if case .kubernetes = deployment { true } else { false }
         return max(isKubernetes ? 600_000_000_000 : 60_000_000_000, 12 * conf.nodeTimeout * 1_000_000)
@@ -51,13 +51,13 @@ package enum Action: Sendable, Equatable {
     case deletePod(Target, graceSeconds: Int64?)
     /// SIGKILL; the process comes back after `restartAfter` ns, where given. In Kubernetes the kubelet restarts it.
     case kill(Target, restartAfter: Int64?, newAddress: Bool)
-    /// The kernel's SIGKILL for want of memory, at once or when the memory is asked for, for `duration` ns.
+    /// An OOM kill, at once or when the memory is needed; the shortage lasts `duration` ns.
     case outOfMemory(Target, MemoryShortage, duration: Int64?, restartAfter: Int64?)
     /// SIGTERM, likewise.
     case terminate(Target, restartAfter: Int64?, newAddress: Bool)
     /// SIGSTOP, and SIGCONT after `duration` ns; nil is for good.
     case freeze(Target, duration: Int64?)
-    /// The volume under a server's files has no room left, for `duration` ns; nil is for good.
+    /// The volume under a server's files is full, for `duration` ns; nil is for good.
     case fillDisk(Target, duration: Int64?)
     /// Power loss of a host or worker; nil never comes back.
     case crashNode(Target, duration: Int64?)
@@ -73,21 +73,21 @@ package enum Action: Sendable, Equatable {
     case failover(Target, FailoverMode)
     /// CLUSTER REPLICATE, sent to servers that shall follow a master.
     case replicate(Target, of: Target)
-    /// CLUSTER FORGET of servers, sent to others.
+    /// CLUSTER FORGET for the target servers, sent to the servers in `by`.
     case forget(Target, by: Target)
     /// CLUSTER RESET.
     case reset(Target, isHard: Bool)
     /// CLUSTER MEET, sent to servers that shall join a member of the cluster.
     case meet(Target, with: Target)
-    /// `redis-cli --cluster reshard`: once their keys have moved, which takes `duration` ns, so many slots are another
-    /// master's; nil is all that these have.
+    /// `redis-cli --cluster reshard`: once their keys have moved, which takes `duration` ns, `count` slots belong to
+    /// another master; nil moves all slots of the sources.
     case moveSlots(from: Target, to: Target, count: Int?, duration: Int64)
     /// The pod's or process's files are gone when it next starts (kills it too).
     case loseVolume(Target, restartAfter: Int64?)
     /// `kubectl rollout restart` of all StatefulSets, at once or each after `kubectl rollout status` of the one before.
     case rollingRestart(inTurn: Bool = false)
-    /// Bare processes get SIGTERM and come back `downtime` ns after their exit, replicas first, so many at once and
-    /// never two of a shard; a master hands over to a replica before, where that is asked.
+    /// Bare processes get SIGTERM and come back `downtime` ns after their exit, replicas first, `atOnce` at a time and
+    /// never two of a shard. With `handsOver` a master first fails over to a replica.
     case restartServers(atOnce: Int, downtime: Int64, handsOver: Bool)
     /// `kubectl drain`: the workers are cordoned, and their pods evicted as far as disruption budgets allow.
     case drain(Target)
@@ -97,7 +97,7 @@ package enum Action: Sendable, Equatable {
     case outOfService(Target)
     /// From now on a pod that is told to stop hands its master's role to a replica first, as a preStop hook would.
     case handOverBeforeStop
-    /// `redis-cli --cluster create`: a scenario that begins with it begins with servers that know nobody.
+    /// `redis-cli --cluster create`: a scenario that begins with it starts with servers that have no peers.
     case create
 }
 
@@ -114,7 +114,7 @@ package enum NFSFault: Sendable, Equatable {
 
 /// When a server needs more memory than it may have.
 package enum MemoryShortage: String, Sendable, CaseIterable {
-    /// Once: a moment's need, such as that of clients that don't read.
+    /// Once: a brief spike, such as from clients that don't read their replies.
     case now
     /// Now, and whenever it has loaded its data.
     case loaded
@@ -124,7 +124,7 @@ package enum MemoryShortage: String, Sendable, CaseIterable {
 
 package enum FailoverMode: String, Sendable, CaseIterable { case plain, force, takeover }
 
-/// Whom a step hits.
+/// The servers that a step targets.
 package indirect enum Target: Sendable, Equatable {
     /// A process by creation index, or a pod by number.
     case process(Int)
@@ -140,7 +140,7 @@ package indirect enum Target: Sendable, Equatable {
     case replicasOf(Target)
     /// The same processes as step `index` (0-based) of the timeline hit.
     case sameAs(step: Int)
-    /// Whoever serves now the slots that those had whom step `index` hit.
+    /// The current masters of the slots that the targets of step `index` owned.
     case successorOf(step: Int)
     /// A worker or host by name; as a process target, everything on it.
     case node(String)

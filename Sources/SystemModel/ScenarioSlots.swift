@@ -1,7 +1,7 @@
 /// How a resharding takes slots from several masters (clusterManagerComputeReshardTable of redis-cli 7.0).
 package enum SlotShares {
-    /// In proportion to what each has, the largest first, whose share is rounded up: redis-cli may move a few less than
-    /// it was asked for.
+    /// In proportion to each master's slot count, largest first, with the first share rounded up: redis-cli may move
+    /// slightly fewer slots than requested.
     ///
     /// - Parameters:
     ///   - wanted: nil is all; so is more than there is.

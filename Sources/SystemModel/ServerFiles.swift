@@ -1,4 +1,4 @@
-/// What a server that starts again finds of its files.
+/// Which of a server's files survive a restart.
 package struct ServerFiles: Sendable, Equatable {
     /// How long a file lasts, the shortest first.
     package enum Survival: Int, Sendable, Comparable {
@@ -16,7 +16,7 @@ package struct ServerFiles: Sendable, Equatable {
         package static func < (one: Survival, other: Survival) -> Bool { one.rawValue < other.rawValue }
     }
 
-    /// nodes.conf, which says who the server is.
+    /// nodes.conf, which holds the server's identity.
     package var identity: Survival
     /// The AOF and snapshots.
     package var dataset: Survival

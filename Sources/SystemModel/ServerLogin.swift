@@ -1,4 +1,4 @@
-/// What redis-cli needs, in a server's own container, to be let in.
+/// What redis-cli needs, in a server's own container, to connect and authenticate.
 package struct ServerLogin: Sendable, Equatable {
     /// Where the password is. The password itself is never kept.
     package enum Password: Sendable, Equatable {

@@ -1,6 +1,6 @@
 import Kubernetes
 
-/// Who is where in which role: one placement of the servers on machines, and which of them are masters.
+/// One placement of the servers on machines, and which of them are masters.
 package struct Situation: Sendable, Equatable {
     /// The machine of each server; nil for a pod that no node takes.
     package let machines: [String?]
@@ -32,7 +32,7 @@ package struct Situation: Sendable, Equatable {
     /// Every replica that the next failover can promote.
     package var replicas: [Int] { shards.flatMap { $0.dropFirst() }.sorted() }
 
-    /// Replicas that have lost their masters are no copies: they count as if they were nowhere.
+    /// Replicas that have lost their masters don't count as copies: they are treated as unplaced.
     func without(_ unsynced: Set<Int>) -> Situation {
         guard !unsynced.isEmpty else { return self }
         return Situation(
@@ -55,7 +55,7 @@ package struct Situation: Sendable, Equatable {
         losing { machines[$0] == machine }
     }
 
-    /// With all its machines.
+    /// The loss of all machines in a domain.
     package func losing(_ domain: FaultDomain) -> Verdict {
         let lost = Set(domain.machines)
         return losing { server in machines[server].map(lost.contains) ?? false }
@@ -70,7 +70,7 @@ package struct Situation: Sendable, Equatable {
         package let shardsWithoutCopy: [Int]
 
         package var hasMajority: Bool { votersLeft >= quorum }
-        /// Every slot gets a master again: nobody is missing, or a majority can elect a running replica of each.
+        /// Every slot gets a master again: no master is lost, or a majority can elect a running replica of each.
         package var recovers: Bool { mastersLost.isEmpty || hasMajority && shardsWithoutCopy.isEmpty }
     }
 }
@@ -86,7 +86,7 @@ package struct Situations: Sendable {
     package let all: [WeightedSituation]
     /// The files say where every server is.
     package let isKnown: Bool
-    /// How many placements were drawn to find the probabilities; nil where they are exact.
+    /// How many placements were drawn to find the probabilities; nil if they are exact.
     package let trials: Int?
 
     package init(_ model: SystemModel) {
@@ -127,8 +127,8 @@ package struct Situations: Sendable {
 }
 
 extension KubernetesDeployment {
-    /// Who is where, and master, as the files say it; nil where the scheduler places the pods. Whoever is down is
-    /// nowhere, and where that was a master one of its replicas has taken over.
+    /// The placement and roles that the files state; nil if the scheduler places the pods. Pods that are down are
+    /// unplaced, and a master that is down has been replaced by one of its replicas.
     package func situation(_ shape: ClusterShape) -> Situation? {
         guard let placement else { return nil }
         let machines = placement.enumerated().map { down.contains($0.offset) ? nil : $0.element }

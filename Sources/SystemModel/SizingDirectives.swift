@@ -1,6 +1,6 @@
 package import RedisCluster
 
-/// Directives of redis.conf that only sizing asks for, with 7.0.15's defaults (config.c). Bytes and seconds.
+/// Directives of redis.conf that only sizing uses, with 7.0.15's defaults (config.c). Bytes and seconds.
 package struct SizingDirectives: Sendable, Equatable {
     /// `maxmemory`; 0 is no bound.
     package var maxMemory = 0.0

@@ -1,23 +1,23 @@
 package import RedisCluster
 
-/// The cluster as it stands when a rehearsal begins. Where a field is nil it is as `redis-cli --cluster create` leaves
-/// it: slots in equal ranges, epochs 1, 2, 3... for the masters, the current epoch being the number of nodes.
+/// The initial state of the cluster. A nil field means the state in which `redis-cli --cluster create` leaves it: slots
+/// in equal ranges, epochs 1, 2, 3... for the masters, the current epoch being the number of nodes.
 package struct StandingCluster: Sendable, Equatable {
-    /// By process; nil has each drawn.
+    /// By process; nil draws them at random.
     package var nodeIDs: [NodeName]?
-    /// By pod. One that is not of its worker's range is passed over.
+    /// By pod. An address outside its worker's range is ignored.
     package var addresses: [String]?
-    /// Where each process listens, as CLUSTER NODES told; nil has addresses of loopback.
+    /// Where each process listens, as CLUSTER NODES reported; nil means loopback addresses.
     package var endpoints: [Endpoint]?
     /// The pod address that each of these workers gave out last.
     package var lastAddresses: [WorkerAddress] = []
-    /// By master. Equal ones are a state that real clusters are in after they were put together by hand.
+    /// By master. Equal epochs occur in real clusters that were assembled by hand.
     package var configEpochs: [UInt64]?
     package var currentEpoch: UInt64?
     /// By master: one range each, all 16384 slots together; nil for a master that owns none, and so has no vote.
     package var slots: [ClosedRange<Int>?]?
 
-    /// Replicas that had lost their masters before, and don't get them back: nobody promotes them.
+    /// Replicas that had lost their masters before, and don't get them back: they are never promoted.
     package var unsynced: Set<Int> = []
 
     package init() {}
@@ -48,7 +48,7 @@ package struct StandingCluster: Sendable, Equatable {
         return SlotLayout(parts: slots.compactMap { $0 }.sorted { $0.lowerBound < $1.lowerBound })
     }
 
-    /// The part of the layout that master `index` owns; nil where it owns none.
+    /// The part of the layout that master `index` owns; nil if it owns none.
     package func part(ofMaster index: Int) -> Int? {
         guard let slots, slots.indices.contains(index) else { return index }
         guard let own = slots[index] else { return nil }

@@ -10,9 +10,9 @@ package struct SystemModel: Sendable {
     package var deployment: Deployment
     package var environment: Environment
     package var standing: StandingCluster
-    /// Nil where nothing keeps the servers from being a cluster.
+    /// Nil if nothing prevents the servers from forming a cluster.
     package var defect: Defect?
-    /// How it is known who is master.
+    /// How the roles are known.
     package var roles = RoleKnowledge(.stated)
 
     package init(
@@ -34,7 +34,7 @@ package struct SystemModel: Sendable {
 package struct ClusterShape: Sendable, Equatable {
     package let masters: Int
     package private(set) var replicasPerMaster: Int
-    /// The master of each replica where they do not go in turn: as redis-cli attaches them, as `cluster.follows` says,
+    /// The master of each replica if not assigned round-robin: as redis-cli attaches them, as `cluster.follows` says,
     /// or as a recorded cluster has it.
     package private(set) var attachments: [Int]?
 
@@ -46,7 +46,7 @@ package struct ClusterShape: Sendable, Equatable {
     /// A cluster whose replicas are spread as `attachments` says: a master below `masters` for each.
     package init(masters: Int, attachments: [Int]) {
         self.masters = masters
-        // What holds for every master; some may have more.
+        // The minimum over all masters; some may have more.
         replicasPerMaster = (0..<max(0, masters)).map { master in attachments.count { $0 == master } }.min() ?? 0
         self.attachments = attachments
     }
@@ -92,11 +92,11 @@ package struct ProcessDeployment: Sendable {
     /// Host index of each process.
     package var placement: [Int]
     package var storage: Storage
-    /// Zones, then racks, as far as anybody says where the hosts stand.
+    /// Zones, then racks, if the hosts' locations are known.
     package var places: [FaultDomain] = []
-    /// What the hosts have, by name, as far as it is stated; only sizing asks.
+    /// The stated resources of the hosts, by name; used only for sizing.
     package var resources: [String: HostResources] = [:]
-    /// What people call the processes, such as `10.0.0.7:6379`; empty where they have but numbers.
+    /// Display names of the processes, such as `10.0.0.7:6379`; empty if they only have numbers.
     package var names: [String] = []
 
     package func name(of process: Int) -> String {
@@ -112,7 +112,7 @@ package struct ProcessDeployment: Sendable {
     }
 }
 
-/// Bytes and cores of a bare host; nil where nobody says.
+/// Bytes and cores of a bare host; nil if not stated.
 package struct HostResources: Sendable, Equatable {
     package var memoryBytes: Double?
     package var cores: Double?

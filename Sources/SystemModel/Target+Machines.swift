@@ -8,7 +8,7 @@ extension Target {
         }
     }
 
-    /// It means whom an earlier step hit.
+    /// Whether it refers to the targets of an earlier step.
     var refersToSteps: Bool {
         switch self {
         case .sameAs, .successorOf: true

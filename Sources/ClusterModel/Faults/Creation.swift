@@ -3,8 +3,8 @@ import Randomness
 import RedisCluster
 import SystemModel
 
-/// `redis-cli --cluster create` (clusterManagerCommandCreate of 7.0) at work: one command after another, each waiting
-/// for the answer to the one before.
+/// `redis-cli --cluster create` (clusterManagerCommandCreate of 7.0) in progress: one command after another, each
+/// waiting for the answer to the one before.
 struct Creation {
     /// What comes next, in redis-cli's order.
     fileprivate var phase = Phase.slots
@@ -14,18 +14,18 @@ struct Creation {
 
     enum Phase { case slots, epochs, meetings, agreement, replicas, done }
 
-    /// redis-cli sleeps for a second between the MEETs and its first look, and between looks.
+    /// redis-cli sleeps for a second between the MEETs and its first check, and between checks.
     static let lookPeriod: Int64 = 1_000_000_000
 }
 
 extension ClusterSimulation {
-    /// The scenario starts with servers that know nobody.
+    /// The scenario starts with servers that have no peers.
     var beginsUncreated: Bool { scenario?.timeline.first?.action == .create || neverForms }
 
-    /// Nobody's MEET reaches anybody.
+    /// No MEET ever arrives.
     var neverForms: Bool { model.defect?.separatesServers ?? false }
 
-    /// A server that has never been in a cluster.
+    /// Sets up a server that has never been in a cluster.
     func leaveAlone(_ p: Int) {
         nodes[p].conf = model.conf
         nodes[p].startFresh(id: processes[p].nodeID, &dice[p].node, &bus)
@@ -37,18 +37,18 @@ extension ClusterSimulation {
     func beginCreation() {
         faults.creation = Creation()
         faults.creation.dice = stream(.creation, 0)
-        // The masters are the witnesses; the replicas' synchronisation is what is waited for.
+        // The masters act as observers; the replicas count as victims, since their synchronisation is what is measured.
         for p in shape.masters..<count { faults.setVictim(p) }
         events.schedule(.creation, at: events.now + roundTrip())
     }
 
-    /// A command's way to a server and its answer's way back.
+    /// The round-trip time of a command.
     private func roundTrip() -> Int64 {
         let network = model.environment.network
         return network.betweenHosts.sample(&faults.creation.dice) + network.betweenHosts.sample(&faults.creation.dice)
     }
 
-    /// One command, or one look, and when the next comes.
+    /// Runs one command or check and schedules the next.
     func continueCreation() {
         let pause: Int64?
         switch faults.creation.phase {
@@ -70,7 +70,7 @@ extension ClusterSimulation {
         if faults.creation.phase != .done { events.schedule(.creation, at: events.now + (pause ?? roundTrip())) }
     }
 
-    /// The next command's turn; how long to sleep before it, where redis-cli does.
+    /// Advances to the next command; returns how long redis-cli sleeps before it, if at all.
     private func advance() -> Int64? {
         faults.creation.process += 1
         let isOver = faults.creation.process >= (faults.creation.phase == .slots ? shape.masters : count)
@@ -106,7 +106,7 @@ extension ClusterSimulation {
         command(.replicate(processes[master].nodeID), p)
     }
 
-    /// Looks once; how long until the next look, if there must be one.
+    /// Checks once; returns the time until the next check, if one is needed.
     private func lookForAgreement() -> Int64? {
         guard everybodyAgrees else { return Creation.lookPeriod }
         note(-1, "all nodes agree about the slots")
@@ -129,6 +129,6 @@ extension ClusterSimulation {
         return true
     }
 
-    /// A client's command, at the server's next turn of the loop; one that does not run answers nothing.
+    /// Runs a client's command in the server's next loop iteration; a server that is not running ignores it.
     private func command(_ input: Input, _ p: Int) { if processes[p].state == .running { act(input, p) } }
 }

@@ -3,23 +3,23 @@ import Randomness
 import RedisCluster
 import SystemModel
 
-/// What the scenario has done so far, and to whom.
+/// The faults injected so far and their targets.
 struct Faults {
     var dice = RandomStream(key: 0)
     var creation = Creation()
     var orders = Orders()
     var shortages = MemoryShortages()
     var restarts: ServerRestarts
-    /// Processes each step of the timeline hit, and who else had a part in it.
+    /// The processes that each timeline step hit, and its partners.
     private(set) var targets: [[Int]] = []
     private(set) var partners: [[Int]] = []
-    /// The parts of the slots that these had then.
+    /// The slot ranges that the targets owned at that time.
     private(set) var parts: [[Int]] = []
-    /// By process: from when until when it refuses writes, for want of room on its volume.
+    /// By process: the period in which it refuses writes because its volume is full.
     private var refusing: [Range<Int64>]
     /// By process: until when each write of its AOF would end it.
     private var fatalUntil: [Int64]
-    /// By process: a fault hit it, and what it sees and does is no witness's.
+    /// By process: hit by a fault, so it does not count as an observer.
     private var victims: [Bool]
     /// By process: it was a master when a fault hit it.
     private var wereMasters: [Bool]
@@ -46,7 +46,7 @@ struct Faults {
         hasMaster = false
     }
 
-    /// The timeline's first step has struck.
+    /// The timeline's first step has run.
     var haveBegun: Bool { !targets.isEmpty }
 
     mutating func strike(_ step: Int, _ hit: [Int], with partners: [Int], having parts: [Int]) {
@@ -60,7 +60,7 @@ struct Faults {
         self.parts[step] = parts
     }
 
-    /// A part of the slots has become two.
+    /// Records that a slot range was split in two.
     mutating func cut(_ part: Int, into new: Int) {
         for step in parts.indices where parts[step].contains(part) { parts[step].append(new) }
     }
@@ -71,7 +71,7 @@ struct Faults {
 
     func endsWithNextWrite(_ p: Int, at time: Int64) -> Bool { fatalUntil[p] > time }
 
-    /// It refuses writes, since it couldn't keep the last ones.
+    /// Whether it refuses writes because it could not persist the last ones.
     func hasFullDisk(_ p: Int, at time: Int64) -> Bool { refusing[p].contains(time) }
 
     func isVictim(_ p: Int) -> Bool { victims[p] }
@@ -82,17 +82,18 @@ struct Faults {
         if wasMaster { hasMaster = true }
     }
 
-    /// Masters will be hit in their turn: the failure of a replica that comes first is no stage of a failover.
+    /// Masters will be hit later, so an earlier replica failure does not count towards the failover milestones.
     mutating func expectMasters() { hasMaster = true }
 
-    /// Whether the stages of a failover are about it: where a master is among the victims, no replica's failure counts.
+    /// Whether the failover milestones track this process. If a master is among the victims, replica failures don't
+    /// count.
     func isAccused(_ p: Int) -> Bool { victims[p] && (wereMasters[p] || !hasMaster) }
 
-    /// A server that was hit, or any where none was: all run on while a network is parted.
+    /// A server that was hit, or any server if none was, as in a network partition.
     func isReturning(_ p: Int) -> Bool { victims[p] || !victims.contains(true) }
 }
 
-/// The scenario's steps: whom they hit and what they do.
+/// Executes the scenario's steps.
 extension ClusterSimulation {
     func scheduleTimeline() {
         guard let scenario else { return }
@@ -171,7 +172,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// Power loss: no kernel is left to say goodbye, and nobody answers at the addresses.
+    /// Power loss: no connection is closed, and the addresses stop answering.
     private func crash(_ target: Target, _ targets: [Int], _ duration: Int64?) {
         for p in targets {
             hit(p) { die(p, goodbye: false) }
@@ -215,7 +216,7 @@ extension ClusterSimulation {
         network.add(fault)
         if delay == nil {
             stallBusyStreams(at: events.now)
-            // Packets pass again by the fault's own time, but who serves whom has to be looked at then.
+            // The cut expires by itself, but availability has to be re-evaluated at that time.
             if let duration { events.schedule(.cutEnds, at: events.now + duration) }
             servingChanged(at: events.now)
         }
@@ -236,7 +237,7 @@ extension ClusterSimulation {
     private func storageFault(_ fault: NFSFault, _ targets: [Int], _ duration: Int64?) {
         let end = duration.map { events.now + $0 } ?? ClusterSimulation.never
         beginOutage(fault, of: targets, until: end)
-        // Where all are hit there is nobody left to be the witness: an accusation then is a false one, and is told.
+        // If all servers are hit, none is left to observe: a failure report is then a false positive and is reported.
         if targets.count < count { for p in targets { faults.setVictim(p, wasMaster: nodes[p].isMaster) } }
     }
 

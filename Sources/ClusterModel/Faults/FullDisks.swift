@@ -4,7 +4,7 @@ import RedisCluster
 import SystemModel
 
 extension ClusterSimulation {
-    /// How often a server tries a snapshot again that has failed (CONFIG_BGSAVE_RETRY_DELAY).
+    /// The retry interval for a failed snapshot (CONFIG_BGSAVE_RETRY_DELAY).
     private static let retry: Int64 = 5_000_000_000
 
     /// A master that can't append to its AOF, or save a snapshot, refuses writes with -MISCONF and stays master; under
@@ -25,7 +25,7 @@ extension ClusterSimulation {
             return note(p, "saves no snapshots any more, and takes writes all the same")
         }
         let start = events.now + untilNextSnapshot()
-        // It learns of new room when it tries again.
+        // It notices the free space at its next retry.
         let tries = end == ClusterSimulation.never ? 0 : Int64(faults.dice.uniform() * Double(Self.retry))
         guard start < end else { return note(p, "has room again before its next snapshot") }
         refuseWrites(of: p, from: start, until: end + tries)
@@ -36,14 +36,14 @@ extension ClusterSimulation {
         die(p, goodbye: true)
     }
 
-    /// A server that starts again ends with its first write, for as long as there is no room.
+    /// A restarted server exits on its first write for as long as the disk is full.
     func endsForWantOfRoom(_ p: Int) -> Bool {
         guard faults.endsWithNextWrite(p, at: events.now), nodes[p].isMaster else { return false }
         endForWantOfRoom(p)
         return true
     }
 
-    /// Until a snapshot is due, and fails. Where no write load is stated the next one may be due at once.
+    /// The time until the next snapshot, which fails. Without a stated write load it may be due at once.
     private func untilNextSnapshot() -> Int64 {
         let writes = model.environment.load
         guard let period = model.conf.snapshotRules.compactMap({ $0.period(writes: writes) }).min() else { return 0 }
@@ -52,7 +52,7 @@ extension ClusterSimulation {
 
     private func refuseWrites(of p: Int, from start: Int64, until end: Int64) {
         faults.refuseWrites(of: p, during: start..<end)
-        // Who takes writes is looked at again then.
+        // Availability is re-evaluated at both times.
         if start > events.now { events.schedule(.cutEnds, at: start) }
         if end < ClusterSimulation.never { events.schedule(.cutEnds, at: end) }
         servingChanged(at: events.now)

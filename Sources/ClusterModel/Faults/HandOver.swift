@@ -2,9 +2,9 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// `shutdown-on-sigterm failover` (clusterAutoFailoverOnShutdown of Valkey 9): a master that exits has a
-/// replica that has acknowledged everything take over, by a CLUSTER FAILOVER FORCE in the replication stream, and does
-/// not wait for the outcome. Of several the last one that connected is told.
+/// `shutdown-on-sigterm failover` (clusterAutoFailoverOnShutdown of Valkey 9): a master that exits has a replica that
+/// has acknowledged everything take over, by a CLUSTER FAILOVER FORCE in the replication stream, and does not wait for
+/// the outcome. If several qualify, the last one that connected is chosen.
 extension ClusterSimulation {
     func handOver(_ p: Int, at time: Int64) {
         guard rules.handsOverAtShutdown, model.conf.failoverAtShutdown, nodes[p].isMaster,
@@ -20,6 +20,6 @@ extension ClusterSimulation {
         note(p, at: time, "hands over to a replica as it exits")
     }
 
-    /// The command reaches the replica; one that stands still executes it when it goes on, which is too late to matter.
+    /// The command reaches the replica; a frozen one would execute it when it resumes, which is too late to matter.
     func takeOver(_ p: Int) { if processes[p].state == .running { act(.failover(.force), p) } }
 }

@@ -9,7 +9,7 @@ struct MemoryShortages {
         var process: Int
         var need: MemoryShortage
         var end: Int64
-        /// Somebody starts a bare process again, such as systemd.
+        /// The delay after which a supervisor such as systemd restarts a bare process.
         var restartAfter: Int64?
     }
 
@@ -28,8 +28,9 @@ struct MemoryShortages {
     fileprivate func restartDelay(of p: Int) -> Int64? { all.last { $0.process == p }?.restartAfter }
 }
 
-/// The kernel ends who needs more than there is (mm/oom_kill.c), and with it all of its container (memory.oom.group,
-/// which kubelets set since 1.28): a SIGKILL, after which the kubelet starts the container again, later each time.
+/// The kernel kills a process that runs out of memory (mm/oom_kill.c), and with it all of its container
+/// (memory.oom.group, which kubelets set since 1.28): a SIGKILL, after which the kubelet starts the container again,
+/// with increasing back-off.
 extension ClusterSimulation {
     func runOutOfMemory(_ p: Int, _ need: MemoryShortage, for duration: Int64?, restartAfter: Int64?) {
         let end = duration.map { events.now + $0 } ?? ClusterSimulation.never
@@ -46,22 +47,22 @@ extension ClusterSimulation {
         if pods == nil, let delay { scheduleStart(p, after: delay, newAddress: false) }
     }
 
-    /// Its data are in memory again, if there is room for them. True where the kernel has ended it. A server without
-    /// any files starts empty, and has room enough.
+    /// Returns true if loading the dataset gets the process OOM-killed. A server without files starts empty and has
+    /// enough memory.
     func isKilledByLoading(_ p: Int) -> Bool {
         guard loadsFiles(p), faults.shortages.strikes(p, .loaded, at: events.now) else { return false }
         killForMemory(p)
         return true
     }
 
-    /// At the horizon: its next start will end like the last.
+    /// Whether, at the horizon, its next start will be OOM-killed too.
     package func isKilledWhenLoaded(_ p: Int) -> Bool { faults.shortages.strikes(p, .loaded, at: events.now) }
 
     /// While a child copies the data its parent needs memory for each page that is written, and for what the replicas
-    /// are to get after the copy. How much may still fit nobody knows: any moment of the copy is as likely.
+    /// are to get after the copy. The headroom is unknown, so the kill time is uniform over the copy.
     func riskMemory(_ p: Int, copyingUntil childEnds: Int64) {
         guard faults.shortages.strikes(p, .copying, at: events.now), childEnds < ClusterSimulation.never else { return }
-        // Where the child writes a file first, that takes it as long as sending.
+        // If the child writes a file first, that takes as long as sending it.
         let process = model.environment.process
         let writing = process.fullCopy.quantile(0.5) - process.loading.quantile(0.5)
         let end = max(childEnds, events.now + Int64(max(0, writing)))

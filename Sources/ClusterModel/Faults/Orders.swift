@@ -9,7 +9,7 @@ struct Orders {
         case command(Input, to: Int)
         /// All keys of a resharding have moved.
         case moveSlots(step: Int)
-        /// Somebody who restarts servers in turn looks whether the next may go.
+        /// The rolling restart checks whether the next server may be restarted.
         case lookAtRestarts
     }
 
@@ -30,7 +30,7 @@ struct Orders {
 /// CLUSTER REPLICATE, FORGET, RESET and MEET as people and redis-cli send them: each command waits for the answer to
 /// the one before.
 extension ClusterSimulation {
-    /// - Parameter partners: who else has a part in it.
+    /// - Parameter partners: the other servers involved.
     func order(_ step: Int, _ action: Action, _ targets: [Int], _ partners: [Int]) {
         switch action {
         case .replicate:
@@ -68,7 +68,7 @@ extension ClusterSimulation {
         case .lookAtRestarts: continueRestarts()
         case .command(let input, let p):
             guard processes[p].state == .running else { return note(p, "does not answer the operator") }
-            // Whom the last slot has left may know it already, and is a replica: redis-cli minds as little (#9223).
+            // A master that lost its last slot may already be a replica; redis-cli tolerates that too (#9223).
             if case .assignSlots = input, nodes[p].isReplica, !rules.replicatesSlotMoves { return }
             act(input, p)
             if case .reset(isHard: _, hasKeys: false) = input { beginAnew(p) }
@@ -76,7 +76,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// Masters with slots have keys, and so has who came back with its data and without its nodes.conf.
+    /// Masters with slots have keys, and so does a server that came back with its data but without its nodes.conf.
     private func hasKeys(_ p: Int) -> Bool {
         nodes[p].isMaster && (nodes[p].table.peers[0].ownsSlots || processes[p].isRenamed) && hasData(p)
     }
@@ -88,7 +88,7 @@ extension ClusterSimulation {
         send(zip(entries, others).map { .command(.forget($0), to: $1) })
         let isMember = entries.contains(processes[gone].nodeID)
         let isToldToAll = (0..<count).allSatisfy { $0 == gone || !processes[$0].isAlive || others.contains($0) }
-        // A dead master may still believe in slots that are its successor's.
+        // A dead master may still claim slots that now belong to its successor.
         let ownsSlots = zip(entries, others).contains { entry, other in
             nodes[other].table.peers.contains { $0.inUse && $0.id == entry && $0.ownsSlots }
         }
@@ -96,7 +96,7 @@ extension ClusterSimulation {
         leave(gone)
     }
 
-    /// The id under which another knows a server: an earlier one, if there is any, which is the one to be rid of.
+    /// The ID under which `other` knows a server. A former ID is preferred, since that is the one to forget.
     private func entry(of gone: Int, at other: Int) -> NodeID {
         for index in nodes[other].table.peers.indices.dropFirst() {
             let peer = nodes[other].table.peers[index]
@@ -107,7 +107,7 @@ extension ClusterSimulation {
     }
 
     /// A server that lost its nodes.conf alone took the slots of its keys as it started (verifyClusterConfigWithData):
-    /// those that its shard was created with. Until it meets somebody nobody hears of that.
+    /// those that its shard was created with. No other node learns of that until it meets one.
     private func claims(of p: Int) -> [Orders.Order] {
         guard processes[p].isRenamed, hasKeys(p), let part = model.standing.part(ofMaster: shape.master(of: p) ?? p)
         else { return [] }

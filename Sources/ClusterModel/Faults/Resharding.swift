@@ -4,7 +4,7 @@ import RedisCluster
 import SystemModel
 
 /// The end of `redis-cli --cluster reshard` (clusterManagerCommandReshard of 7.0): slots whose keys have moved become
-/// another master's. Here they do so all at once, there one after another.
+/// another master's. The model moves them all at once; redis-cli moves them one by one.
 extension ClusterSimulation {
     func moveSlots(_ step: Int) {
         guard case .moveSlots(_, _, let wanted, _) = scenario?.timeline[step].action else { return }
@@ -20,14 +20,14 @@ extension ClusterSimulation {
         for (index, amount) in SlotShares.amounts(wanted, of: sizes) where amount > 0 {
             let source = sources[index]
             let others = (0..<count).filter { $0 != target && $0 != source && ownsSlotsNow($0) }
-            // Where the last slot came with all the others, a server that must not migrate would follow their new owner
+            // If the last slot moved with all the others, a server that must not migrate would follow their new owner
             // (clusterUpdateSlotsConfigWith).
             let leavesNone = amount > 1 && amount == sizes[index] && !model.conf.allowReplicaMigration
             var taken = SlotSets.empty
             for amount in leavesNone ? [amount - 1, 1] : [amount] {
                 let slots = take(amount, from: source, key, after: taken)
                 taken = slots
-                // First who gets them, so that they are somebody's whatever happens then.
+                // The recipient is updated first, so that the slots always have an owner.
                 orders += ([target, source] + others).flatMap { command(.assignSlots(slots, to: id), to: $0) }
             }
         }
@@ -49,13 +49,13 @@ extension ClusterSimulation {
         processes[p].state == .running && nodes[p].isMaster && nodes[p].table.peers[0].ownsSlots
     }
 
-    /// Replicas do it before their master where the command is replicated.
+    /// Replicas do it before their master if the command is replicated.
     private func command(_ input: Input, to master: Int) -> [Orders.Order] {
         (rules.replicatesSlotMoves ? replicas(of: master) : []).map { .command(input, to: $0) }
             + [.command(input, to: master)]
     }
 
-    /// The first slots of a master that are not taken yet, cut off where they end within a part.
+    /// Takes a master's first remaining slots, splitting a part if necessary.
     private func take(_ amount: Int, from source: Int, _ key: UInt64, after earlier: SlotSetID) -> SlotSetID {
         var (left, set) = (amount, SlotSets.empty)
         for part in bus.slots.layout.order where left > 0 && isLeft(part, at: source, earlier) {
@@ -72,7 +72,7 @@ extension ClusterSimulation {
         nodes[source].owners[part] == ClusterNode.myself && !bus.slots.contains(earlier, part)
     }
 
-    /// The part that the first slots of another one have become.
+    /// Splits the first slots off a part and returns the new part.
     private func cutSlots(_ part: Int, first amount: Int) -> Int {
         bus.cutSlots(part, first: amount)
         for p in 0..<count { nodes[p].cutSlots(part) }
@@ -81,7 +81,7 @@ extension ClusterSimulation {
         return bus.slots.layout.parts.count - 1
     }
 
-    /// That of its slots, or the one that it drew when it first started.
+    /// The shard key of its slots, or the one that it drew when it first started.
     private func shardKey(of p: Int) -> UInt64 {
         if let part = nodes[p].owners.firstIndex(where: { $0 == ClusterNode.myself }) {
             return bus.shardKey(ofPart: part)

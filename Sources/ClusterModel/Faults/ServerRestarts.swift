@@ -2,7 +2,7 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// A rolling restart of bare processes: who has had his turn.
+/// A rolling restart of bare processes: which servers were already restarted.
 struct ServerRestarts {
     enum Turn: UInt8 {
         case waiting
@@ -15,7 +15,7 @@ struct ServerRestarts {
 
     /// The step of the timeline; nil before it, and when all are back.
     fileprivate var step: Int?
-    /// When the first one ended, ns after the fault; nil where none has.
+    /// When the first rolling restart ended, ns after the fault; nil if none has.
     fileprivate(set) var ended: Int64?
     /// Steps that wait for it to end.
     fileprivate var later: [Int] = []
@@ -24,7 +24,7 @@ struct ServerRestarts {
     fileprivate var since: [Int64]
     /// When the server was last seen alive, ns.
     fileprivate var seen: [Int64]
-    /// The life that ends.
+    /// The generation of the process being stopped.
     fileprivate var lives: [UInt32]
     /// A master without slots, which will have none afterwards either.
     fileprivate var wereEmpty: [Bool]
@@ -48,22 +48,22 @@ struct ServerRestarts {
         for p in turns.indices { turns[p] = .waiting }
     }
 
-    /// Its turn has begun, and may be over.
+    /// Its restart has begun or is complete.
     func hasHit(_ p: Int) -> Bool { turns[p] != .waiting }
 
     fileprivate func isUnderWay(_ p: Int) -> Bool { turns[p] == .handingOver || turns[p] == .restarting }
 
-    /// Between two looks of who does it, ns.
+    /// The polling interval, ns.
     static let glance: Int64 = 1_000_000_000
     /// Twice the time after which a manual failover is given up (CLUSTER_MF_TIMEOUT), ns.
     fileprivate static let patience: Int64 = 10_000_000_000
 }
 
-/// As a careful operator's script does it, which looks at all servers once a second, or ten times where one hands over:
-/// replicas first, then masters, so many at once and never two of a shard, the next ones when those before are in sync
-/// again.
+/// Follows a careful operator's script, which polls all servers once a second, or ten times a second during a
+/// hand-over. Replicas go first, then masters, a fixed number at a time and never two of a shard; the next ones follow
+/// once the previous ones are in sync again.
 extension ClusterSimulation {
-    /// When all servers had first been restarted, ns after the fault; nil where they have not.
+    /// When all servers had first been restarted, ns after the fault; nil if they have not.
     package var restartsEnded: Int64? { faults.restarts.ended }
 
     func beginRestarts(_ step: Int) {
@@ -98,7 +98,7 @@ extension ClusterSimulation {
             }
             stop(p, downtime)
         }
-        // Who does not run is nobody's to restart.
+        // Servers that are not running are not restarted.
         let isOver = (0..<count).allSatisfy {
             !faults.restarts.isUnderWay($0) && (faults.restarts.turns[$0] == .done || !processes[$0].isAlive)
         }
@@ -139,7 +139,7 @@ extension ClusterSimulation {
         scheduleReturn(p, after: downtime, newAddress: false)
     }
 
-    /// Whose turn it is now: masters when no replica waits any more.
+    /// The next servers to restart; masters only once no replica is waiting.
     private func next(_ free: Int) -> [Int] {
         let waiting = (0..<count).filter { faults.restarts.turns[$0] == .waiting && processes[$0].state == .running }
         let replicas = waiting.filter { nodes[$0].isReplica }
@@ -158,9 +158,9 @@ extension ClusterSimulation {
         return recorder.process(of: nodes[p].table.peers[Int(nodes[p].master)].id, count: count)
     }
 
-    // MARK: Its end
+    // MARK: Completion
 
-    /// What comes right after it needs time, and nothing else is to be seen where nothing was to come later.
+    /// Leaves time for the cluster to settle, and shortens the horizon if no later steps are scheduled.
     private func endRestarts() {
         let step = faults.restarts.step ?? 0
         faults.restarts.step = nil

@@ -3,9 +3,9 @@ import Randomness
 import RedisCluster
 import SystemModel
 
-/// Whom a step hits, resolved when it strikes: roles are those of that moment.
+/// Resolves a step's targets when it runs, using the roles at that moment.
 extension ClusterSimulation {
-    /// A step's targets, drawn once: one group, or one for each side that a network fault parts.
+    /// A step's targets, drawn once: one group, or one for each side of a network fault.
     func targetGroups(of action: Action) -> [[Int]] { action.targets.map { resolve($0) } }
 
     /// All of the groups' processes, each once, in the order of their first mention.
@@ -34,21 +34,20 @@ extension ClusterSimulation {
         }
     }
 
-    /// The parts of the slots that some of the processes have, as they see it themselves.
+    /// The slot ranges that any of the processes owns in its own view.
     func partsOwned(by targets: [Int]) -> [Int] {
         availability.servers.indices.filter { part in
             targets.contains { nodes[$0].isMaster && nodes[$0].owners[part] == ClusterNode.myself }
         }
     }
 
-    /// Nobody where no replica has taken over yet, and the old master is away.
+    /// Empty if no replica has taken over yet and the old master is down.
     private func successors(ofStep step: Int) -> [Int] {
         guard step < faults.parts.count else { return [] }
         return ClusterSimulation.distinct([faults.parts[step].compactMap(presentMaster)])
     }
 
-    /// Who takes the part's writes; while nobody does, of the running masters that claim it the one with the newest
-    /// claim.
+    /// The master that accepts the part's writes; if there is none, the running claimant with the highest config epoch.
     private func presentMaster(ofPart part: Int) -> Int? {
         if availability.servers[part] >= 0 { return availability.servers[part] }
         return (0..<count).filter { p in

@@ -2,15 +2,14 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// Who answers where. A server that starts again may have another address, and its old one may be somebody else's by
-/// then.
+/// Maps addresses to processes. A restarted server may get a new address, and its old one may be reassigned.
 struct Addresses: ~Copyable {
     /// By process; `noAddress` where it has none.
     private let own: UnsafeMutablePointer<Address>
     private let count: Int
     /// The process that lives at an address, or -1; by Address.
     private var residents = FlatArray<Int16>()
-    /// Those of hosts that lost power, until something lives there again.
+    /// Addresses of hosts that lost power, until a process uses them again.
     private var vanished: [Address] = []
 
     init(processes: Int) {
@@ -24,7 +23,7 @@ struct Addresses: ~Copyable {
     mutating func reset() {
         own.update(repeating: noAddress, count: count)
         residents.removeAll()
-        // Nobody's, at `noAddress`.
+        // No process is at `noAddress`.
         residents.append(-1)
         vanished.removeAll(keepingCapacity: true)
     }
@@ -32,14 +31,14 @@ struct Addresses: ~Copyable {
     /// The address of a process.
     subscript(_ p: Int) -> Address { @inline(__always) get { own[p] } }
 
-    /// The process that lives at an address, though it may be dead for now; -1 where there is none.
+    /// The process at an address, even if it is currently dead; -1 if there is none.
     @inline(__always)
     func resident(at address: Address) -> Int { Int(residents[Int(address)]) }
 
     /// The host there has no power: not even a refusal comes.
     func isSilent(_ address: Address) -> Bool { vanished.contains(address) }
 
-    /// - Parameter address: the next that nobody has had, or a known one.
+    /// - Parameter address: the next unused address, or a known one.
     mutating func give(_ address: Address, to p: Int) {
         own[p] = address
         if Int(address) == residents.count {
@@ -49,26 +48,26 @@ struct Addresses: ~Copyable {
         }
     }
 
-    /// A server starts at the address that it has, whoever else had it meanwhile.
+    /// Starts a server at its address, displacing any process that used it meanwhile.
     mutating func occupy(_ p: Int) {
         let address = own[p]
         residents[Int(address)] = Int16(p)
         vanished.removeAll { $0 == address }
     }
 
-    /// The address is nobody's from now on.
+    /// Frees the process's address.
     mutating func vacate(_ p: Int) {
         residents[Int(own[p])] = -1
         own[p] = noAddress
     }
 
-    /// The process has no address from now on; its old one may be somebody else's already.
+    /// The process has no address from now on; its old one may already be reassigned.
     mutating func leave(_ p: Int) {
         moveOut(p)
         own[p] = noAddress
     }
 
-    /// Its host loses power: the process keeps the address, at which nobody answers.
+    /// Its host loses power: the process keeps the address, which stops answering.
     mutating func vanish(_ p: Int) {
         moveOut(p)
         vanished.append(own[p])
@@ -97,7 +96,7 @@ extension ClusterSimulation {
         switch model.deployment {
         case .processes:
             if events.now == 0, let known = model.standing.endpoints?[p] { return (known.ip, known.port) }
-            // One loopback address for each life of each process.
+            // One loopback address for each incarnation of each process.
             let number = bus.addresses.count
             return ("127.0.\(number / 250).\(number % 250 + 1)", model.conf.port)
         case .kubernetes:

@@ -1,22 +1,22 @@
 import Quantities
 import RedisCluster
 
-/// How many bytes the servers send on the cluster bus, second by second from the fault on and back.
+/// How many bytes the servers send on the cluster bus, in one-second buckets aligned to the fault.
 ///
-/// A message costs a comparison and an addition; servers are looked at once a second only.
+/// A message costs a comparison and an addition; servers are scanned only once a second.
 struct BusTraffic: ~Copyable {
     /// By process, in the present second.
     private let sent: UnsafeMutablePointer<Int>
     private let count: Int
-    /// What a ping, pong or MEET has behind its gossip.
+    /// Size of the extensions after the gossip section of a ping, pong or MEET.
     private let extensionBytes: Int
     /// When the present second ends.
     private var end: Int64 = 0
     private var restBegins: Int64 = 0
     private var faultTime: Int64 = 0
-    /// Over the whole seconds before the fault: all bytes, and of how many seconds of a server.
+    /// Totals over the whole seconds before the fault: bytes and server-seconds.
     private var rest = (bytes: 0, seconds: 0)
-    /// Bytes of a second: most of one server, before the fault and after it, and most of all servers' mean.
+    /// Peak bytes per second: of one server before the fault, of one server after it, and of the mean over all servers.
     private(set) var highestAtRest = 0
     private(set) var highest = 0
     private(set) var busiest = 0.0
@@ -34,7 +34,7 @@ struct BusTraffic: ~Copyable {
 
     /// For the next replication.
     ///
-    /// - Parameter restBegins: from when on the cluster counts as one at rest.
+    /// - Parameter restBegins: the start of the steady state.
     mutating func reset(restBegins: Int64, faultTime: Int64) {
         (self.restBegins, self.faultTime) = (restBegins, faultTime)
         end = faultTime % Self.second
@@ -53,7 +53,7 @@ struct BusTraffic: ~Copyable {
         sent[p] &+= message.bytes &+ (message.hasGossip ? extensionBytes : 0)
     }
 
-    /// Closes the books of the present second. What is under way at the horizon has none.
+    /// Closes the current second. The incomplete second at the horizon is not counted.
     @inline(never)
     private mutating func beginSecond(at now: Int64) {
         let isAtRest = end <= faultTime

@@ -5,7 +5,7 @@ import RedisCluster
 /// A cache line: two thousand servers have four million of these, and each message reads one.
 struct Connection: BitwiseCopyable {
     var opener: Int16 = -1
-    /// -1 while nobody has accepted: a black hole, or a connect under way.
+    /// -1 until accepted: a black hole, or a connect under way.
     var acceptor: Int16 = -1
     /// The acceptor in the opener's table.
     var openerPeer: PeerIndex = noPeer
@@ -20,13 +20,13 @@ struct Connection: BitwiseCopyable {
     var delaysAcks = false
     /// Data of the opener arrived that no reply has acknowledged yet.
     var acknowledgementOwed = false
-    /// Something of it may wait in the inbox of the acceptor, and of the opener.
+    /// Whether the acceptor's or the opener's inbox may hold data from this connection.
     var waitsAtAcceptor = false
     var waitsAtOpener = false
-    /// When the opener last wrote: up to 7.0 what one iteration queues leaves in one write (clusterWriteHandler). The
-    /// lower half of the instant: it is asked for while an acknowledgement is awaited, which takes milliseconds.
+    /// When the opener last wrote: up to 7.0 what one iteration queues leaves in one write (clusterWriteHandler). Only
+    /// the low 32 bits: it is needed just while an acknowledgement is awaited, which takes milliseconds.
     var writtenAt: UInt32 = 0
-    /// Counts uses of this slot: an event of an earlier use is void.
+    /// Counts uses of this slot: an event of an earlier use is ignored.
     var generation: UInt32 = 0
     var address: Address = noAddress
     /// Where the opener's own socket is.
@@ -52,7 +52,7 @@ struct Outgoing: BitwiseCopyable {
 /// All connections, in slots that are reused.
 struct ConnectionPool: ~Copyable {
     private(set) var slots: UnsafeMutablePointer<Connection>
-    /// By connection, as far as there have been any.
+    /// By connection; grows on demand.
     private var stalls = FlatArray<Stall>()
     private var capacity: Int
     private(set) var used = 0
@@ -83,14 +83,14 @@ struct ConnectionPool: ~Copyable {
         if item.toAcceptor { slot.pointee.waitsAtAcceptor = waits } else { slot.pointee.waitsAtOpener = waits }
     }
 
-    /// Whether something of the same socket as an item may wait in the inbox.
+    /// Whether the inbox may hold other data from the item's socket.
     @inline(__always)
     func waits(_ item: InboxItem) -> Bool {
         let slot = slots + Int(item.connection)
         return item.toAcceptor ? slot.pointee.waitsAtAcceptor : slot.pointee.waitsAtOpener
     }
 
-    /// Whether something of a connection may wait in the inbox of one of its ends.
+    /// Whether the inbox at either end may hold data from a connection.
     func waits(_ id: ConnectionID) -> Bool {
         id >= 0 && (slots[Int(id)].waitsAtAcceptor || slots[Int(id)].waitsAtOpener)
     }

@@ -1,7 +1,7 @@
 import DiscreteEvent
 import RedisCluster
 
-/// The TCP connections of the cluster bus. Nobody else writes to them.
+/// The TCP connections of the cluster bus. Only this file modifies them.
 struct Connections: ~Copyable {
     fileprivate(set) var pool = ConnectionPool()
     /// Outbound connection of process p to its peer i, at p * stride + i; -1 if none.
@@ -36,7 +36,7 @@ struct Connections: ~Copyable {
     @inline(__always)
     func generation(of id: ConnectionID) -> UInt32 { pool.slots[Int(id)].generation }
 
-    /// All that there have been: some may be free.
+    /// All IDs allocated so far; some may be free.
     var ids: Range<ConnectionID> { 0..<ConnectionID(pool.used) }
 
     @inline(__always)
@@ -78,9 +78,9 @@ extension Network {
     /// leaves 40 to 44 ms after the data (measured over loopback: 40.1, median 42.7, p75 43.9 ms).
     private static let delayedAcknowledgement: Int64 = 40_000_000
 
-    // MARK: What arrives
+    // MARK: Receiving
 
-    /// Whether a connection is still the one that this generation of it was.
+    /// Whether the connection's slot still has this generation.
     @inline(__always)
     func stands(_ id: ConnectionID, _ generation: UInt32) -> Bool { connections.generation(of: id) == generation }
 
@@ -113,7 +113,7 @@ extension Network {
 
     // MARK: Sending
 
-    /// Hands bytes to the kernel at `time` (or holds them back, where Nagle's rule does).
+    /// Hands bytes to the kernel at `time` (or holds them back, if Nagle's algorithm applies).
     mutating func transmit(
         _ message: Outgoing, from p: Int, at time: Int64, _ events: inout EventList<Event>, _ bus: inout ClusterBus
     ) {
@@ -239,7 +239,7 @@ extension Network {
         return id
     }
 
-    /// `p` begins to connect to its peer at an address; `answer` says who answers when, nil is silence.
+    /// `p` starts a connect to its peer; `answer` gives the acceptor and the time, or nil for no answer.
     mutating func connect(
         _ p: Int, _ peer: PeerIndex, to address: Address, answer: (acceptor: Int16, at: Int64)?,
         _ events: inout EventList<Event>
@@ -261,7 +261,7 @@ extension Network {
             at: max(answer.at, events.now))
     }
 
-    /// A connect that is refused before anybody looks at it is no connection.
+    /// A connect that is refused before it is observed needs no connection record.
     mutating func forgo(_ p: Int, _ peer: PeerIndex) { connections.setOutbound(p, peer, -1) }
 
     /// The acceptor's kernel has the connection; a process that died meanwhile will not take it.
@@ -314,7 +314,7 @@ extension Network {
             at: max(sent + delay(from, to), last, events.now))
     }
 
-    /// Bytes for a socket that `p` has closed are answered with a reset, if the opener still waits at that address.
+    /// Bytes for a socket that `p` has closed are answered with RST, if the opener still waits at that address.
     func canReset(_ item: InboxItem, by p: Int) -> Bool {
         let connection = connections[item.connection]
         return item.toAcceptor && connection.openerOpen && addresses[p] == connection.address
@@ -335,7 +335,7 @@ extension Network {
         }
     }
 
-    /// The acceptor has read the end of the stream. The opener in its table, once identified.
+    /// The acceptor has read the end of the stream. Returns the opener's index in its table, if identified.
     mutating func endAccepted(_ id: ConnectionID) -> PeerIndex {
         connections.pool[id].acceptorOpen = false
         let peer = connections.pool[id].acceptorPeer
@@ -343,8 +343,8 @@ extension Network {
         return peer
     }
 
-    /// The opener knows that its connect failed, or has read the end of the stream. The peer to which it has no link
-    /// any more; nil if it has another one by now.
+    /// The opener knows that its connect failed, or has read the end of the stream. Returns the peer whose link is
+    /// gone; nil if it already has a new link.
     mutating func endOutbound(_ id: ConnectionID, _ bus: inout ClusterBus) -> PeerIndex? {
         let (p, peer) = (Int(connections.pool[id].opener), connections.pool[id].openerPeer)
         let isLink = connections.outbound(p, peer) == id
@@ -360,7 +360,7 @@ extension Network {
         while let message = connections.nextHeld(on: id) { bus.release(message) }
     }
 
-    /// A process is gone. With `goodbye` its kernel closes every socket; without (power loss) nobody is told.
+    /// A process is gone. With `goodbye` its kernel closes every socket; without (power loss) no peer is notified.
     mutating func closeAll(
         of p: Int, goodbye: Bool, at time: Int64, _ events: inout EventList<Event>, _ bus: inout ClusterBus
     ) {

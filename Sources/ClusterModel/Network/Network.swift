@@ -3,23 +3,24 @@ import Randomness
 import RedisCluster
 import SystemModel
 
-/// What lies between the servers: machines, addresses, connections, and what becomes of packets. It knows no server.
+/// The network between the servers: hosts, addresses, connections and packet delivery. It has no server state.
 ///
 /// Cuts and delays have ends that are known when they begin, so a packet's fate is decided when it is sent: it arrives,
 /// or its retransmission does.
 ///
-/// Functions that are called often are `mutating`, or inlined, for speed alone: others get a copy of the whole value.
+/// Functions that are called often are `mutating`, or inlined, for speed alone: otherwise they would get a copy of the
+/// whole value.
 struct Network: ~Copyable {
     var addresses: Addresses
     var connections: Connections
     private(set) var reachability = Reachability()
     var traffic: BusTraffic
     private let count: Int
-    /// By process: the index of its host or worker, -1 where it has none.
+    /// By process: the index of its host or worker, -1 if it has none.
     private let hosts: UnsafeMutablePointer<Int16>
     /// By sender.
     private let dice: UnsafeMutablePointer<RandomStream>
-    /// How long the first host had been up at time 0, ns, as far as the steps of its timers depend on it.
+    /// How long the first host had been up at time 0, ns, which determines the phase of its kernel timers.
     private var bootAge: Int64 = 0
     private let withinHost: Distribution
     private let betweenHosts: Distribution
@@ -64,7 +65,7 @@ struct Network: ~Copyable {
         dice[p] = stream
     }
 
-    /// The process's next life is on this host.
+    /// The process's next incarnation runs on this host.
     mutating func move(_ p: Int, to host: Int) { hosts[p] = Int16(host) }
 
     @inline(__always)
@@ -80,7 +81,7 @@ struct Network: ~Copyable {
 
     mutating func add(_ fault: Reachability.Fault) { reachability.add(fault) }
 
-    /// The process's next life is on a host that can be reached.
+    /// The process's next incarnation runs on a host that can be reached.
     mutating func leaveCutsOfHost(_ p: Int) { reachability.leaveCutsOfHost(p) }
 
     /// No packet is lost or late.
@@ -94,7 +95,7 @@ struct Network: ~Copyable {
 
     // MARK: Packets
 
-    /// One way between two processes where nothing is amiss, ns.
+    /// The one-way delay between two processes without faults, ns.
     @inline(__always)
     func delay(_ from: Int, _ to: Int, _ dice: inout RandomStream) -> Int64 {
         (areOnOneHost(from, to) ? withinHost : betweenHosts).sample(&dice)
@@ -103,7 +104,7 @@ struct Network: ~Copyable {
     @inline(__always)
     func delay(_ from: Int, _ to: Int) -> Int64 { delay(from, to, &dice[from]) }
 
-    /// One way between two processes for what is sent at `time`, ns.
+    /// The one-way delay between two processes for data sent at `time`, ns.
     @inline(__always)
     func latency(_ from: Int, _ to: Int, at time: Int64) -> Int64 {
         var total = delay(from, to)
@@ -111,8 +112,8 @@ struct Network: ~Copyable {
         return total
     }
 
-    /// When bytes of a stream leave for good that are ready at `time`. TCP's retransmissions after a cut are a series
-    /// that began at `stalled` where that is not 0. Nil if never.
+    /// When stream bytes that are ready at `time` are sent successfully; nil if never. After a cut, TCP's
+    /// retransmission series counts from `stalled` unless that is 0.
     mutating func departure(_ stalled: inout Int64, _ from: Int, _ to: Int, at time: Int64) -> Int64? {
         guard let end = cutUntil(from, to, at: time) else {
             stalled = 0
@@ -123,7 +124,7 @@ struct Network: ~Copyable {
         return nextAttempt(.ofData, of: from, after: end, since: stalled)
     }
 
-    /// When bytes that are ready at `time` leave for good; `never` if a cut has no end.
+    /// When bytes that are ready at `time` are sent successfully; `never` if a cut has no end.
     mutating func passage(from: Int, to: Int, at time: Int64) -> Int64 {
         guard let end = cutUntil(from, to, at: time) else { return time }
         return end < ClusterSimulation.never
@@ -131,8 +132,8 @@ struct Network: ~Copyable {
     }
 
     /// Whether bytes of an established stream get through at `time`. The first that do not begin a series of
-    /// retransmissions, and hold back those behind them until `heldUntil`: a stream goes on some time after its path
-    /// does. A cut of 20 s keeps it for up to 27 s.
+    /// retransmissions, and hold back those behind them until `heldUntil`: a stream resumes some time after its path
+    /// recovers. A cut of 20 s stalls it for up to 27 s.
     mutating func passes(_ heldUntil: inout Int64, from: Int, to: Int, at time: Int64) -> Bool {
         guard time >= heldUntil else { return false }
         let passed = passage(from: from, to: to, at: time)
@@ -153,11 +154,11 @@ struct Network: ~Copyable {
 
     /// What becomes of a connect that begins at `time`.
     ///
-    /// Between hosts of one link that is cut the kernel sends SYNs, which vanish, as long as it believes in its
-    /// neighbour's ARP entry. Then it asks for the address, three times, one a second, and the connect ends with
-    /// EHOSTUNREACH; so does each further one. The first question after the cut is answered, and the SYN follows at
-    /// once. (Measured between two bridged namespaces on Linux 6.18: entries were given up 28 and 35 s into the cut,
-    /// and connects failed every 3.07 s from there on.)
+    /// Between hosts of one link that is cut the kernel sends SYNs, which vanish, while its ARP entry for the neighbour
+    /// is valid. Then it sends three ARP requests, one a second, and the connect ends with EHOSTUNREACH; so does each
+    /// further one. The first request after the cut is answered, and the SYN follows at once. (Measured between two
+    /// bridged namespaces on Linux 6.18: entries were given up 28 and 35 s into the cut, and connects failed every 3.07
+    /// s from there on.)
     mutating func synFate(from p: Int, to q: Int, at time: Int64) -> SynFate {
         guard let end = cutUntil(p, q, at: time) else { return .arrives(time) }
         let isEndless = end >= ClusterSimulation.never

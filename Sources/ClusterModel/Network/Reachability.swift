@@ -1,5 +1,5 @@
-/// Who can reach whom. Cuts and delays have ends that are known when they begin, so a packet's fate is decided when it
-/// is sent: it arrives, or its retransmission does.
+/// Which processes can reach each other. Cuts and delays have ends that are known when they begin, so a packet's fate
+/// is decided when it is sent: it arrives, or its retransmission does.
 struct Reachability {
     /// A cut between two sets of processes, or a delay.
     struct Fault {
@@ -10,12 +10,12 @@ struct Reachability {
         var right: [Bool]
         /// Extra one-way delay in ns; nil where packets vanish.
         var delay: Int64?
-        /// It is the host of the left side that is cut off: whoever starts elsewhere is on the right.
+        /// The left side's host is cut off: a process that restarts elsewhere moves to the right side.
         var isOfHost = false
-        /// When hosts on one link give up the ARP entries of the other side's; `never` where they have none.
+        /// When hosts on one link expire their ARP entries for the other side; `never` if they have none.
         var forgottenAt = ClusterSimulation.never
 
-        /// True where it hits what `a` and `b` send each other at `time`.
+        /// True if it affects packets between `a` and `b` at `time`.
         func parts(_ a: Int, _ b: Int, at time: Int64) -> Bool {
             from <= time && time < until && ((left[a] && right[b]) || (left[b] && right[a]))
         }
@@ -27,7 +27,7 @@ struct Reachability {
 
     mutating func add(_ fault: Fault) { faults.append(fault) }
 
-    /// The process's next life is on a host that can be reached.
+    /// The process's next incarnation runs on a host that can be reached.
     mutating func leaveCutsOfHost(_ p: Int) {
         for index in faults.indices where faults[index].isOfHost && faults[index].left[p] {
             faults[index].left[p] = false
@@ -53,7 +53,7 @@ struct Reachability {
         return answer
     }
 
-    /// When a host gives up its entry of the other's address because of a cut that stands at `time`.
+    /// When a host expires its ARP entry for the other because of a cut in effect at `time`.
     func forgottenAt(_ a: Int, _ b: Int, at time: Int64) -> Int64 {
         var earliest = ClusterSimulation.never
         for fault in faults where fault.delay == nil && fault.parts(a, b, at: time) {

@@ -6,8 +6,8 @@ enum KernelTimer {
     /// When a timer runs that is set at `time` for `delay` later, both ns: never early, and at a step of its wheel.
     ///
     /// The wheel has levels, each with steps eight times as long as the one before (calc_wheel_index). A timer of a
-    /// second so takes up to 32 ms more, and one that is set anew whenever it ran takes 1.024 s: on Linux 6.18, SYNs
-    /// that nobody answered were sent again 1.017, 2.042, 3.065 and 4.089 s after the first, on average.
+    /// second so takes up to 32 ms more, and one that is re-armed whenever it fires takes 1.024 s: on Linux 6.18,
+    /// unanswered SYNs were sent again 1.017, 2.042, 3.065 and 4.089 s after the first, on average.
     static func end(of delay: Int64, setAt time: Int64) -> Int64 {
         let now = time / jiffy
         let wanted = now + (delay + jiffy - 1) / jiffy
@@ -24,8 +24,8 @@ enum KernelTimer {
 struct Retransmission {
     /// To the first retry, ns.
     var first: Int64
-    /// So many more intervals are as long as the first; then each is twice the one before, up to two minutes
-    /// (TCP_RTO_MAX).
+    /// The number of further intervals as long as the first. After these each is twice the one before, up to two
+    /// minutes (TCP_RTO_MAX).
     var linear = 0
 
     private static let longest: Int64 = 120_000_000_000
@@ -34,13 +34,13 @@ struct Retransmission {
     /// between two namespaces, on average: 0.208, 0.634, 1.467, 3.131, 6.53, 13.2 and 26.5 s after the first packet.
     static let ofData = Retransmission(first: 204_000_000)
 
-    /// An NFS server's own time is that of its commits. Measured: 1.6, 3.4, 6.9, 14, 28 and 56 s.
+    /// For an NFS server the round-trip time includes its commits. Measured: 1.6, 3.4, 6.9, 14, 28 and 56 s.
     static let ofRequests = Retransmission(first: 214_000_000)
 
     /// When an NFS client's requests get through again at or after `time`, if nothing has since `start`.
     ///
-    /// It gives its connection up when nobody has acknowledged anything for three minutes (TCP_USER_TIMEOUT: `timeo` of
-    /// 60 s, times `retrans` of 2 and one), and connects anew; each try lasts as long as Linux repeats SYNs.
+    /// The client drops its connection when nothing has been acknowledged for three minutes (TCP_USER_TIMEOUT: `timeo`
+    /// of 60 s, times `retrans` of 2 and one), and reconnects; each try lasts as long as Linux repeats SYNs.
     static func requests(after time: Int64, since start: Int64) -> Int64 {
         let givenUp = start + 180_000_000_000
         let sentAgain = ofRequests.attempt(after: time, since: start)

@@ -2,9 +2,9 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// What processes do about their connections, and hear of them.
+/// How processes open connections and handle connection events.
 extension ClusterSimulation {
-    /// A non-blocking connect. It fails at once where there is no address to connect to.
+    /// A non-blocking connect. It fails at once if there is no address to connect to.
     func beginConnect(_ p: Int, _ peer: PeerIndex, _ time: inout Int64) {
         time += costs.connect.sample(&dice[p].loop)
         let address = nodes[p].address(of: peer)
@@ -18,7 +18,7 @@ extension ClusterSimulation {
         network.connect(p, peer, to: address, answer: answer, &events)
     }
 
-    /// Who answers a SYN to an address, and when; nil is silence.
+    /// The acceptor of a SYN to an address and the time of the answer; nil if there is no answer.
     func connectAnswer(_ p: Int, _ address: Address, at time: Int64) -> (acceptor: Int16, at: Int64)? {
         let q = network.addresses.resident(at: address)
         guard q >= 0 else { return silence(p, address, at: time) }
@@ -39,10 +39,10 @@ extension ClusterSimulation {
         return (listens ? Int16(q) : -1, sent + roundTrip)
     }
 
-    /// Nobody lives at an address: what a connect there meets. Nil is silence.
+    /// The result of a connect to an address without a process; nil if there is no answer.
     private func silence(_ p: Int, _ address: Address, at time: Int64) -> (acceptor: Int16, at: Int64)? {
         if let pods { return pods.answerOfDeadAddress(p, address, at: time) }
-        // A bare host that is up refuses in a dead process's stead; one without power is silent.
+        // A bare host that is up refuses connects to a dead process; one without power is silent.
         return network.addresses.isSilent(address) ? nil : (-1, time + 100_000)
     }
 
@@ -75,7 +75,7 @@ extension ClusterSimulation {
         finishSideIteration(p, time)
     }
 
-    /// Connects that succeeded while the process could not look.
+    /// Connects that succeeded while the process could not poll its sockets.
     func completeConnects(_ p: Int) {
         for id in network.connections.ids {
             let connection = network.connections[id]
@@ -99,7 +99,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// Bytes for a socket that is closed. A living process at that address answers with a reset; nobody else does.
+    /// Bytes for a socket that is closed. Only a live process at that address answers with a reset.
     func arriveAtClosedSocket(_ item: InboxItem, _ p: Int) {
         if item.message >= 0 { bus.release(item.message) }
         guard processes[p].isAlive, network.canReset(item, by: p) else { return }

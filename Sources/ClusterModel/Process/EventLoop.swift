@@ -8,7 +8,7 @@ import SystemModel
 /// An iteration reads what is ready, runs the timer if it is due, does what clusterBeforeSleep has to, and only then
 /// sends: bytes queued in an iteration leave in the next, after any save of nodes.conf. A save blocks everything.
 extension ClusterSimulation {
-    /// Beyond every horizon: the end of what has no end. Adding durations to it does not overflow.
+    /// A time beyond every horizon. Adding durations to it does not overflow.
     static let never = Int64.max / 4
 
     /// A message or the end of a stream reaches a kernel; the process reads it when its loop comes round.
@@ -113,9 +113,9 @@ extension ClusterSimulation {
         if ticks || process.pointee.tickAt < planned || !isTickForeseen(p) { ensureTick(p) }
     }
 
-    /// When the timer ends a wait that begins at `time`: every round of the loop reckons its timeout anew.
+    /// When the timer ends a wait that begins at `time`: every round of the loop recomputes its timeout.
     ///
-    /// - Parameter before: when the round's work before the wait began, at which versions up to 7.0 reckon.
+    /// - Parameter before: when the round's work before the wait began, which is when versions up to 7.0 compute it.
     @inline(__always)
     func setTick(_ process: UnsafeMutablePointer<RedisProcess>, reckonedAt before: Int64, _ time: Int64) {
         let due = process.pointee.timerDue
@@ -127,13 +127,13 @@ extension ClusterSimulation {
     @inline(__always)
     func roundedUp(_ duration: Int64) -> Int64 { (duration + 999_999) / 1_000_000 * 1_000_000 }
 
-    /// Socket by socket, as epoll lists them: in the order in which they became ready, but that which the round just
-    /// over has read, while whose save all this came, is still ahead of the others. epoll forgets it in a round that
-    /// finds nothing to read.
+    /// Reads socket by socket in epoll's order, which is the order in which they became ready. The exception is the
+    /// socket read in the previous round, during whose save the new data arrived: it stays first until a round finds
+    /// nothing to read.
     ///
-    /// So a server that was busy may hear first that somebody is a master now, and then, on its other link, what that
-    /// one said before: it takes it for a replica again until the next ping, about a second later. So do real ones, and
-    /// oftener where they wait for a processor, which makes their ticks fall together.
+    /// So a busy server may first learn that a peer is now a master, and then read that peer's older message on its
+    /// other link. It then treats the peer as a replica until the next ping, about a second later. Real servers do the
+    /// same, more often when they wait for a CPU, which makes their ticks coincide.
     private func readInbox(_ p: Int, _ time: inout Int64) {
         let last = processes[p].lastRead
         if processes[p].inboxCount > 1, processes[p].readUntil == time,
@@ -142,13 +142,14 @@ extension ClusterSimulation {
             readSocket(p, last, among: processes[p].inboxCount, &time)
         }
         while let next = queues.inboxes.first(of: processes[p].inbox) {
-            // In a large cluster hundreds wait, each from another socket: nobody else's are gone through for more.
+            // In a large cluster hundreds of items wait, each from a different socket: scan for more only if a socket
+            // repeats.
             readSocket(p, next.connection, among: processes[p].inboxRepeats ? processes[p].inboxCount : 1, &time)
         }
         processes[p].inboxRepeats = false
     }
 
-    /// A socket is read until it is empty (clusterReadHandler): what it has is among so many items that wait.
+    /// A socket is read until it is empty (clusterReadHandler): its data are among the first `waiting` items.
     private func readSocket(_ p: Int, _ connection: ConnectionID, among waiting: Int32, _ time: inout Int64) {
         for _ in 0..<waiting {
             guard let item = queues.inboxes.popFirst(&processes[p].inbox) else { return }
@@ -168,7 +169,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// Nobody will read what its sockets hold.
+    /// Discards the unread data in its sockets.
     func dropInbox(of p: Int) {
         while let item = queues.inboxes.popFirst(&processes[p].inbox) {
             network.connections.pool.setWaits(item, false)
@@ -244,16 +245,16 @@ extension ClusterSimulation {
         if !queues.effects.isEmpty { interpret(p, &time) }
     }
 
-    // MARK: What a node is told, and what it asks
+    // MARK: Node inputs and effects
 
-    /// Something other than a packet or a tick happens to a server, at its loop's next turn.
+    /// Delivers an input other than a packet or a tick in the server's next loop iteration.
     func act(_ input: Input, _ p: Int) {
         guard var time = nextTurn(p) else { return }
         perform(input, p, &time)
         finishSideIteration(p, time)
     }
 
-    /// When a server is free to do something else; nil where it never is.
+    /// When a server is free to do something else; nil if never.
     func nextTurn(_ p: Int) -> Int64? {
         passQuietTicks(p, until: events.now)
         let time = max(events.now, processes[p].busyUntil)
@@ -283,7 +284,7 @@ extension ClusterSimulation {
         if !queues.effects.isEmpty { interpret(p, &time) }
     }
 
-    /// Lets the node handle one input; what it asks is up to the caller.
+    /// Lets the node handle one input; the caller executes the effects.
     func tell(_ input: Input, _ p: Int, at time: Int64) {
         nodes[p].handle(input, at: wall(time), dice: &dice[p].node, bus: &bus, effects: &queues.effects)
     }
@@ -317,7 +318,7 @@ extension ClusterSimulation {
             }
         }
         queues.effects.removeAll()
-        // A new master saves what it has become, and answers its clients after that; a longer wait ends with a thaw.
+        // A new master saves its new role, and answers its clients after that; a longer wait ends with a thaw.
         if mayServe, processes[p].stalledUntil <= events.now { servingChanged(at: time) }
     }
 

@@ -3,7 +3,7 @@ import Randomness
 import RedisCluster
 import SystemModel
 
-/// A process's lives: death, exit, start, freeze.
+/// The process lifecycle: death, exit, start, freeze.
 extension ClusterSimulation {
     /// The process is gone now. `goodbye`: its kernel closes its sockets; otherwise its host vanished with it.
     /// `isOrderly`: it has saved what it saves at a shutdown.
@@ -58,7 +58,7 @@ extension ClusterSimulation {
         watch.note(.answers, p, events.now - faultTime)
         servingChanged(at: events.now)
         resumeStream(p)
-        // What it foresaw may have changed while it could not look.
+        // The predicted next busy tick may have changed while it was frozen.
         alarms.set(p, at: .max)
         iterateInterrupted(p, at: events.now)
         readStream(p)
@@ -85,7 +85,7 @@ extension ClusterSimulation {
         processes[p].busyUntil = 0
         processes[p].readUntil = -1
         processes[p].wakePending = false
-        // What an earlier life waited for or had paused went with it.
+        // Waits and pauses of the previous incarnation are cleared.
         processes[p].returnDelay = -1
         processes[p].writesPausedUntil = 0
         processes[p].stalledUntil = 0
@@ -109,7 +109,7 @@ extension ClusterSimulation {
         let lost = storage.beginFiles(of: p)
         pods?.keepFiles(p)
         if lost.contains(.identity) {
-            // It claims the slots of the keys that it finds (verifyClusterConfigWithData), but nobody listens to it.
+            // It claims the slots of the keys that it finds (verifyClusterConfigWithData), but its peers ignore it.
             processes[p].isRenamed = !processes[p].isStranger
             let name = NodeName(
                 high: dice[p].node.table.next(), middle: dice[p].node.table.next(),

@@ -2,16 +2,16 @@ import RedisCluster
 
 /// Whether a server belongs to the cluster, as operators want it.
 extension ClusterSimulation {
-    /// It was told to meet a member.
+    /// Marks it as a member after it was told to meet one.
     func join(_ p: Int) {
         processes[p].isStranger = false
         processes[p].isRenamed = false
     }
 
-    /// The cluster is well without it.
+    /// The cluster counts as healthy without it.
     func leave(_ p: Int) { processes[p].isStranger = true }
 
-    /// After CLUSTER RESET it is alone, empty, and after a hard one known by another name.
+    /// After CLUSTER RESET it is alone, empty, and after a hard one has a new ID.
     func beginAnew(_ p: Int) {
         leave(p)
         processes[p].isRenamed = false

@@ -2,9 +2,9 @@ import CProcessor
 import DiscreteEvent
 import RedisCluster
 
-/// In a large cluster each message finds another server's table, which is far away in memory.
+/// In a large cluster each message touches a different server's table, which is unlikely to be cached.
 extension ClusterSimulation {
-    /// While one message is handled, memory brings what the next one needs.
+    /// Prefetches the next message's data while the current one is handled.
     func prepareForNext() {
         switch events.upcoming {
         case .arrive(let connection, let generation, let message, let toAcceptor):
@@ -23,7 +23,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// The message that `p` will read next of those that wait.
+    /// Prefetches the next message in the inbox of `p`.
     func prefetchNextMessage(to p: Int) {
         if let next = queues.inboxes.first(of: processes[p].inbox), next.message >= 0 {
             prefetchGossip(of: next.message)

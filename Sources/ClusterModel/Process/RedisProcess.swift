@@ -2,20 +2,20 @@ import RedisCluster
 
 /// One redis-server process: a `ClusterNode` behind a single-threaded event loop. Times are simulated ns.
 struct RedisProcess: BitwiseCopyable {
-    // What every message reads comes first, side by side.
+    // The fields that every message reads come first, for cache locality.
     var state = State.absent
     var wakePending = false
     /// Some of its inbox may have come over the same socket.
     var inboxRepeats = false
     /// A connect is under way: should it be refused, the next tick has something to do.
     var awaitsConnect = false
-    /// Counts lives: an event of an earlier life is void.
+    /// Counts incarnations; events of earlier ones are ignored.
     var generation: UInt32 = 0
     /// The event loop does something, or waits for storage, until then; `ClusterSimulation.never` is for good.
     var busyUntil: Int64 = 0
     /// When epoll returns for serverCron.
     var tickAt: Int64 = 0
-    /// When the first of the connects that are refused before the next tick is.
+    /// The time of the first refused connect before the next tick.
     var refusedAt = Int64.max
     /// When serverCron may run: set as the handler returned + its period.
     var timerDue: Int64 = 0
@@ -44,9 +44,9 @@ struct RedisProcess: BitwiseCopyable {
     var shutdownRequested = false
     /// When the wait for replicas at shutdown began; 0 if not waiting.
     var shutdownWaitSince: Int64 = 0
-    /// It did not run when the rehearsal began: no node has met it, and the cluster is well without it.
+    /// It was not running when the simulation began: no node has met it, and the cluster counts as healthy without it.
     var isStranger = false
-    /// It came back without its nodes.conf: the others wait for an id that nobody has any more.
+    /// It came back without its nodes.conf: the others wait for an ID that no longer exists.
     var isRenamed = false
     /// Writes are blocked by a manual failover or a shutdown until this instant.
     var writesPausedUntil: Int64 = 0

@@ -4,17 +4,16 @@ import RedisCluster
 /// A connect that is refused before its process's next tick.
 struct Refusal: BitwiseCopyable {
     var peer: PeerIndex
-    /// The process's life that connected.
+    /// The generation of the process that connected.
     var generation: UInt32
     var time: Int64
 }
 
 /// Refused connects, of which there is one a tick for each dead peer.
 ///
-/// Nobody outside a process can tell that its connect was refused, and it does nothing about it before its next tick.
-/// So a refusal has no event of its own: it is made up for, like a quiet tick, as soon as somebody looks at the process
-/// again; and the connection, on which nothing ever moves, is none. Nor has the tick that connects again an event, as
-/// long as it is certain to be refused.
+/// A refused connect is invisible outside the process, which does not react before its next tick. So a refusal has no
+/// event and no connection record: like a quiet tick, it is processed lazily when the process is next accessed. The
+/// tick that reconnects has no event either, as long as the connect is certain to be refused.
 extension ClusterSimulation {
     func expectRefusal(_ p: Int, of peer: PeerIndex, at time: Int64) {
         network.forgo(p, peer)
@@ -75,7 +74,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// True where every peer without a link lives at an address that refuses, and quickly, until something happens to a
+    /// True if every peer without a link lives at an address that refuses, and quickly, until something happens to a
     /// process or to the network; `settleRetries` sees to that.
     func retriesAreFutile(_ p: Int) -> Bool {
         guard network.isWhole else { return false }
@@ -89,8 +88,8 @@ extension ClusterSimulation {
             && (network.areOnOneHost(resident, p) || costs.refusesBeforeNextTick)
     }
 
-    /// Before the world changes: what was refused until now may be no longer. Ticks that connected in vain have
-    /// happened, and the next ones see for themselves.
+    /// Called before a change after which connects may succeed. Catches up on past ticks with refused connects; later
+    /// ticks are simulated individually.
     func settleRetries() {
         for p in 0..<count where processes[p].state == .running {
             guard nodes[p].lacksLinks || processes[p].refusedAt < .max else { continue }

@@ -3,7 +3,7 @@ import Randomness
 import RedisCluster
 import SystemModel
 
-/// The servers: what each knows of the cluster, what its process is about, and the dice of both.
+/// The servers: each one's view of the cluster, process state and random streams.
 struct Servers: ~Copyable {
     let nodes: UnsafeMutablePointer<ClusterNode>
     let processes: UnsafeMutablePointer<RedisProcess>
@@ -11,13 +11,13 @@ struct Servers: ~Copyable {
     /// What each process's next ticks take.
     let ticks: TickDurations
     private let count: Int
-    /// What the servers know of each other.
+    /// The servers' node tables.
     private let tables: UnsafeMutableRawPointer
-    /// Of these, bytes by server, and how many of them pings read.
+    /// Table bytes per server, and how many of them a ping reads.
     private let tableSize: Int
     private let pingSize: Int
 
-    /// Up to here a processor finds all of it near itself: to fetch it ahead would take longer than to wait.
+    /// Up to this size everything fits in the CPU cache, and prefetching would cost more than it saves.
     private static let nearBytes = 6 << 20
 
     init(model: SystemModel, ticks: consuming TickDurations) {
@@ -26,7 +26,7 @@ struct Servers: ~Copyable {
         for p in 0..<count {
             (nodes + p).initialize(to: ClusterNode(conf: model.conf, rules: model.engine.rules))
         }
-        // Room for newcomers too: a table that outgrows it moves elsewhere.
+        // Leave room for new nodes; a table that outgrows it is reallocated.
         let room = count + 16
         tableSize = NodeTable.byteCount(room)
         pingSize = NodeTable.pingByteCount(room)
@@ -42,10 +42,10 @@ struct Servers: ~Copyable {
         self.ticks = ticks
     }
 
-    /// Whether tables are so large that to read one is to wait for memory.
+    /// Whether the tables are too large for the CPU cache.
     let areMany: Bool
 
-    /// Asks for what the next ping or pong to `p` will read and write, a while before it does.
+    /// Prefetches what the next ping or pong to `p` will read and write.
     func prefetchTable(of p: Int) {
         prefetch(nodes + p, byteCount: MemoryLayout<ClusterNode>.stride)
         prefetch(processes + p, byteCount: MemoryLayout<RedisProcess>.stride)
@@ -66,11 +66,11 @@ struct ProcessDice {
     var node = NodeDice(gossip: RandomStream(key: 0), election: RandomStream(key: 0), table: RandomStream(key: 0))
     var loop = RandomStream(key: 0)
     var replication = RandomStream(key: 0)
-    /// How much there is to load.
+    /// Draws the time to load the dataset.
     var dataset = RandomStream(key: 0)
 }
 
-/// What waits: in the sockets of each process, and in the hands of the one whose event loop turns just now.
+/// Pending work: in each process's sockets, and in the event loop that is currently running.
 struct ProcessQueues: ~Copyable {
     /// What a node asks its process to do.
     var effects = Effects(minimumCapacity: 64)
@@ -78,7 +78,7 @@ struct ProcessQueues: ~Copyable {
     var outgoing = FlatArray<Outgoing>()
     /// What waits in the processes' socket buffers.
     var inboxes = Queues<InboxItem>()
-    /// Refused connects that nobody has looked at yet.
+    /// Refused connects that have not been processed yet.
     var refusals = Queues<Refusal>()
     /// What processes that wait for storage will send when it answers.
     var deferred: [DeferredSend] = []
@@ -99,7 +99,7 @@ struct DeferredSend: BitwiseCopyable {
     var message: Outgoing
 }
 
-/// The environment's numbers that every event asks for, beside each other.
+/// The environment's durations that every event needs, stored together.
 struct Costs {
     let packet: Distribution
     let connect: Distribution
@@ -118,7 +118,7 @@ struct Costs {
 }
 
 extension ClusterSimulation {
-    /// Every process anew, for the next replication: events of the one before are void.
+    /// Resets every process for the next replication; events of the previous one are ignored.
     func resetProcesses() {
         alarms.silenceAll()
         queues.removeAll()
@@ -138,7 +138,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// A server that has never run: no node has met it, and it is nowhere.
+    /// A server that has never run: no node has met it, and it has no address.
     func standAside(_ p: Int) {
         processes[p].isStranger = true
         network.addresses.vacate(p)
@@ -155,7 +155,7 @@ extension ClusterSimulation {
         processes[p].secondsRun = Int64(dice[p].loop.below(1000))
     }
 
-    /// At a random phase, or where ticks have come to since the one that is known of, which had a clusterCron.
+    /// A random phase, or the phase reached since the last known tick, which ran clusterCron.
     private func firstTick(_ p: Int) -> Int64 {
         guard let age = beginning?.tickAges[p] else {
             if rhythm.cluster > 1 { processes[p].untilClusterCron = Int32(dice[p].loop.below(Int(rhythm.cluster))) }

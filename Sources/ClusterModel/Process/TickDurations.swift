@@ -18,7 +18,7 @@ struct TickDurations: ~Copyable {
     private static let room = 64
 
     private let ticks: UnsafeMutablePointer<Tick>
-    /// Of each process: which of its stored ticks comes next.
+    /// By process: which of its stored ticks comes next.
     private let positions: UnsafeMutablePointer<Int>
     private let streams: UnsafeMutablePointer<RandomStream>
     private let count: Int
@@ -44,7 +44,7 @@ struct TickDurations: ~Copyable {
         streams.deallocate()
     }
 
-    /// Forgets what is stored of a process, and draws anew.
+    /// Discards a process's stored ticks and draws new ones.
     func begin(_ p: Int, _ stream: RandomStream) {
         streams[p] = stream
         positions[p] = 0
@@ -55,7 +55,7 @@ struct TickDurations: ~Copyable {
     @inline(__always)
     func next(_ p: Int) -> UnsafeMutablePointer<Tick> { ticks + (p &* Self.room &+ positions[p]) }
 
-    /// So many ticks, `ahead` at most, have happened.
+    /// Advances by `passed` ticks, at most `ahead`.
     @inline(__always)
     func pass(_ p: Int, _ passed: Int) {
         positions[p] &+= passed

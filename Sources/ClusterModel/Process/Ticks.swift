@@ -22,11 +22,11 @@ struct Rhythm {
 
 /// When serverCron runs, without looking at every tick that finds nothing to do.
 ///
-/// Nobody outside a process can tell whether a quiet tick has happened. So they are made up for in a row as soon as
-/// somebody looks at the process: each draws its own durations and moves the tick's phase just as if an event had
-/// announced it. Each process has one alarm, at or before the first tick that may not be quiet.
+/// A quiet tick is invisible outside its process. So quiet ticks are processed lazily, in a batch, when the process is
+/// next accessed: each draws its own durations and moves the tick's phase just as if an event had announced it. Each
+/// process has one alarm, at or before the first tick that may not be quiet.
 extension ClusterSimulation {
-    /// The alarm: the quiet ticks until now, then the one that is not.
+    /// Handles the alarm: catches up on quiet ticks, then runs the busy one.
     @inline(__always)
     func tickDue(_ p: Int) {
         let process = processes + p
@@ -45,7 +45,7 @@ extension ClusterSimulation {
         if alarms[p] <= time { alarms.set(p, at: .max) }
     }
 
-    /// Makes up for the ticks up to `time` that find nothing to do, and for refused connects.
+    /// Catches up on the ticks up to `time` that find nothing to do, and on refused connects.
     @inline(__always)
     func passQuietTicks(_ p: Int, until time: Int64) {
         let process = processes + p
@@ -65,8 +65,8 @@ extension ClusterSimulation {
             && !underLoad && makesUpForQuietTicks && nodes[p].todo.rawValue == 0
     }
 
-    /// As many ticks as are quiet, or one that connects, since what becomes of that moves the next. False if the first
-    /// is not quiet.
+    /// Catches up on all quiet ticks, or on a single one that connects, since its result moves the next tick. False if
+    /// the first tick is not quiet.
     private func makeUpTicks(_ p: Int, _ process: UnsafeMutablePointer<RedisProcess>, until time: Int64) -> Bool {
         let node = nodes + p
         let most = node.pointee.lacksLinks ? 1 : quietTicks(p, process)
@@ -110,8 +110,8 @@ extension ClusterSimulation {
         (min(millisecond, ClusterSimulation.never / 1_000_000) + 1) &* 1_000_000 &- clock.offset
     }
 
-    /// True where the alarm stands as it should, provided that no tick has happened and the next one has not come
-    /// nearer since it was set: the bound that it was set to holds as long as nothing new waits for a tick.
+    /// True if the alarm is still valid, provided that no tick has run and the next has not moved earlier since it was
+    /// set: its bound holds as long as no new work waits for a tick.
     @inline(__always)
     func isTickForeseen(_ p: Int) -> Bool {
         let process = processes + p
@@ -121,10 +121,10 @@ extension ClusterSimulation {
             && nodes[p].linksLost == process.pointee.foreseenLosses
     }
 
-    /// Sees to it that the alarm is not later than the next tick that may have something to do.
+    /// Ensures that the alarm is not later than the next tick that may have something to do.
     func ensureTick(_ p: Int) {
         let process = processes + p
-        // An alarm that rings now is none for the future.
+        // An alarm that fires now does not cover future ticks.
         let pending = alarms[p] > events.now ? alarms[p] : .max
         // Nothing is needed before the next tick.
         guard process.pointee.tickAt < pending else { return }
@@ -142,8 +142,8 @@ extension ClusterSimulation {
         processes[p].tickAt = max(processes[p].tickAt, end)
     }
 
-    /// No later than the first tick that may not be quiet. One that is busy by its number is foreseen exactly; one that
-    /// comes after a deadline is not, since packets put ticks off, and so another one might be the first after it.
+    /// A lower bound for the first tick that may not be quiet. A tick that is busy by its number is predicted exactly.
+    /// One that follows a deadline is not, since packets delay ticks and a different tick may be the first after it.
     @inline(__always)
     private func firstBusyTick(_ p: Int, _ process: UnsafeMutablePointer<RedisProcess>) -> Int64 {
         let tick = process.pointee.tickAt

@@ -3,12 +3,12 @@ import Quantities
 import RedisCluster
 import SystemModel
 
-/// Processes that wait for storage, or whose writes pause, and what the world sees of it.
+/// Processes that wait for storage, or whose writes pause, and the visible effects.
 extension ClusterSimulation {
-    /// Longer waits are outages for the clients, and are told; shorter ones are part of every write's latency.
+    /// Longer waits are outages for the clients, and are reported; shorter ones are part of every write's latency.
     static let longWait: Int64 = 100_000_000
 
-    /// pauseClients: a look at who serves is due when the pause ends by itself.
+    /// pauseClients: availability is re-evaluated when the pause expires.
     func pauseWrites(_ p: Int, until end: Int64, at time: Int64) {
         processes[p].writesPausedUntil = end
         servingChanged(at: time)
@@ -76,7 +76,7 @@ extension ClusterSimulation {
         scheduleThaw(p, at: time)
     }
 
-    /// The process is gone: what it would have said is not said.
+    /// Drops the deferred messages of a dead process.
     func dropDeferred(of p: Int) {
         guard !queues.deferred.isEmpty else { return }
         for send in queues.deferred where Int(send.process) == p { bus.release(send.message.message) }

@@ -4,11 +4,11 @@ import Randomness
 import RedisCluster
 import SystemModel
 
-/// What a master's stream has and others lack.
+/// The part of a master's replication stream that exists nowhere else.
 struct Losses: BitwiseCopyable {
-    /// Of a deposed master: the offset up to which its successor has its stream; -1 where nobody deposed it.
+    /// For a deposed master: the offset that its successor had reached; -1 if it was not deposed.
     fileprivate var surviving: Int64 = -1
-    /// Of a master that died: bytes of its stream that its files lack, and the history that they belong to.
+    /// For a master that died: bytes of its stream that its files lack, and the history that they belong to.
     fileprivate var unwritten: Int64 = 0
     fileprivate var history: UInt32 = 0
 }
@@ -25,7 +25,7 @@ extension ClusterSimulation {
         links[p].history.begin(mintHistory())
     }
 
-    // MARK: To a successor
+    // MARK: Losses at a failover
 
     /// From here on the winner's history is the shard's; what else the deposed master acknowledged, or goes on to
     /// acknowledge because it does not know yet, is lost when it follows the winner.
@@ -33,7 +33,8 @@ extension ClusterSimulation {
         guard deposed >= 0, deposed != winner, underLoad else { return }
         let surviving = offset(of: winner, at: events.now)
         links[deposed].losses.surviving = surviving
-        // WAIT 1 took any replica's word for it: what another replica had and the winner has not is lost all the same.
+        // WAIT 1 accepts any replica's acknowledgement: writes that another replica had but the winner lacks are still
+        // lost.
         let confirmed = replicas(of: deposed).map { offset(of: $0, at: events.now) }.max() ?? surviving
         outcome.confirmedWritesLost += wholeWrites(in: confirmed - surviving, of: deposed)
         links[deposed].losses.unwritten = 0
@@ -55,9 +56,9 @@ extension ClusterSimulation {
         return (Double(bytes) / ClusterSimulation.bytesPerWrite + dice.uniform()).rounded(.down)
     }
 
-    // MARK: To a death
+    // MARK: Losses at a crash
 
-    /// A master dies: what of its stream is in no file that it will find when it starts again.
+    /// Records the part of a dying master's stream that is in no file that survives until its restart.
     ///
     /// - Parameters:
     ///   - machineIsLost: what the kernel had not flushed is gone as well.
@@ -73,7 +74,7 @@ extension ClusterSimulation {
         links[p].losses.history = links[p].history.id
     }
 
-    /// All that the rehearsal's clients have written to it.
+    /// All bytes that clients have written to it during the simulation.
     private func everything(of p: Int) -> Int64 { max(0, links[p].offset - ClusterSimulation.initialOffset) }
 
     private func unwrittenBytes(_ p: Int, _ machineIsLost: Bool, _ isOrderly: Bool, at time: Int64) -> Int64 {
@@ -85,14 +86,14 @@ extension ClusterSimulation {
         return Int64(Double(max(0, time - since)) * model.environment.writeBytesPerNanosecond)
     }
 
-    /// It takes writes again, and its replicas follow it into the past.
+    /// It accepts writes again, and its replicas roll back to its older data.
     func countUnwritten(_ p: Int) {
         guard links[p].losses.unwritten > 0 else { return }
         outcome[.writesLost] += wholeWrites(in: links[p].losses.unwritten, of: p)
         links[p].losses.unwritten = 0
     }
 
-    /// At the horizon: it is back as the master of its slots, or nobody else has what it had.
+    /// At the horizon: it is back as the master of its slots, or no other server has its data.
     func countUnwrittenAtHorizon(_ p: Int) {
         guard links[p].losses.unwritten > 0 else { return }
         let isBack = processes[p].isAlive && nodes[p].isMaster && nodes[p].table.peers[0].ownsSlots
@@ -105,14 +106,14 @@ extension ClusterSimulation {
 
     // MARK: Whole shards
 
-    /// What it had before it ended it finds again: in an AOF, or in a snapshot.
+    /// Whether its dataset survives a restart, in an AOF or a snapshot.
     func keepsDatasetInFiles(_ p: Int) -> Bool {
         !storage.lost(of: p).contains(.dataset)
             && (model.conf.appendOnly || model.conf.savePoints || links[p].history.savedEnd != nil)
     }
 
-    /// Shards whose keys nobody has at the horizon, by their masters. A server that is away has what its files have.
-    /// Keys that were moved between shards are followed by nobody.
+    /// Shards, by master, whose keys no server has at the horizon. A server that is down counts with its files. Keys
+    /// moved between shards are not tracked.
     package var emptiedShards: [Int] {
         let movesSlots = scenario?.timeline.contains { if case .moveSlots = $0.action { true } else { false } } ?? false
         guard !movesSlots else { return [] }

@@ -2,7 +2,7 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// What a process has to do with full resynchronisations.
+/// A process's state in full resynchronisations.
 struct FullCopies: BitwiseCopyable {
     /// As a source: until when it has a child process for them, and whether replicas wait for one.
     fileprivate var childEnds: Int64 = 0
@@ -11,13 +11,13 @@ struct FullCopies: BitwiseCopyable {
     fileprivate var childOffset: Int64 = 0
     /// As a replica: when it asked for one.
     fileprivate(set) var askedAt: Int64 = 0
-    /// The offset of the dataset that it gets, and how long it will load that once it has all of it.
+    /// The offset of the dataset that it receives, and the time to load it once received.
     fileprivate var datasetOffset: Int64 = 0
     fileprivate var loadingTime: Int64 = 0
 }
 
-/// How a source gives a replica everything it has (syncCommand, replicationCron, startBgsaveForReplication): a child
-/// process streams it to the replicas' sockets, or writes a file that its parent sends.
+/// Full resynchronisation (syncCommand, replicationCron, startBgsaveForReplication): a child process streams the
+/// dataset to the replicas' sockets, or writes a file that its parent sends.
 extension ClusterSimulation {
     /// PSYNC can't be answered with a continuation.
     func beginFullSync(_ r: Int, from q: Int) {
@@ -34,8 +34,8 @@ extension ClusterSimulation {
         if !model.conf.disklessSync || model.conf.disklessSyncDelaySeconds == 0 { startChild(of: q, at: time) }
     }
 
-    /// Redis 8 has a replica ask for a stream of everything on a connection of its own (rdbChannelFullSyncWithMaster):
-    /// how long it takes until the source has that PSYNC, ns.
+    /// In Redis 8 a replica requests the full copy on a separate connection (rdbChannelFullSyncWithMaster): how long it
+    /// takes until the source has that PSYNC, ns.
     private func secondHandshake(_ r: Int, with q: Int) -> Int64 {
         guard model.conf.copiesOnOwnConnection, model.conf.disklessSync else { return 0 }
         var duration: Int64 = 0
@@ -44,7 +44,7 @@ extension ClusterSimulation {
         return duration
     }
 
-    /// A file that is on its way to another replica does for this one too. A stream does not: it is waited for.
+    /// A replica can share a file being written for another replica, but must wait for a diskless stream to end.
     private func joinChild(_ r: Int, of q: Int) {
         if (0..<count).contains(where: { links[$0].state == .saving && Int(links[$0].source) == q }) {
             links[r].state = .saving
@@ -109,8 +109,8 @@ extension ClusterSimulation {
         transfer(r, from: links[q].copies.childEnds)
     }
 
-    /// The dataset goes to the replica, which then loads it for as long as it would at a start. When all of it has
-    /// come, ns.
+    /// The dataset goes to the replica, which then loads it for as long as it would at a start. Returns when the
+    /// transfer ends, ns.
     @discardableResult
     private func transfer(_ r: Int, from time: Int64) -> Int64 {
         links[r].state = .transfer
@@ -138,7 +138,7 @@ extension ClusterSimulation {
     func loadsCopy(_ p: Int) -> Bool { links[p].state == .loading }
 
     /// The end of readSyncBulkPayload: what the replica had is gone, and it no longer needs the source. Until the new
-    /// dataset is loaded it reads the bus and answers, every 2 MB, but runs no serverCron and so stands for no election
+    /// dataset is loaded it reads the bus and answers, every 2 MB, but runs no serverCron and so starts no election
     /// (processEventsWhileBlocked).
     func beginLoading(_ r: Int, from q: Int) {
         let time = events.now
@@ -158,8 +158,8 @@ extension ClusterSimulation {
         }
     }
 
-    /// What a replica had is freed first (replicationEmptyDbCallback), which is the main thread's only work: nobody
-    /// hears from it, unless its version answers -LOADING meanwhile.
+    /// The replica's old data are freed first (replicationEmptyDbCallback), which is the main thread's only work: it is
+    /// silent, unless its version answers -LOADING meanwhile.
     private func timeToFree(_ r: Int) -> Int64 {
         guard !links[r].isEmpty, !model.conf.emptiesInBackground, model.conf.disklessLoad != .swapDatabase else {
             return 0
@@ -167,8 +167,8 @@ extension ClusterSimulation {
         return Int64(model.environment.process.emptying.quantile(0.5))
     }
 
-    /// Only now does it read what the source has sent meanwhile, or that the source is gone: for the replica it is just
-    /// now that it lost its master, whose successor it may become.
+    /// Only now does the replica read what the source sent meanwhile, or notice that it is gone. Its link counts as
+    /// lost just now, so it may still be promoted.
     func endLoading(_ r: Int) {
         guard processes[r].state == .running, processes[r].stalledUntil <= events.now else {
             return scheduleStep(r, at: events.now + 10_000_000)
@@ -181,8 +181,8 @@ extension ClusterSimulation {
 
     // MARK: What a full resynchronisation leaves
 
-    /// The first one, when the cluster was made: files of the stream's beginning. Under load no backlog reaches as far
-    /// back, and they are of no use.
+    /// The files from the first synchronisation, at cluster creation. Under load no backlog reaches that far back, so
+    /// they are of no use.
     func keepFirstDataset(_ p: Int, isReplica: Bool) {
         guard !underLoad else { return }
         if isReplica {
@@ -194,7 +194,7 @@ extension ClusterSimulation {
     }
 
     /// readSyncBulkPayload: the dataset is in dump.rdb before it is loaded, whatever `save` says, unless it was loaded
-    /// from the socket; and the backlog begins anew.
+    /// from the socket; and the backlog restarts.
     func keepDataset(_ r: Int, of q: Int) {
         links[r].history.beginBacklog(at: links[r].copies.datasetOffset)
         if !loadsFromSocket(r) { keepFile(r, of: links[q].history, upTo: links[r].copies.datasetOffset) }
@@ -202,7 +202,7 @@ extension ClusterSimulation {
         links[r].dataset = links[q].dataset
     }
 
-    /// useDisklessLoad: it loads what comes while it comes, and needs the source to the end.
+    /// useDisklessLoad: it loads the data as they arrive, and needs the source to the end.
     private func loadsFromSocket(_ r: Int) -> Bool {
         switch model.conf.disklessLoad {
         case .disabled: false
@@ -212,7 +212,7 @@ extension ClusterSimulation {
     }
 
     /// A new dump.rdb, which a server that persists nothing may be told to delete (rdb-del-sync-files). The AOF does
-    /// not count there: it is off during a synchronisation, and where it is on nobody reads the file.
+    /// not count there: it is off during a synchronisation, and if it is on the file is never read.
     private func keepFile(_ p: Int, of history: History, upTo offset: Int64) {
         links[p].history.save(as: model.conf.deletesSyncFiles && !model.conf.savePoints ? 0 : history.id, at: offset)
     }

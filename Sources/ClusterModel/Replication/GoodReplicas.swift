@@ -1,7 +1,7 @@
 import RedisCluster
 import SystemModel
 
-/// min-replicas-to-write: a master refuses writes while too few of its replicas have been heard lately.
+/// min-replicas-to-write: a master refuses writes while too few of its replicas have acknowledged recently.
 extension ClusterSimulation {
     /// A good replica's last acknowledgement is at most min-replicas-max-lag whole seconds old; 0 of either switches
     /// the rule off (refreshGoodSlavesCount).
@@ -14,7 +14,7 @@ extension ClusterSimulation {
         !wantsGoodReplicas || Int(links[p].goodReplicas) >= model.conf.minReplicasToWrite
     }
 
-    /// Counts again: once a second, and when a replica comes or goes. Whoever calls looks at who serves.
+    /// Recounts once a second and when a replica comes or goes. The caller re-evaluates availability.
     func refreshGoodReplicas(_ p: Int, at time: Int64) {
         guard wantsGoodReplicas else { return }
         var good: Int32 = 0

@@ -2,7 +2,7 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// Whose data a server has, and up to where: by that a source tells what a replica lacks.
+/// A server's replication IDs and offsets, from which a source determines what a replica lacks.
 struct History: BitwiseCopyable {
     /// The replication id.
     private(set) var id: UInt32 = 0
@@ -11,13 +11,13 @@ struct History: BitwiseCopyable {
     private var previousEnd: Int64 = 0
     /// As a source: before this offset the backlog has nothing.
     private var backlogStart: Int64 = 0
-    /// What dump.rdb says of id and offset; 0 where there is none.
+    /// The ID and offset stored in dump.rdb; 0 if there is no file.
     private var savedID: UInt32 = 0
     private var savedOffset: Int64 = 0
 
     init(id: UInt32 = 0) { self.id = id }
 
-    /// The same writes, up to somewhere.
+    /// Whether the histories have a common prefix.
     func shares(_ other: UInt32) -> Bool { id == other || previous == other }
 
     /// masterTryPartialResynchronization: a known history, and an offset inside the backlog.
@@ -26,9 +26,9 @@ struct History: BitwiseCopyable {
         return id == source.id || id == source.previous && offset + 1 <= source.previousEnd
     }
 
-    // MARK: What becomes of it
+    // MARK: Transitions
 
-    /// A full copy: what it had before is worth nothing (clearReplicationId2).
+    /// A full copy: the previous history is discarded (clearReplicationId2).
     mutating func adopt(_ source: History) { (id, previous) = (source.id, 0) }
 
     /// A partial resynchronisation: the old history stays valid up to here (slaveTryPartialResynchronization).
@@ -36,7 +36,7 @@ struct History: BitwiseCopyable {
         if id != source.id { succeed(as: source.id, at: offset) }
     }
 
-    /// What it has is a copy of nobody's any more.
+    /// Starts a history that no other server shares.
     mutating func begin(_ new: UInt32) { id = new }
 
     /// A promotion: the old history stays valid up to here, so that siblings resynchronise partially.
@@ -51,23 +51,23 @@ struct History: BitwiseCopyable {
 
     // MARK: Files
 
-    /// A new dump.rdb; one of no history is as good as none.
+    /// Records a new dump.rdb; one without a history counts as no file.
     mutating func save(as id: UInt32, at offset: Int64) {
         savedID = id
         savedOffset = offset
     }
 
-    /// loadDataFromDisk without a file that tells of a history: no partial resynchronisation will fit.
+    /// loadDataFromDisk without a saved history: no partial resynchronisation is possible.
     mutating func restart(as new: UInt32) {
         previous = 0
         backlogStart = 0
         id = new
     }
 
-    /// Where dump.rdb ends; nil where there is none.
+    /// The offset at which dump.rdb ends; nil if there is no file.
     var savedEnd: Int64? { savedID == 0 ? nil : savedOffset }
 
-    /// A replica goes on where its file ends.
+    /// A replica resumes at the offset of its file.
     mutating func restore() {
         restart(as: savedID)
         backlogStart = savedOffset
@@ -92,7 +92,7 @@ extension ClusterSimulation {
     /// An orderly end leaves everything in dump.rdb.
     func saveSnapshot(_ p: Int) { links[p].history.save(as: links[p].history.id, at: links[p].offset) }
 
-    /// A server starts again, and follows nobody yet.
+    /// Resets replication for a restarted server, which has no source yet.
     func restartReplication(_ p: Int, isDatasetLost: Bool) {
         nodes[p].replication = ReplicationView()
         links[p].state = .off
@@ -103,7 +103,8 @@ extension ClusterSimulation {
         if isDatasetLost { links[p].isEmpty = true }
     }
 
-    /// A server that starts finds data: its AOF, a snapshot of one of its save points, or what a synchronisation left.
+    /// Whether a starting server finds data: its AOF, a snapshot of one of its save points, or what a synchronisation
+    /// left.
     func loadsFiles(_ p: Int) -> Bool { model.conf.appendOnly || model.conf.savePoints || !links[p].isEmpty }
 
     /// loadDataFromDisk: an RDB tells a replica where it was, and since 7.0 a master up to where its replicas may have

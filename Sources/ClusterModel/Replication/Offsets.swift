@@ -25,14 +25,15 @@ extension ClusterSimulation {
         return max(links[r].offset, offset(of: source, at: time - replicationLag) - links[source].unsent)
     }
 
-    /// Whether the process at the other end of its connection still lives that life.
+    /// Whether the process at the other end of its connection is still the same incarnation.
     func hasSource(_ r: Int) -> Bool { processes[Int(links[r].source)].generation == links[r].sourceGeneration }
 
     /// How far a replica trails: the stream's way through two kernels and an event loop.
     private var replicationLag: Int64 { 500_000 }
 
-    /// What the stream has brought to the replicas of `p` so far: called before it is interrupted, by a death or a cut.
-    /// A replica has all that its source had handed to the kernel, not only what it has acknowledged.
+    /// Updates the offsets of the replicas of `p` with what the stream has delivered: called before it is interrupted,
+    /// by a death or a cut. A replica has all that its source had handed to the kernel, not only what it has
+    /// acknowledged.
     func settleReplicas(of p: Int, at time: Int64) {
         guard underLoad else { return }
         for r in 0..<count where follows(r, p) {
@@ -62,8 +63,8 @@ extension ClusterSimulation {
         nodes[p].replication.offset = links[p].offset
     }
 
-    /// A replica of `p` whose last acknowledgement is behind: one that is not in sync yet, or whose machine has gone
-    /// without a word, counts as well until repl-timeout (isReadyToShutdown: all of server.slaves).
+    /// A replica of `p` whose last acknowledgement is behind: one that is not in sync yet, or whose machine has
+    /// vanished silently, counts as well until repl-timeout (isReadyToShutdown: all of server.slaves).
     func replicaLags(_ p: Int, at time: Int64) -> Bool {
         let produced = offset(of: p, at: time)
         let timeout = model.conf.replicationTimeoutSeconds * 1_000_000_000
@@ -78,12 +79,12 @@ extension ClusterSimulation {
         return false
     }
 
-    /// Writes come to a master that takes them, and to a replica in sync with one: the stream goes to its AOF too.
+    /// Whether writes reach its AOF: it is a master that takes writes, or a replica in sync with one.
     func writesReach(_ p: Int) -> Bool {
         availability.grows(links[p].state == .connected && links[p].source >= 0 ? Int(links[p].source) : p)
     }
 
-    /// What a master has executed just before it stands still is in no replica until it goes on.
+    /// A write that a master executes just before it stalls reaches no replica until the master resumes.
     func leaveWriteUnsent(_ p: Int, at time: Int64) {
         advanceOffset(p, by: Int64(ClusterSimulation.bytesPerWrite), at: time)
         links[p].unsent = Int64(ClusterSimulation.bytesPerWrite)
@@ -95,13 +96,13 @@ extension ClusterSimulation {
         links[replica].state == .connected && Int(links[replica].source) == source && hasSource(replica)
     }
 
-    /// Whom it follows; nil where it has no link to anybody.
+    /// The process that it replicates; nil if it has no link.
     func source(of replica: Int) -> Int? {
         let source = Int(links[replica].source)
         return source >= 0 && follows(replica, source) ? source : nil
     }
 
-    /// The replica that may succeed `p` at once: one that has acknowledged everything, of several the last that
+    /// The replica that may succeed `p` at once: one that has acknowledged everything; if several have, the last that
     /// connected.
     func heir(of p: Int, at time: Int64) -> Int? {
         let produced = offset(of: p, at: time)

@@ -1,11 +1,11 @@
 import RedisCluster
 import SystemModel
 
-/// Replicas that their masters refuse: all of them for want of a password, or those that were found without a link.
+/// Replicas that their masters refuse: all of them if the password is missing, or those that were found without a link.
 extension ClusterSimulation {
     func isRefused(_ p: Int) -> Bool { model.defect == .refusedReplicas || model.standing.unsynced.contains(p) }
 
-    /// It has no link, and tries once a second. Without a password it has never been let in, and is empty.
+    /// It has no link, and tries once a second. Without a password it has never authenticated, and is empty.
     func beginRefused(_ p: Int, by master: Int) {
         links[p].state = .connect
         links[p].offset = 0

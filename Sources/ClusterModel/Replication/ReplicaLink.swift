@@ -6,16 +6,16 @@ struct ReplicaLink: BitwiseCopyable {
     /// The process followed, once its address is resolved; -1 if unknown.
     var source: Int16 = -1
     var sourceGeneration: UInt32 = 0
-    /// Voids the pending step of an abandoned attempt.
+    /// Invalidates the pending step of an abandoned attempt.
     var step: UInt32 = 0
     /// When the source was last heard, or the present attempt began.
     var since: Int64 = 0
 
-    /// Who a partial resynchronisation would be with.
+    /// The history used for partial resynchronisation.
     var history = History()
     /// It started without any data, and has got none since.
     var isEmpty = false
-    /// The shard whose keys of before the fault it has, in memory or in its files, by its master; -1 for none.
+    /// The shard, by its master, whose pre-fault keys it has in memory or in its files; -1 for none.
     var dataset: Int16 = -1
     var hadDataset = false
     /// Offset at `offsetTime`; with load, a master's grows from there.
@@ -33,7 +33,7 @@ struct ReplicaLink: BitwiseCopyable {
     /// connection to it.
     var acknowledgedAt: Int64 = 0
     var acknowledgedTo: Int16 = -1
-    /// Its socket holds what the source sent while it stood still, up to this offset.
+    /// Its socket holds what the source sent while it was stalled, up to this offset.
     var hasUnread = false
     var unreadOffset: Int64 = 0
     /// TCP holds the source's bytes, or this replica's acknowledgements, back until then: a cut lost what went before.
@@ -41,12 +41,12 @@ struct ReplicaLink: BitwiseCopyable {
     var acknowledgementsHeldUntil: Int64 = 0
     /// As a source: replicas whose last acknowledgement is recent enough for min-replicas-to-write.
     var goodReplicas: Int32 = 0
-    /// How often this process has got in sync; tests look at it.
+    /// How often this process has synchronised; used by tests.
     var fullSyncs: Int32 = 0
     var partialSyncs: Int32 = 0
 
     enum State: UInt8, BitwiseCopyable {
-        /// Not following anybody.
+        /// Not replicating.
         case off
         /// Between attempts: the next replicationCron tries again.
         case connect
@@ -63,7 +63,7 @@ struct ReplicaLink: BitwiseCopyable {
         /// All of it has come and is being loaded. The source may close the connection meanwhile, and is -1 then.
         case loading
         case connected
-        /// The source has closed the stream, which this process has not read yet: for it the link still stands.
+        /// The source has closed the stream, which this process has not read yet: it still sees the link as up.
         case ended
 
         /// The source counts it among its replicas, and it has nothing yet.

@@ -13,7 +13,7 @@ extension ClusterSimulation {
     /// What a long-established stream carried before the rehearsal: pings, no writes.
     static let initialOffset = replicationPing * 200
 
-    /// Nobody follows anybody, for the next replication.
+    /// Clears all replication links for the next simulation run.
     func resetReplication() {
         for p in 0..<count { links[p] = ReplicaLink() }
         lastHistory = UInt32(count)
@@ -73,7 +73,7 @@ extension ClusterSimulation {
         for r in 0..<count where follows(r, p) { hear(r, from: p, at: time) }
     }
 
-    /// Bytes of a full copy come: each begins repl-timeout anew (repl_transfer_lastio).
+    /// Whether bytes of a full copy are arriving; each resets repl-timeout (repl_transfer_lastio).
     private func receivesCopy(_ p: Int, at time: Int64) -> Bool {
         let source = Int(links[p].source)
         return links[p].state == .transfer && processes[source].state == .running
@@ -122,7 +122,7 @@ extension ClusterSimulation {
         links[r].offsetTime = time
         nodes[r].replication.offset = links[r].offset
         nodes[r].replication.lastInteraction = wall(time) / 1000
-        // What a replica's source sends it passes on, byte by byte. Two that follow each other end it.
+        // A replica forwards its source's stream unchanged. The depth limit stops cycles.
         guard depth < 3 else { return }
         for next in 0..<count where next != p && follows(next, r) { hear(next, from: r, at: time, depth: depth + 1) }
     }
@@ -133,13 +133,13 @@ extension ClusterSimulation {
     func follow(_ p: Int, at time: Int64) {
         settleOffset(p, at: time)
         forgetReplica(p, at: time)
-        // Freeing the master's client dates the loss: without that a replica that moves could not stand for decades.
-        // Its node has forgotten by now that the link was up.
+        // Freeing the master's client dates the loss: without that a replica that moves could not start an election, as
+        // its data would seem decades old. Its node has forgotten by now that the link was up.
         if links[p].state == .connected || links[p].state == .ended {
             nodes[p].replication.downSince = wall(time) / 1000
         }
         nodes[p].replication.linkUp = false
-        // Whoever has begun to load has no old state to go on from (replicationAttachToNewMaster).
+        // A replica that has begun to load has no old state to continue from (replicationAttachToNewMaster).
         if links[p].state == .loading { links[p].history.begin(mintHistory()) }
         links[p].state = .connect
         links[p].source = -1
@@ -148,7 +148,7 @@ extension ClusterSimulation {
         servingChanged(at: time)
     }
 
-    /// What it holds is of another shard: on the bus it has nothing until it is in sync.
+    /// Its data are from another shard: it reports offset 0 on the bus until it is in sync.
     func forgetOffset(_ p: Int, at time: Int64) {
         links[p].offset = 0
         links[p].offsetTime = time
@@ -167,7 +167,7 @@ extension ClusterSimulation {
         dropReplicas(of: p, at: time)
     }
 
-    /// Replicas of `p` lose their link and ask again.
+    /// Replicas of `p` lose their link and reconnect.
     private func dropReplicas(of p: Int, at time: Int64) {
         for r in 0..<count where Int(links[r].source) == p && links[r].state != .off { endStream(to: r, at: time) }
     }
@@ -225,7 +225,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// `never` and later is never.
+    /// Nothing is scheduled at or after `never`.
     func scheduleStep(_ r: Int, at time: Int64) {
         guard time < ClusterSimulation.never else { return }
         events.schedule(
@@ -237,7 +237,7 @@ extension ClusterSimulation {
         guard links[r].step == step else { return }
         if links[r].state == .loading { return endLoading(r) }
         if links[r].state == .ended {
-            // A process that was stopped meanwhile reads it when it goes on.
+            // A process that was stopped meanwhile reads it when it resumes.
             if processes[r].state == .running { endStream(to: r, at: events.now) }
             return
         }
@@ -261,7 +261,7 @@ extension ClusterSimulation {
         guard processes[q].state == .running, processes[r].state == .running,
             processes[q].stalledUntil <= events.now, processes[r].stalledUntil <= events.now
         else {
-            // The peer's kernel took the connection, but nobody answers: look again until repl-timeout.
+            // The peer's kernel took the connection, but the server does not answer: poll until repl-timeout.
             scheduleStep(r, at: events.now + 10_000_000)
             return
         }
@@ -270,13 +270,13 @@ extension ClusterSimulation {
         case .transfer: return beginLoading(r, from: q)
         default: break
         }
-        // NOMASTERLINK: a replica that is not in sync itself serves nobody.
+        // NOMASTERLINK: a replica that is not in sync itself refuses PSYNC.
         if nodes[q].isReplica, !nodes[q].replication.linkUp {
             links[r].state = .connect
             return
         }
         if canContinue(r, from: q) {
-            // Its own replicas ask again, and go on likewise.
+            // Its own replicas reconnect and resynchronise partially too.
             if links[r].history.id != links[q].history.id { dropReplicas(of: r, at: events.now) }
             links[r].history.continue(from: links[q].history, at: links[r].offset)
             connected(r, partial: true)
@@ -293,7 +293,7 @@ extension ClusterSimulation {
             && links[r].history.canContinue(from: links[q].history, at: wanted)
     }
 
-    /// Its own replicas belong to another history where this one is new: they lose their link and ask again.
+    /// If the history changes, its own replicas lose their link and reconnect.
     func adoptHistory(_ r: Int, of q: Int) {
         if links[r].history.id != links[q].history.id { dropReplicas(of: r, at: events.now) }
         links[r].history.adopt(links[q].history)

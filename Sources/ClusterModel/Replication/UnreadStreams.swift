@@ -2,10 +2,10 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// A replica that stands still reads nothing. What its source sends lies in its kernel until it goes on, and so does
-/// the end of the stream: only then is the link lost for it, and its data begins to age.
+/// A stalled replica reads nothing. Its source's data and the end of the stream wait in its kernel until it resumes;
+/// only then does it see the link as lost, and its data begin to age.
 extension ClusterSimulation {
-    /// A cut begins: streams that never rest lose their first bytes at once, others when they next have some.
+    /// A cut begins: busy streams lose their first bytes at once, others when they next have some.
     func stallBusyStreams(at time: Int64) {
         guard underLoad else { return }
         for r in 0..<count where links[r].state == .connected {
@@ -13,7 +13,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// The source closes the connection of replica `r`, or the kernel does so in its stead.
+    /// The source closes the connection of replica `r`, or the kernel does so for it.
     func endStream(to r: Int, at time: Int64) {
         guard processes[r].isAlive else { return }
         if links[r].state == .loading {
@@ -28,19 +28,19 @@ extension ClusterSimulation {
         scheduleStep(r, at: reads)
     }
 
-    /// A replica that does not run gets some of the stream.
+    /// Buffers stream data for a replica that is not running.
     func leaveUnread(_ r: Int, upTo offset: Int64) {
         links[r].hasUnread = true
         links[r].unreadOffset = offset
     }
 
-    /// It goes on, and has not looked at its sockets yet.
+    /// The replica resumes but has not read its sockets yet.
     func resumeStream(_ r: Int) {
         guard underLoad, links[r].state == .connected else { return }
         leaveUnread(r, upTo: received(r, at: events.now))
     }
 
-    /// It looks at them now.
+    /// The replica reads its buffered stream.
     func readStream(_ r: Int) {
         let time = max(events.now, processes[r].busyUntil)
         guard time < ClusterSimulation.never else { return }
@@ -55,7 +55,7 @@ extension ClusterSimulation {
         if links[r].state == .ended { scheduleStep(r, at: time) }
     }
 
-    /// Its source has not heard of it for repl-timeout, and has closed the connection (replicationCron).
+    /// Its source has not heard from it for repl-timeout, and has closed the connection (replicationCron).
     private func isGivenUp(_ r: Int, at time: Int64) -> Bool {
         wall(time) / 1000 - wall(links[r].acknowledgedAt) / 1000 > model.conf.replicationTimeoutSeconds
     }

@@ -13,7 +13,7 @@ import SystemModel
 /// Seconds are those of the wall clock, and so the same for all servers. Since Redis 7.4 and Valkey 8.0 each server
 /// counts its own, from its last fsync on.
 struct AppendOnlyFile: BitwiseCopyable {
-    /// Where this server's own seconds begin: the first of them at this instant.
+    /// The instant from which this server counts its own seconds.
     fileprivate var ownSeconds: Int64 = 0
     /// The last second in which everysec handed an fsync to the background thread.
     fileprivate var fsyncSecond: Int64 = 0
@@ -29,7 +29,7 @@ struct AppendOnlyFile: BitwiseCopyable {
     /// When a write that is postponed because an fsync runs is made all the same; 0 if none is postponed.
     fileprivate var postponedUntil: Int64 = 0
 
-    /// What a flush comes to.
+    /// The result of a flush.
     enum Flush {
         case done
         /// A write waits for an fsync, and is made at this instant if that still runs then.
@@ -42,7 +42,7 @@ struct AppendOnlyFile: BitwiseCopyable {
 extension Storage {
     private static let second: Int64 = 1_000_000_000
 
-    /// A server that has run for long: where seconds are its own they begin anywhere.
+    /// For a long-running server that counts its own seconds, draws their phase at random.
     mutating func beginSeconds(_ p: Int) {
         guard appends, countsOwnSeconds else { return }
         logs[p].ownSeconds = -Int64(dice[p].uniform() * Double(Self.second))
@@ -57,7 +57,7 @@ extension Storage {
         countsOwnSeconds ? logs[p].ownSeconds + (second - 1) * Self.second : clock.start(ofSecond: second)
     }
 
-    /// What an earlier life of the server waited for went with it.
+    /// Clears the pending fsync and postponed write of the previous incarnation.
     mutating func beginLog(_ p: Int) {
         logs[p].fsyncEnds = 0
         logs[p].postponedUntil = 0
@@ -80,7 +80,7 @@ extension Storage {
     }
 
     /// The writes since the process was last seen, each answered after its fsync; those that arrive during one share
-    /// the next. Only a fsync that still runs matters to what comes now, so no more than the last ones are followed.
+    /// the next. Only a fsync that still runs matters to what comes now, so only the last ones are simulated.
     private mutating func flushAlways(_ p: Int, _ isWritten: Bool, at time: Int64, now: Int64) -> AppendOnlyFile.Flush {
         let window = Int64(min(100e6, 64e9 / load))
         if logs[p].appendDue < time - window { logs[p].appendDue = time - window + untilNextWrite(p) }
@@ -148,10 +148,10 @@ extension Storage {
         logs[p].fsyncEnds = max(logs[p].fsyncEnds, syncEnd(p, bytes: 1, at: now, now: now))
     }
 
-    /// Writes come as they please: the time to the next is exponential.
+    /// Writes arrive as a Poisson process: the time to the next is exponential.
     private mutating func untilNextWrite(_ p: Int) -> Int64 { nextWrite.sample(&dice[p]) }
 
-    // MARK: What a death finds
+    // MARK: Unsaved writes at a crash
 
     /// Bytes that the kernel holds and the running server does not: all since the last fsync.
     func dirtyBytes(_ p: Int, at time: Int64) -> Int {
@@ -159,14 +159,14 @@ extension Storage {
         return Int(Double(min(max(time - logs[p].dirtySince, 0), 60_000_000_000)) * bytesPerNanosecond)
     }
 
-    /// Until when everything is in the kernel's hands, which keeps what a killed process has written; only a postponed
-    /// write is still in the process's own buffer.
+    /// The time up to which all writes have reached the kernel, which keeps what a killed process has written; only a
+    /// postponed write is still in the process's own buffer.
     func lastWritten(_ p: Int, at time: Int64) -> Int64 {
         guard appends, logs[p].postponedUntil != 0, logs[p].fsyncEnds > time else { return time }
         return max(logs[p].fsyncBegan, logs[p].postponedUntil - 2 * Self.second)
     }
 
-    /// Until when everything is on stable storage.
+    /// The time up to which all writes are on stable storage.
     mutating func lastDurable(_ p: Int, at time: Int64) -> Int64 {
         switch appendFsync {
         case .always: return time

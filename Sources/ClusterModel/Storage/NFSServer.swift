@@ -2,7 +2,7 @@ import DiscreteEvent
 import Randomness
 import SystemModel
 
-/// The one NFS server under all volumes: two queues, and the times at which it is away.
+/// The one NFS server under all volumes: two queues, and the times at which it is unavailable.
 ///
 /// Every request takes a round trip and the server's processor; one that needs stable storage takes the server's disk
 /// as well. Both are shared by all clients, first come, first served. The caller's clock may run ahead of the
@@ -59,7 +59,7 @@ struct NFSServer {
         return done + rtt - rtt / 2 + extra
     }
 
-    /// True where a request of `p` sent at `time` would get no answer for now.
+    /// True if a request of `p` sent at `time` would get no answer for now.
     func isAway(_ p: Int, at time: Int64) -> Bool {
         outages.contains { $0.holds(p, at: time) }
     }

@@ -3,8 +3,8 @@ import Randomness
 import SystemModel
 
 /// The exclusive lock that a server keeps on its nodes.conf for its whole life (clusterLockConfig): flock, which NFS
-/// turns into a byte-range lock on the server. It keeps a second server off the volume, and sometimes the rightful
-/// one.
+/// turns into a byte-range lock on the server. It keeps a second server off the volume, and sometimes a legitimate
+/// restart too.
 ///
 /// What a dead client leaves behind, and for how long, was measured with knfsd and Linux 6.1.
 struct NodesConfLock {
@@ -18,10 +18,10 @@ struct NodesConfLock {
     }
 
     private enum State {
-        /// Nobody's from that instant on; until then its last holder is still closing its files.
+        /// Free from that instant on; until then its last holder is still closing its files.
         case free(from: Int64)
         case held
-        /// The holder's client is not heard of any more: its host is dead, or cut off.
+        /// The holder's client is unresponsive: its host is dead, or cut off.
         case silent
     }
 
@@ -32,9 +32,9 @@ struct NodesConfLock {
     private(set) var createdFile = true
     /// When the server forgets a silent client; `never` for version 3, which has no leases.
     private(set) var leaseEnds: Int64 = 0
-    /// The silent holder's process still runs, and will go on writing when it is heard of again.
+    /// The silent holder's process still runs, and will resume writing when it is reachable again.
     private(set) var holderStillRuns = false
-    /// The holder has renamed another file over the one it locked: the lock keeps nobody from the new one.
+    /// The holder has renamed another file over the one it locked: the lock does not protect the new one.
     private var isOnReplacedFile = false
 
     /// True while a silent client's state is kept: a restarted server waits for it to reclaim.
@@ -57,7 +57,7 @@ struct NodesConfLock {
     /// The holder ended; its kernel has released the lock at `time`.
     mutating func release(at time: Int64) { state = .free(from: time) }
 
-    /// The holder's host is not heard of from `time` on.
+    /// The holder's host is unreachable from `time` on.
     mutating func fallSilent(at time: Int64, stillRuns: Bool, _ settings: Environment.NFS, _ dice: inout RandomStream) {
         guard case .held = state else { return }
         let lease = settings.lease.sample(&dice)

@@ -10,7 +10,7 @@ extension Storage {
         var until: Int64
         /// Processes whose mount it hits.
         var hits: [Bool]
-        /// It is the host of these processes that is cut off: whoever starts elsewhere is out of it.
+        /// The host of these processes is cut off: a process that restarts elsewhere is no longer affected.
         var isOfHost: Bool
         /// When the server works again: `until` and what its file system or its service takes to come back.
         var resumes: Int64
@@ -30,7 +30,7 @@ extension Storage {
             firstLost = Array(repeating: -1, count: kind == .drop ? hits.count : 0)
         }
 
-        /// True where requests of `p` get no answer at `time`; a slow server is not away.
+        /// True if requests of `p` get no answer at `time`; a slow server is not away.
         func holds(_ p: Int, at time: Int64) -> Bool {
             guard hits[p], from <= time, time < until else { return false }
             if case .slow = kind { return false }

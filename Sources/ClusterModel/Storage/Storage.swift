@@ -5,7 +5,7 @@ import SystemModel
 
 /// The volumes under nodes.conf and the AOF: a local disk, or mounts of one NFS server.
 ///
-/// Redis feels storage only through what its main thread waits for: saves of nodes.conf, and an AOF write while an
+/// Storage affects Redis only through what its main thread waits for: saves of nodes.conf, and an AOF write while an
 /// fsync is stuck. Outages have ends that are known when they begin, so a wait's end is computed when it begins.
 ///
 /// Instants are simulated ns; `now` is the simulation's, `time` the asking process's, which may be ahead of it.
@@ -14,8 +14,8 @@ struct Storage {
     static let pageBytes = 4096
 
     let onNFS: Bool
-    /// True where the AOF grows while the cluster runs and its fsyncs can take long enough to matter: on NFS, and
-    /// wherever the main thread waits for each of them.
+    /// True if the AOF grows while the cluster runs and its fsyncs can take long enough to matter: on NFS, and wherever
+    /// the main thread waits for each of them.
     let appends: Bool
     let appendFsync: RedisConf.AppendFsync
     /// Writes a second.
@@ -23,7 +23,7 @@ struct Storage {
     /// From any instant to a process's next write.
     let nextWrite: Distribution
     let bytesPerNanosecond: Double
-    /// nodes.conf is replaced by a new file instead of being written anew.
+    /// nodes.conf is replaced by a new file instead of being rewritten in place.
     let replacesNodesConf: Bool
     let savesInBackground: Bool
     /// `everysec` counts from each server's last fsync on.
@@ -33,7 +33,7 @@ struct Storage {
     /// By process, as are the others.
     var volumes: [Volume]
     var logs: [AppendOnlyFile]
-    /// Those of each process's requests.
+    /// The random streams for each process's requests.
     var dice: [RandomStream]
     private(set) var clock = WallClock()
     private(set) var server: NFSServer
@@ -66,8 +66,8 @@ struct Storage {
     /// For the next replication.
     ///
     /// - Parameters:
-    ///   - serverDice: the NFS server's own.
-    ///   - dice: those of each process's requests.
+    ///   - serverDice: the NFS server's random stream.
+    ///   - dice: the random streams for each process's requests.
     mutating func reset(_ clock: WallClock, _ serverDice: RandomStream, dice stream: (Int) -> RandomStream) {
         self.clock = clock
         outageDice = serverDice
@@ -93,7 +93,7 @@ struct Storage {
             }
         }
         outage.opensResume = outage.resumes
-        // A client that is gone does not reclaim: the grace period, in which nobody may open, takes its full time.
+        // A client that is gone does not reclaim: the grace period, in which opens are blocked, takes its full time.
         if case .restart = outage.kind, outage.until < ClusterSimulation.never,
             volumes.contains(where: { $0.awaitsClient(at: outage.until) })
         {
@@ -102,13 +102,13 @@ struct Storage {
         server.add(outage)
     }
 
-    /// Since when the volume of `p` has been away; `time` where it is not.
+    /// Since when the volume of `p` has been unavailable; `time` if it is available.
     func awaySince(_ p: Int, at time: Int64) -> Int64 { server.awaySince(p, at: time) }
 
     /// The process of `p` now runs on a host that can be reached.
     mutating func leaveOutagesOfHost(_ p: Int) { server.leaveOutagesOfHost(p) }
 
-    /// True where a request of `p` at `time` would get no answer for now.
+    /// True if a request of `p` at `time` would get no answer for now.
     func isAway(_ p: Int, at time: Int64) -> Bool { onNFS && server.isAway(p, at: time) }
 
     /// The first instant from `time` on at which the volume of `p` answers: what a mount, an unmount, or the start of a

@@ -59,8 +59,8 @@ extension ClusterSimulation {
     /// the process is gone at once.
     ///
     /// That is how a killed server ends. One that shuts down has closed its ports itself, when everything was written
-    /// (closeListeningSockets), and peers are refused from the first. An AOF that has been rewritten since has a higher
-    /// number than most links, and is closed before them: that is not followed.
+    /// (closeListeningSockets), and peers are refused from the start. An AOF that has been rewritten since has a higher
+    /// number than most links, and is closed before them: that is not modelled.
     func lingerOnStorage(_ p: Int, at time: Int64) -> Bool {
         guard storage.onNFS else { return false }
         let closed = storage.closeFiles(p, at: time, now: events.now)
@@ -73,8 +73,8 @@ extension ClusterSimulation {
         return true
     }
 
-    /// The process's next life may begin on another host, whatever became of this one. Behind a cut its server runs on,
-    /// and is the simulation's no more: what it does to its successor is to write to the same files.
+    /// The process may restart on another host, whatever happened to this one. Behind a cut the old server keeps
+    /// running but is no longer simulated; its only effect on its successor is that it writes to the same files.
     func leaveHost(_ p: Int) {
         if processes[p].isAlive {
             note(p, "its server runs on behind the cut")
@@ -85,7 +85,7 @@ extension ClusterSimulation {
         network.leaveCutsOfHost(p)
     }
 
-    /// Storage fails some processes from now on.
+    /// Starts a storage outage for some processes.
     func beginOutage(_ kind: NFSFault, of targets: [Int], until end: Int64, isOfHost: Bool = false) {
         storage.add(Storage.Outage(kind: kind, from: events.now, until: end, hits: mask(targets), isOfHost: isOfHost))
         for p in targets { storage.prolongSync(p, now: events.now) }
@@ -97,11 +97,11 @@ extension ClusterSimulation {
         beginOutage(.drop, of: targets, until: end, isOfHost: true)
     }
 
-    /// How long a supervisor waits before it starts a server again that has refused to run, where no kubelet does.
+    /// Without a kubelet: how long a supervisor waits before restarting a server that refused to start.
     private static let supervisorDelay: Int64 = 500_000_000
 
     /// A starting process opens and locks nodes.conf. True if it may go on now; otherwise it tries again when it can,
-    /// or is done for.
+    /// or fails for good.
     func openVolume(_ p: Int) -> Bool {
         switch storage.open(p, by: network.host(of: p), at: events.now) {
         case .opened: return true

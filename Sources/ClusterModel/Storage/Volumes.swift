@@ -6,12 +6,12 @@ struct Volume {
     fileprivate var lock = NodesConfLock()
     /// Length of nodes.conf in bytes.
     fileprivate var configLength = 0
-    /// An earlier server on these files still runs on another host, which is heard of again at that instant; nothing
-    /// fences it. -1 if there is none.
+    /// An earlier server on these files still runs on another host, which becomes reachable again at that instant;
+    /// nothing fences it. -1 if there is none.
     fileprivate var strayReturns: Int64 = -1
-    /// The present server has appended while a stray one was about.
+    /// The present server has appended while a stray one was running.
     fileprivate var appendedBesideStray = false
-    /// What the server's next life will not find.
+    /// The files that will be missing at the server's next start.
     fileprivate var lost: LostFiles = []
     /// When the present server has written all that it writes at a shutdown; `never` while it is not asked to end.
     fileprivate var shutdownWritten = ClusterSimulation.never
@@ -21,7 +21,7 @@ struct Volume {
     /// Both servers have written to one AOF: Redis will not load it ("Bad file format").
     func isDamaged(at time: Int64) -> Bool { appendedBesideStray && strayReturns <= time }
 
-    /// The NFS server keeps the lock of a client that is not heard of.
+    /// The NFS server keeps the lock of an unresponsive client.
     func awaitsClient(at time: Int64) -> Bool { lock.awaitsClient(at: time) }
 }
 
@@ -29,14 +29,14 @@ struct Volume {
 struct LostFiles: OptionSet, BitwiseCopyable {
     let rawValue: UInt8
 
-    /// nodes.conf: it starts as a stranger.
+    /// nodes.conf: it starts as a new node.
     static let identity = LostFiles(rawValue: 1)
     /// AOF and snapshots: it starts empty.
     static let dataset = LostFiles(rawValue: 2)
     static let all: LostFiles = [.identity, .dataset]
 }
 
-/// What becomes of a server that opens its nodes.conf.
+/// The result of opening nodes.conf.
 enum Opening: Equatable {
     case opened
     /// Storage is away until that instant.
@@ -49,9 +49,9 @@ enum Opening: Equatable {
     case damaged
 }
 
-/// Who has which files, and who else has a hand in them. `now` is the simulation's present.
+/// Ownership and locking of the servers' files. `now` is the current simulated time.
 extension Storage {
-    /// A server that has been running for long.
+    /// Takes the lock for a server that has been running for a long time.
     mutating func hold(_ p: Int, by host: Int, configLength: Int) {
         volumes[p].lock.take(by: Int16(host), createdFile: true)
         volumes[p].configLength = configLength
@@ -75,7 +75,7 @@ extension Storage {
         }
     }
 
-    /// When a save of nodes.conf is done that is so long now.
+    /// When a save of nodes.conf with the given length is done.
     mutating func writeConfig(_ p: Int, bytes: Int, fsync: Bool, at time: Int64, now: Int64) -> Int64 {
         let shrinks = bytes < volumes[p].configLength
         volumes[p].configLength = bytes
@@ -103,14 +103,14 @@ extension Storage {
     /// It ends by itself, and not by a SIGKILL that came before.
     func hasShutDown(_ p: Int, at now: Int64) -> Bool { volumes[p].shutdownWritten <= now }
 
-    /// The process's host is not heard of any more; where only its network is cut the process still runs, unfenced.
+    /// The process's host becomes unreachable; if only its network is cut the process still runs, unfenced.
     mutating func leaveBehind(_ p: Int, stillRuns: Bool, at now: Int64) {
         guard onNFS else { return }
         volumes[p].lock.fallSilent(at: awaySince(p, at: now), stillRuns: stillRuns, server.settings, &dice[p])
         if stillRuns { volumes[p].strayReturns = usableAfter(p, now) }
     }
 
-    /// A host that was not heard of is up again, its processes gone.
+    /// An unreachable host is up again, its processes gone.
     mutating func hostReturned(_ host: Int, at now: Int64) {
         for p in volumes.indices where onNFS && Int(volumes[p].lock.host) == host {
             volumes[p].lock.hostReturned(at: now, server.settings, &dice[p])
@@ -119,12 +119,12 @@ extension Storage {
 
     // MARK: Files that are gone
 
-    /// What the next life of a process will not find.
+    /// The files that will be missing at the process's next start.
     func lost(of p: Int) -> LostFiles { volumes[p].lost }
 
     mutating func lose(_ files: LostFiles, of p: Int) { volumes[p].lost.formUnion(files) }
 
-    /// A new life begins with what is there, and keeps what it writes. What it has not found.
+    /// Starts a new incarnation with the existing files. Returns the files that were missing.
     mutating func beginFiles(of p: Int) -> LostFiles {
         defer { volumes[p].lost = [] }
         return volumes[p].lost

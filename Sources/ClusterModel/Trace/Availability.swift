@@ -3,23 +3,23 @@ import Quantities
 import RedisCluster
 import SystemModel
 
-/// Which slots have a master that takes writes, and somebody who answers reads, over time.
+/// Which slots have a master that takes writes, and a server that answers reads, over time.
 struct Availability {
-    /// By part of the slots: nobody takes its writes.
+    /// By slot range: the time in which no master takes its writes.
     private(set) var parts: [Downtime] = []
-    /// Who serves each part; -1 where nobody does.
+    /// The server of each part; -1 if there is none.
     private(set) var servers: [Int] = []
-    /// Who served it last, or does; -1 where nobody ever did.
+    /// The current or last server of each part; -1 if it never had one.
     private(set) var holders: [Int] = []
-    /// Some part has nobody who takes writes, no master who answers reads, nobody at all who does.
+    /// The time in which some part has no master for writes, no master for reads, and no server at all for reads.
     private(set) var any = Downtime()
     private(set) var reads = Downtime()
     private(set) var readsWithReplicas = Downtime()
     /// Processes that take writes: their offsets grow under load.
     private var growing: [Bool] = []
-    /// By part, while somebody looks: who takes writes, and who answers reads.
+    /// By part, during a scan: which process takes writes, and which kind of server answers reads.
     private var found: [(writer: Int, readers: Readers)] = []
-    /// Of those parts that came later, in order: which one each was cut off, and when.
+    /// For each part created by a split, in order: the part it came from, and when.
     private(set) var cuts: [(part: Int, time: Int64)] = []
     var course = ShardCourse()
 
@@ -53,7 +53,7 @@ struct Availability {
 
     var unservedParts: [Int] { parts.indices.filter { parts[$0].isDown } }
 
-    /// The last part is one that was cut off another, and has its past.
+    /// Adds a part split off another; it inherits that part's history.
     mutating func cut(_ part: Int, at time: Int64) {
         cuts.append((part, time))
         parts.append(parts[part])
@@ -63,11 +63,11 @@ struct Availability {
         course.cut(part)
     }
 
-    // MARK: A look at all servers
+    // MARK: Scanning all servers
 
     mutating func beginLook() { for part in found.indices { found[part] = (-1, .none) } }
 
-    /// - Parameter owner: who has the process's slots, or those of its master, in its table.
+    /// - Parameter owner: the entry that owns the process's slots, or those of its master, in its table.
     mutating func find(
         _ p: Int, takesWrites: Bool, isMaster: Bool, _ owners: borrowing FlatArray<PeerIndex>, _ owner: PeerIndex
     ) {
@@ -81,7 +81,7 @@ struct Availability {
         }
     }
 
-    /// Who takes the writes of a part, as the look has found.
+    /// The process that takes a part's writes, according to the scan.
     func writer(of part: Int) -> Int { found[part].writer }
 
     mutating func endLook(at time: Int64) {
@@ -105,7 +105,8 @@ struct Availability {
 }
 
 extension ClusterSimulation {
-    /// Looks again at who serves what; called whenever a state, a role or a life has changed.
+    /// Re-evaluates which servers serve which slots; called whenever a state or role changes, or a process starts or
+    /// stops.
     func servingChanged(at time: Int64) {
         availability.beginLook()
         for p in 0..<count {
@@ -132,13 +133,14 @@ extension ClusterSimulation {
 
     /// Whether packets pass between `p` and more than half of the nodes, itself included, dead ones too: a master that
     /// is cut off with fewer goes on for a node timeout, but what it acknowledges then is lost once it is replaced, and
-    /// most clients can't reach it. Where a host is cut off, clients are elsewhere, whatever it holds.
+    /// most clients can't reach it. If a host is cut off, clients are assumed to be on the other side, however many
+    /// nodes it has.
     func isWithMajority(_ p: Int, at time: Int64) -> Bool {
         if network.isWhole { return true }
         if let isCutOff = network.isHostCutOff(p, at: time) { return !isCutOff }
         var reached = 0
         for q in 0..<count where q == p || network.cutUntil(p, q, at: time) == nil { reached += 1 }
-        // Halves: that of the first node counts, so that one side's clients are followed and not nobody's.
+        // In an even split the first node's side counts, so that one side always has clients.
         if reached * 2 == count { return p == 0 || network.cutUntil(p, 0, at: time) == nil }
         return reached * 2 > count
     }
@@ -151,7 +153,7 @@ extension ClusterSimulation {
             && hasGoodReplicas(p)
     }
 
-    /// Clients get an answer from a master, or from a replica where they have asked for READONLY (getNodeByQuery;
+    /// Clients get an answer from a master, or from a replica if they have asked for READONLY (getNodeByQuery;
     /// processCommand has those of a server that loads, or has no link to its master).
     private func answersReads(_ p: Int, at time: Int64) -> Bool {
         guard processes[p].state == .running, nodes[p].stateIsOk || model.conf.allowReadsWhenDown,
@@ -163,7 +165,7 @@ extension ClusterSimulation {
     /// A replica that serves no stale data has lost its link, or has one again.
     func linkChanged(at time: Int64) { if !model.conf.servesStaleData { servingChanged(at: time) } }
 
-    /// Closes the books at the horizon.
+    /// Computes the outage totals at the horizon.
     func tallyService(at horizon: Int64) {
         for part in availability.parts.indices {
             outcome.worstSlotUnserved = max(outcome.worstSlotUnserved, availability.parts[part].total(at: horizon))

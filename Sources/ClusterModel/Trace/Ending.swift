@@ -1,19 +1,19 @@
 import RedisCluster
 import SystemModel
 
-/// How the cluster stands when a replication ends: who is what and where, and what one more loss would do.
+/// The cluster's end state: each server's role and location, and the effect of one more loss.
 extension ClusterSimulation {
-    /// What a server is at the end.
+    /// A server's role at the end.
     package enum Role: Sendable, Equatable {
         case master, replica
         /// A replica that runs, and has the data of a master that is gone.
         case orphan
-        /// It has the data of a master that runs, through another replica: nobody counts it as that master's, and it
-        /// can't succeed anybody.
+        /// It has the data of a master that runs, through another replica: it does not count as that master's replica
+        /// and can't be promoted.
         case chained
         case away
 
-        /// It serves slots, or follows who does.
+        /// It serves slots or replicates a master that does.
         var isAtWork: Bool { self == .master || self == .replica }
     }
 
@@ -32,7 +32,7 @@ extension ClusterSimulation {
         return ownsSlots(top) ? source : nil
     }
 
-    /// The process whose slots a replica has, where that does not run any more.
+    /// The master of a replica, if that master no longer runs.
     private func lostMaster(of p: Int) -> Int? {
         guard processes[p].state == .running, !processes[p].isRenamed, nodes[p].isReplica, nodes[p].master != noPeer
         else { return nil }
@@ -45,11 +45,11 @@ extension ClusterSimulation {
             && nodes[p].table.peers[0].ownsSlots && isWithMajority(p, at: horizon)
     }
 
-    /// Servers that ran at first, and neither serve nor follow anybody now.
+    /// The number of servers that ran at first and now neither serve nor replicate.
     var serversAway: Int { (0..<count).count { !processes[$0].isStranger && !role(of: $0).isAtWork } }
 
-    /// Machines whose loss alone would now take slots for good, because nobody elsewhere has them, or with them the
-    /// majority of the masters, so that nobody is promoted any more.
+    /// Machines whose loss alone would now make slots unavailable for good, because they hold the only copies or so
+    /// many masters that no replica could be promoted.
     package var fatalMachines: [Int] {
         var isFatal = [Bool](repeating: false, count: 1 + (0..<count).reduce(-1) { max($0, machine(of: $1)) })
         var masters = isFatal.map { _ in 0 }

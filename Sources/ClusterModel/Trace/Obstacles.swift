@@ -3,7 +3,7 @@ import Randomness
 import RedisCluster
 import SystemModel
 
-/// Why a replication did not recover: what a careful reader of the wreck would say.
+/// Diagnoses why a replication did not recover.
 extension ClusterSimulation {
     func obstacle() -> Outcome.Obstacle {
         if neverForms { return .neverFormed }
@@ -17,7 +17,7 @@ extension ClusterSimulation {
         let unserved = availability.unservedParts
         if unserved.contains(where: isStarved) { return .outOfMemory }
         if unserved.contains(where: isStoppedInVain) { return .stoppedByProbe }
-        // Where one part has no master none is served (full coverage): that part is the reason, not the first in order.
+        // If one part has no master none is served (full coverage): that part is the reason, not the first in order.
         guard let part = unserved.first(where: { owner(of: $0) < 0 }) ?? unserved.first else {
             if isCutForGood { return .cutOff }
             return (0..<count).contains { processes[$0].isRenamed } ? .filesLost : .notYet
@@ -33,7 +33,8 @@ extension ClusterSimulation {
         if candidates.contains(where: { nodes[$0].election.obstacle == .dataAge }) {
             return model.defect == .refusedReplicas ? .replicasRefused : .dataTooOld
         }
-        // Whoever answers at a master's address under another id is no failed master: nobody stands for its slots.
+        // A node that answers at a master's address under another ID is not a failed master: no replica runs for its
+        // slots.
         return believedOwners(of: part).contains { processes[$0].isRenamed } ? .filesLost : .notYet
     }
 
@@ -56,7 +57,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// The running process that believes the part its own; -1 if there is none.
+    /// The running process that claims the part; -1 if there is none.
     private func owner(of part: Int) -> Int {
         (0..<count).first { isRunning($0) && nodes[$0].isMaster && nodes[$0].owners[part] == ClusterNode.myself } ?? -1
     }
@@ -69,7 +70,7 @@ extension ClusterSimulation {
 
     private func ownsSlotsAsMaster(_ p: Int) -> Bool { nodes[p].isMaster && nodes[p].table.peers[0].ownsSlots }
 
-    /// Packets between the two vanish, and nothing says that this ends.
+    /// Packets between the two are dropped, with no scheduled end.
     private func isCutForGood(_ a: Int, _ b: Int) -> Bool {
         network.cutUntil(a, b, at: events.now) == ClusterSimulation.never
     }
@@ -78,8 +79,8 @@ extension ClusterSimulation {
         (0..<count).contains { a in isRunning(a) && (0..<count).contains { isRunning($0) && isCutForGood(a, $0) } }
     }
 
-    /// Every running node can be found by every other, over third nodes that introduce them: who knows another's
-    /// present address pings it, and is known by that ping. A node that starts afresh knows nobody and doesn't count.
+    /// Every running node can find every other, possibly through third nodes: a node that knows another's current
+    /// address pings it and so becomes known to it. A node that starts without peers doesn't count.
     private var isConnectedByAddresses: Bool {
         let running = (0..<count).filter { isRunning($0) && nodes[$0].table.count > 1 }
         var isFound = [Bool](repeating: false, count: count)
@@ -117,7 +118,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// Who had the part, as the survivors believe.
+    /// The part's owners according to the surviving nodes.
     private func believedOwners(of part: Int) -> [Int] {
         (0..<count).filter(isRunning).compactMap { p in
             let index = nodes[p].owners[part]
@@ -137,20 +138,20 @@ extension ClusterSimulation {
                 let areTogether = zone != nil && gone.allSatisfy { pods?.zone(of: $0) == zone }
                 return areTogether ? .shardInOneZone : .shardLost
             }
-            // Whoever followed it, or it itself, is somebody else now.
+            // It or one of its replicas now has a new node ID.
             let shard = (0..<count).filter { $0 == master || shape.master(of: $0) == master }
             if shard.contains(where: { processes[$0].isRenamed }) { return .filesLost }
         }
         return pods?.hasStuckPods == true ? .podStuck : .noReplicaLeft
     }
 
-    /// The machine under a process has no power, or nobody reaches it.
+    /// The machine under a process has no power, or is unreachable.
     private func machineIsLost(of p: Int) -> Bool {
         if let pods { return pods.isLost(worker: network.host(of: p)) }
         return !processes[p].isAlive && network.addresses.isSilent(network.addresses[p])
     }
 
-    /// The last line of a story that did not end well.
+    /// Adds the last trace line of a replication that did not recover.
     func tellObstacle(at horizon: Int64) {
         guard recorder.keepsStory else { return }
         let stuck = pods?.stuckPods ?? []
@@ -158,8 +159,8 @@ extension ClusterSimulation {
         note(-1, at: horizon, "not recovered: " + reasons.joined(separator: "; "))
     }
 
-    /// What the last lines of a story have to say of replicas that wait for a master at an address which is nobody's: a
-    /// server before 8.0 does not follow where it learns its master's new address by gossip alone (redis 8.0, #965).
+    /// Adds trace lines for replicas that wait for their master at an unused address: a server before 8.0 does not
+    /// follow if it learns its master's new address by gossip alone (redis 8.0, #965).
     func tellStrandedReplicas(at horizon: Int64) {
         for p in 0..<count where isRunning(p) && nodes[p].isReplica && !nodes[p].replication.linkUp {
             let source = nodes[p].replication.following

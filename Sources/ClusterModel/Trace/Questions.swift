@@ -1,10 +1,10 @@
 import DiscreteEvent
 import Randomness
 
-/// What asking costs the asked: each question wakes the event loop, which then reckons epoll's timeout anew, in whole
+/// The effect of polling on a server: each query wakes the event loop, which then recomputes epoll's timeout, in whole
 /// milliseconds rounded up. Asked every 50 ms, servers of 7.0.15 tick every 101.0 ms instead of 100.5 ms.
 extension ClusterSimulation {
-    /// From now on every process is asked at the same interval, ns, each from a phase of its own.
+    /// Polls every process from now on at the same interval, ns, each with its own phase.
     func beginQuestions(every interval: Int64) {
         watch.questionInterval = interval
         var phases = stream(.replay, 2)
@@ -13,7 +13,8 @@ extension ClusterSimulation {
         }
     }
 
-    /// One question, and the next. A process that is busy answers at its loop's next turn, whose timeout is its own.
+    /// Runs one query and schedules the next. A busy process answers in its next loop iteration, which sets its own
+    /// timeout.
     func ask(_ p: Int) {
         events.schedule(.asked(Int16(p)), at: events.now + watch.questionInterval)
         passQuietTicks(p, until: events.now)

@@ -4,20 +4,20 @@ import Randomness
 package import RedisCluster
 import SystemModel
 
-/// What a replication tells: milestones always, the story only where somebody will read it.
+/// Records a replication: milestones always, the trace only on request.
 package struct Recorder {
     /// Set to keep every line.
     package var keepsStory = false
     package private(set) var story: [StoryLine] = []
-    /// Observations with their observers and instants (ns after the fault), where the story is kept.
+    /// Observations with their observers and instants (ns after the fault), if the trace is kept.
     package private(set) var observations: [(time: Int64, process: Int, observation: Observation)] = []
-    /// Set to keep who served which part of the slots when.
+    /// Set to record which process served which slot range, and when.
     package var keepsServing = false
     /// In order, from before the fault on.
     package private(set) var servingChanges: [ServingChange] = []
-    /// Each process's CLUSTER NODES when its story last showed it; empty where no story is kept.
+    /// Each process's CLUSTER NODES when the trace last showed it; empty if no trace is kept.
     var views: [ClusterView] = []
-    /// What is told once where hundreds of servers see it.
+    /// Observations that are reported once even if hundreds of servers make them.
     private var shared: [News: SharedLine] = [:]
     /// Process behind each node id; -1 for ids of no process (handshakes).
     private var processOf: [Int] = []
@@ -53,8 +53,8 @@ package struct Recorder {
 
     mutating func keep(_ line: StoryLine) { story.append(line) }
 
-    /// True if another process has said the same not long ago, and this one not since: it is counted there, and needs
-    /// no line. Many tell a server of their suspicions: that is not news each time.
+    /// True if another process recently reported the same and this one has not since; it is then counted on that line
+    /// instead of getting its own. Repeated failure reports to one server are merged too.
     mutating func isCounted(_ news: News, _ time: Int64, _ process: Int) -> Bool {
         if var known = shared[news], time - known.latest < Recorder.episode,
             !known.observers.contains(process) || news.kind.isReport
@@ -71,8 +71,7 @@ package struct Recorder {
         return false
     }
 
-    /// What is said again after so long is about something else, ns: servers come to suspect one within half a node
-    /// timeout.
+    /// A repeat after this time counts as a new episode, ns: servers come to suspect a node within half a node timeout.
     private static let episode: Int64 = 10_000_000_000
 
     mutating func keep(_ observation: Observation, _ time: Int64, _ process: Int) {
@@ -81,7 +80,7 @@ package struct Recorder {
     }
 }
 
-/// What several servers may see, and say in the same words.
+/// An observation that several servers may report identically.
 struct News: Hashable {
     let kind: Observation.Kind
     let subject: NodeID
@@ -92,20 +91,20 @@ struct News: Hashable {
         guard observation.kind.isSeen else { return nil }
         kind = observation.kind
         subject = observation.subject
-        // How large the majority was that somebody counted is not told.
+        // The size of the counted majority is ignored.
         value = kind == .failed ? 0 : observation.value
     }
 }
 
 private struct SharedLine {
-    /// Where it stands in the story.
+    /// The line's index in the trace.
     let index: Int
-    /// When somebody said it last, ns after the fault.
+    /// When it was last reported, ns after the fault.
     var latest: Int64
     var observers: Set<Int>
 }
 
-/// From `time` on, ns after the fault, `process` takes the writes of a part of the slots; -1 is nobody.
+/// From `time` on, ns after the fault, `process` takes the writes of a part of the slots; -1 for none.
 package struct ServingChange: Sendable, Equatable {
     package let time: Int64
     package let part: Int
@@ -121,7 +120,7 @@ package struct ServingChange: Sendable, Equatable {
 extension Observation.Kind {
     fileprivate var isReport: Bool { self == .reported || self == .reportWithdrawn }
 
-    /// It is about another server, or about what all servers come to say of the cluster.
+    /// Whether it concerns another server or the cluster state, so that many servers may report it.
     fileprivate var isSeen: Bool {
         switch self {
         case .suspected, .unsuspected, .reported, .reportWithdrawn, .failed, .failLearned, .failCleared, .voteGranted,
@@ -142,7 +141,7 @@ extension Observation.Kind {
 }
 
 extension ClusterSimulation {
-    /// What process `p` does, or the world where that is -1, now or at `time`.
+    /// Records an action of process `p`, or of the environment if `p` is -1, now or at `time`.
     func note(_ p: Int, at time: Int64? = nil, _ text: @autoclosure () -> String) {
         recorder.note((time ?? events.now) - faultTime, p, text())
     }
@@ -163,7 +162,8 @@ extension ClusterSimulation {
         if !faults.isVictim(p) { mark(observation, after) }
     }
 
-    /// What is counted wherever it happens: a host that is cut off may hold the majority, and promote.
+    /// Counts events on any server, victims included: a host that is cut off may hold the majority and promote a
+    /// replica.
     private func tally(_ observation: Observation, _ p: Int) {
         switch observation.kind {
         case .electionStarted: outcome[.elections] += 1
@@ -202,7 +202,7 @@ extension ClusterSimulation {
         outcome[milestone] = known < 0 ? after : min(known, after)
     }
 
-    /// Closes the books at the horizon.
+    /// Completes the outcome at the horizon.
     func finish(at horizon: Int64) {
         for p in 0..<count {
             if processes[p].isAlive { settleOffset(p, at: horizon) }
@@ -218,7 +218,7 @@ extension ClusterSimulation {
             processes[p].state != .running || processes[p].isStranger
                 || nodes[p].stateIsOk && !processes[p].isRenamed
         }
-        // Who heals for a moment has not healed.
+        // A brief recovery does not count.
         if (0..<count).contains(where: {
             processes[$0].state == .running && !faults.isVictim($0) && !nodes[$0].stateIsOk
         }) {

@@ -1,13 +1,13 @@
 import RedisCluster
 
-/// From `time` on, ns after the fault, so many shards are out of service. A shard is the slots that one master has, or
+/// The number of shards out of service from `time` on, ns after the fault. A shard is the slots that one master has, or
 /// had last.
 package struct ShardCount: Sendable, Equatable, BitwiseCopyable {
     package let time: Int64
-    /// Shards of whose slots some have no master that takes writes: `anySlotUnserved` runs while there are any.
+    /// Shards with slots that take no writes: `anySlotUnserved` runs while there are any.
     package let unwritable: Int32
-    /// Those of them whose master is gone, or cut off with a minority, and not replaced. The others' refuse writes, as
-    /// where cluster_state is fail, or wait for storage.
+    /// Those of them whose master is gone, or cut off with a minority, and not replaced. The other shards' masters
+    /// refuse writes, as when cluster_state is fail, or wait for storage.
     package let masterless: Int32
 
     package init(time: Int64, unwritable: Int, masterless: Int) {
@@ -20,11 +20,11 @@ package struct ShardCount: Sendable, Equatable, BitwiseCopyable {
 /// How many shards are out of service from the fault on: what has changed, and when.
 struct ShardCourse {
     private(set) var changes: [ShardCount] = []
-    /// -1 before it.
+    /// -1 before the fault.
     private var faultTime: Int64 = -1
-    /// By part of the slots: the last master that it is known to have had, -1 where it had none.
+    /// By part of the slots: the last master that it is known to have had, -1 if it had none.
     private(set) var masters: [Int] = []
-    /// By process: the number of the last count that has met it as a master.
+    /// By process: the last counting pass that saw it as a master.
     private var met: [UInt32] = []
     private var number: UInt32 = 0
 
@@ -41,12 +41,12 @@ struct ShardCourse {
 
     mutating func setMaster(ofPart part: Int, to p: Int) { masters[part] = p }
 
-    /// The last part is one that was cut off another.
+    /// Adds a part split off another.
     mutating func cut(_ part: Int) { masters.append(masters[part]) }
 
     mutating func beginCount() { number &+= 1 }
 
-    /// False where this count has met another part of the same master.
+    /// False if this pass has already seen another part of the same master.
     mutating func isNewShard(_ part: Int) -> Bool {
         let master = masters[part]
         guard master >= 0 else { return true }
@@ -57,7 +57,8 @@ struct ShardCourse {
 
     mutating func note(unwritable: Int, masterless: Int, at time: Int64) {
         let after = max(0, time - faultTime)
-        // A server that writes its files is ahead of the others by as long: what they do meanwhile counts earlier.
+        // A server that writes its files runs ahead of the others by that time, so their changes may have earlier
+        // times.
         while let last = changes.last, last.time >= after { changes.removeLast() }
         if let last = changes.last, last.unwritable == unwritable, last.masterless == masterless { return }
         changes.append(ShardCount(time: after, unwritable: unwritable, masterless: masterless))

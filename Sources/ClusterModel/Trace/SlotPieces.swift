@@ -1,19 +1,19 @@
 import RedisCluster
 import SystemModel
 
-/// Slots that moved together all the time: a part that had an owner at first, or what a resharding has cut off one.
+/// A range of slots that always moved together: an initial range, or one that a resharding split off.
 package struct SlotPiece: Sendable {
     package let slots: ClosedRange<Int>
-    /// The piece that it was cut off, and when, ns after the fault; nil for those that there were at first.
+    /// The piece that it was split from, and when, ns after the fault; nil for initial pieces.
     package let origin: (piece: Int, time: Int64)?
     /// The master that was created with these slots.
     package let master: Int
-    /// Who takes their writes, or did last; nil where nobody ever has.
+    /// The current or last master that took their writes; nil if there never was one.
     package let holder: Int?
 }
 
 extension ClusterSimulation {
-    /// As they are by now; a piece keeps its number.
+    /// The current pieces; a piece keeps its number.
     package var slotPieces: [SlotPiece] {
         bus.slots.layout.parts.enumerated().map { piece, slots in
             let origin = piece < partCount ? nil : availability.cuts[piece - partCount]
@@ -24,10 +24,10 @@ extension ClusterSimulation {
         }
     }
 
-    /// So many pieces there are by now.
+    /// The current number of pieces.
     package var slotPieceCount: Int { bus.slots.layout.parts.count }
 
-    /// Who was created with the slots.
+    /// The master that was created with these slots.
     func firstMaster(ofPart part: Int) -> Int {
         var root = part
         while root >= partCount { root = availability.cuts[root - partCount].part }

@@ -2,7 +2,7 @@ import RedisCluster
 
 /// Observations in plain words.
 extension ClusterSimulation {
-    /// Nil for what a story does not need.
+    /// Nil for observations that the trace omits.
     func sentence(_ observation: Observation) -> String? {
         let subject = name(of: observation.subject)
         let value = observation.value
@@ -39,7 +39,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// What a replica says of its own way to becoming a master.
+    /// The sentences for a replica's own election steps.
     private func candidacy(_ kind: Observation.Kind, _ subject: String, _ value: Int64) -> String? {
         switch kind {
         case .electionScheduled: "will ask for votes in \(value) ms, to succeed \(subject)"

@@ -1,6 +1,6 @@
 import SystemModel
 
-/// The scenario's own steps in plain words, with whom they hit in this replication.
+/// The scenario's own steps in plain words, with their targets in this replication.
 extension ClusterSimulation {
     var stepLines: [StoryLine] {
         guard let scenario else { return [] }

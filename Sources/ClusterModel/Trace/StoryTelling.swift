@@ -2,9 +2,9 @@ import Kubernetes
 import RedisCluster
 import SystemModel
 
-/// One replication, told.
+/// The trace of one replication.
 package struct Story: Sendable {
-    /// Each process as it says of itself before the fault: its own line of CLUSTER NODES.
+    /// Each process's own line of CLUSTER NODES before the fault.
     package var cast: [(process: Int, line: String)]
     /// In the order of time; only what happens from the fault on.
     package var lines: [StoryLine]
@@ -15,7 +15,7 @@ package struct Story: Sendable {
     package var missing: [String]
 }
 
-/// A replication as a story, for `rehearse timeline`. Asking changes nothing: the outcome is that of `replicate`.
+/// A replication as a trace, for `rehearse timeline`. Tracing changes nothing: the outcome is that of `replicate`.
 extension ClusterSimulation {
     package func tell(_ index: Int) -> Story {
         recorder.keepsStory = true
@@ -29,14 +29,14 @@ extension ClusterSimulation {
         runToHorizon()
         finish(at: horizon)
         let told = stepLines + recorder.story.filter { $0.time >= 0 }
-        // A process runs ahead of the others by the length of a save, so lines are not told in order.
+        // A process runs ahead of the others by the length of a save, so lines are not recorded in order.
         let lines = told.enumerated().sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }
         return Story(
             cast: cast, lines: gathered(lines.map(\.element)), outcome: outcome, end: horizon - faultTime,
             missing: missing)
     }
 
-    /// Where there are more servers, what several see is told by the first.
+    /// With more servers than this, a shared observation is reported only for the first.
     private static let mostTellers = 60
 
     private var missing: [String] {
@@ -44,7 +44,7 @@ extension ClusterSimulation {
             + (pods?.isDraining == true ? ["the drain is not done, a disruption budget refuses"] : [])
     }
 
-    /// What one packet brings about is said in several sentences; the lines that it changed belong after the last.
+    /// One packet may produce several sentences; the lines that it changed go after the last.
     private func gathered(_ told: [StoryLine]) -> [StoryLine] {
         var lines = told
         for index in lines.indices.dropLast()
@@ -55,7 +55,7 @@ extension ClusterSimulation {
         return lines
     }
 
-    /// Keeps what a log would say, and which lines of this observer's CLUSTER NODES have changed since it last spoke.
+    /// Keeps what a log would say, and which lines of this observer's CLUSTER NODES have changed since its last entry.
     func tellStory(_ observation: Observation, _ p: Int, _ after: Int64) {
         guard recorder.keepsStory, recorder.views.count == count else { return }
         let sentence = self.sentence(observation)
@@ -80,7 +80,7 @@ extension ClusterSimulation {
 
     /// Pings and pongs come and go all the time, and links with them: a line that differs in nothing else stays out.
     ///
-    /// - Parameter ids: whose lines are wanted, the others' being told later if ever; nil is all.
+    /// - Parameter ids: the nodes whose lines are wanted; the others are reported later, if at all. Nil means all.
     private func changedLines(_ p: Int, about ids: [NodeID]? = nil) -> [(before: String, after: String)] {
         let earlier = recorder.views[p]
         let view = nodes[p].clusterView(bus)
@@ -103,7 +103,7 @@ extension ClusterSimulation {
 }
 
 extension SystemModel {
-    /// What people call a server: its pod's name, or its number among the processes.
+    /// A server's display name: its pod's name or its process number.
     package func name(ofProcess process: Int) -> String {
         switch deployment {
         case .processes(let deployment): deployment.name(of: process)

@@ -2,12 +2,12 @@ import DiscreteEvent
 package import RedisCluster
 import SystemModel
 
-/// What somebody who asked every process for CLUSTER NODES all the time would have seen of a replication.
+/// What continuous polling of every process with CLUSTER NODES would show of a replication.
 ///
-/// Lines are noted at the end of the loop iteration that changed them: only then does a server answer anybody. Pings,
+/// Lines are noted at the end of the loop iteration that changed them: only then does a server answer queries. Pings,
 /// pongs and links alone are no change, as in a recording of a real cluster.
 package struct Watch: Sendable {
-    /// Set to note anything.
+    /// Enables recording.
     package var isOn = false
     /// Each process's view when watching began; those without an answer have an empty one.
     package internal(set) var beginning: [ClusterView] = []
@@ -17,7 +17,7 @@ package struct Watch: Sendable {
     package private(set) var answers: [Answering] = []
     /// Processes each step of the scenario hit.
     package internal(set) var targets: [[Int]] = []
-    /// Between two questions to a process, ns.
+    /// The interval between two queries to a process, ns.
     var questionInterval: Int64 = 0
     private var known: [[Digest]] = []
     private var knownState: [Bool] = []
@@ -46,10 +46,10 @@ package struct Watch: Sendable {
         package enum Kind: Sendable { case answers, refuses, silent, loading }
     }
 
-    /// What of an entry is printed and is no ping, pong or link.
+    /// The printed fields of an entry, except ping, pong and link state.
     fileprivate struct Digest: Equatable, BitwiseCopyable {
         var id: NodeID
-        /// Those that are printed. A number, since every iteration of every process compares them.
+        /// The printed flags, as a raw number since every iteration of every process compares them.
         var flags: NodeFlags.RawValue
         var master: PeerIndex
         var address: Address
@@ -99,15 +99,16 @@ package struct Watch: Sendable {
     }
 }
 
-/// How a replication begins where it repeats something that was seen: then chance does not choose.
+/// The initial state of a replication that replays a recording; it replaces the random draws.
 package struct Beginning: Sendable, Equatable {
     /// From the views that `pongAges` are of to the scenario's first step, ns.
     package var lead: Int64
-    /// What the servers' wall clock shows at the views, µs since the epoch: gossip tells of pongs in whole seconds.
+    /// What the servers' wall clock shows at the views, µs since the epoch: gossip carries pong times in whole seconds.
     package var wallClock: Int64
-    /// How long ago each observer last heard each other node's pong, ms, at observer * count + subject; nil is drawn.
+    /// How long ago each observer last heard each other node's pong, ms, at observer * count + subject; drawn at random
+    /// if nil.
     package var pongAges: [Int64?]
-    /// How long ago each process had a tick that is known of, ns; nil is drawn.
+    /// The age of each process's last known tick, ns; drawn at random if nil.
     package var tickAges: [Int64?]
 
     package init(lead: Int64, wallClock: Int64, pongAges: [Int64?], tickAges: [Int64?]) {
@@ -139,10 +140,11 @@ extension ClusterSimulation {
         return outcome
     }
 
-    /// Notes what process `p` shows since the end of an iteration at `time`; without a time it is only learnt.
+    /// Notes what process `p` shows since the end of an iteration at `time`; without a time it only updates the
+    /// baseline.
     func look(_ p: Int, at time: Int64?) {
         if let time, time >= ClusterSimulation.never { return }
-        // Under its new id it is another observer, of whom nobody has asked anything.
+        // Under its new ID it is a different observer, which is not polled.
         guard !processes[p].isRenamed else { return }
         var changed: [PeerIndex] = []
         let visible = NodeFlags.visible.rawValue

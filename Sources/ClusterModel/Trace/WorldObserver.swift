@@ -1,7 +1,7 @@
 package import RedisCluster
 import SystemModel
 
-/// Somebody who looks at the world from time to time and changes nothing in it, such as a client.
+/// A read-only observer that samples the simulation from time to time, such as a client.
 package protocol WorldObserver {
     /// Looks at the world `time` ns after the fault (before it where negative) and says when to look next, later than
     /// `time`; nil is never again.
@@ -16,8 +16,8 @@ extension WorldObserver {
 }
 
 extension ClusterSimulation {
-    /// Runs one replication to the scenario's horizon with somebody looking on from `start` ns after the fault. The
-    /// outcome is the same as without, unless the observer ends it early.
+    /// Runs one replication to the scenario's horizon with an observer from `start` ns after the fault. The outcome is
+    /// the same as without, unless the observer ends it early.
     package func replicate(_ index: Int, observedBy observer: inout some WorldObserver, from start: Int64) -> Outcome {
         prepare(index)
         horizon = faultTime + (scenario?.horizon ?? 0)
@@ -36,12 +36,12 @@ extension ClusterSimulation {
     package var isHealthy: Bool { !availability.any.isDown && (0..<count).allSatisfy(servesAgain) }
 }
 
-/// What a client's connect meets.
+/// The result of a client's connect.
 package enum ConnectAnswer: Sendable, Equatable {
     /// The server's kernel takes the connection.
     case accepted(process: Int)
     case refused
-    /// The network says after that many ns that nobody is there.
+    /// The host is reported unreachable after this many ns.
     case unreachable(after: Int64)
     case silence
 }
@@ -63,10 +63,10 @@ extension ClusterSimulation {
 
     package func address(of p: Int) -> Address { network.addresses[p] }
 
-    /// Counts the lives of a process: a connection belongs to one of them.
+    /// The process's generation; a connection belongs to one generation.
     package func life(of p: Int) -> UInt32 { processes[p].generation }
 
-    /// The server that takes the writes of a part now; -1 where none does.
+    /// The server that takes the writes of a part now; -1 if none does.
     package func server(ofPart part: Int) -> Int { availability.servers[part] }
 
     package func connect(to address: Address, at time: Int64) -> ConnectAnswer {
@@ -84,8 +84,8 @@ extension ClusterSimulation {
         pods?.isLost(worker: network.host(of: p)) == true || !isWithMajority(p, at: instant)
     }
 
-    /// True where the connection of a client to this life of a process stands, and false once its end has been read;
-    /// a process that is beyond reach says nothing, so that its connections stand.
+    /// True while a client's connection to this incarnation is open, false once its end has been read. An unreachable
+    /// process sends nothing, so its connections stay open.
     package func isConnected(to p: Int, life: UInt32, at time: Int64) -> Bool {
         processes[p].isAlive && processes[p].generation == life || isBeyondReach(p, at: faultTime + time)
     }
@@ -113,8 +113,8 @@ extension ClusterSimulation {
         isResponsive(p, at: faultTime + time) && processes[p].state == .running
     }
 
-    /// CLUSTER SLOTS as the server answers it: the address of each part's master, `noAddress` where it knows none; nil
-    /// where it does not answer now.
+    /// CLUSTER SLOTS as the server answers it: the address of each part's master, `noAddress` if it knows none; nil if
+    /// it does not answer now.
     package func slots(accordingTo p: Int, at time: Int64) -> [Address]? {
         guard tellsSlots(p, at: time) else { return nil }
         return bus.slots.layout.parts.indices.map { part in
@@ -154,9 +154,9 @@ extension ClusterSimulation {
     /// A pod that no node takes.
     package func isPending(_ p: Int) -> Bool { pods?.pods[p].phase == .pending }
 
-    /// The pod that must be Ready before this one is created again; nil where nothing of the kind is in its way.
+    /// The pod that must be Ready before this one is created again; nil if there is none.
     package func predecessor(of p: Int) -> Int? { pods?.predecessor(of: p) }
 
-    /// The machine of a process, by index; -1 where it has none.
+    /// The machine of a process, by index; -1 if it has none.
     package func machine(of p: Int) -> Int { network.host(of: p) }
 }

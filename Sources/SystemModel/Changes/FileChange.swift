@@ -19,7 +19,7 @@ package struct FileChange: Sendable, Equatable {
         case containerItem(String, Fragment)
         /// The pods' spec loses the volume of this name.
         case withoutVolume(String)
-        /// An edit of one workload, by its name, and not of all.
+        /// Edits only the named workload.
         indirect case only(String, Edit)
     }
 
@@ -44,7 +44,7 @@ package struct FileChange: Sendable, Equatable {
 }
 
 extension FileChange {
-    /// For people who write it into their files themselves: each piece behind a comment that says where it belongs.
+    /// The change for applying by hand: each fragment follows a comment that says where it belongs.
     ///
     /// - Parameter template: "the StatefulSet's spec.template".
     package func lines(template: String) -> [String] {

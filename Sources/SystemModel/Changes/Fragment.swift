@@ -10,7 +10,7 @@ package indirect enum Fragment: Sendable, Equatable {
         }
     }
 
-    /// A number, a truth value, or null.
+    /// A number, a boolean or null.
     case plain(String)
     case string(String)
     /// A text of several lines, such as a script.
@@ -39,7 +39,7 @@ extension Fragment: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral, Exp
 // MARK: YAML
 
 extension Fragment {
-    /// Short mappings stand on one line, as people write labels.
+    /// Short mappings fit on one line, as people write labels.
     private static let longestLine = 60
 
     /// The lines of a mapping's entries, or of a list's items.
@@ -87,7 +87,7 @@ extension Fragment {
         }
     }
 
-    /// Of what stands between brackets.
+    /// The inline form for use inside brackets.
     private var word: String? {
         switch self {
         case .plain(let text): text
@@ -98,8 +98,7 @@ extension Fragment {
         }
     }
 
-    /// What YAML would take for a number, a truth value or nothing at all is quoted, and so is what has signs of its
-    /// own.
+    /// Quotes text that YAML would read as a number, a boolean or null, or that contains special characters.
     package static func quoted(_ text: String) -> String {
         let words = ["true", "false", "null", "yes", "no", "on", "off", "y", "n"]
         // `-c` is a word, `- c` an item.
