@@ -9,38 +9,38 @@ package struct ClusterBus: ~Copyable {
     /// The high bits of the id of the shard that has each part of the slots.
     private var shardKeys: [UInt64] = []
 
-    /// Who was where.
+    /// The known pairs of node and address.
     private var contacts = Contacts()
-    /// What stands in the nodes' nodes.conf.
+    /// The lines of the nodes' nodes.conf files.
     var savedLines = NodesConfLines()
 
     private var messages: UnsafeMutablePointer<ClusterMessage>
-    /// Where each message's entries are. Half of a large cluster's messages may be about one node each, and have none:
-    /// only places with room for entries are given to pings and pongs, and the others to the others.
+    /// The storage for each message's gossip entries. Half of a large cluster's messages may concern a single node and
+    /// have no entries, so only pings and pongs get slots with such storage.
     private var rooms: UnsafeMutablePointer<Room>
     private var slabs: [UnsafeMutablePointer<GossipEntry>] = []
     private var free = FlatArray<MessageRef>(minimumCapacity: 64)
     private var freeWithoutRoom = FlatArray<MessageRef>()
     private var capacity = 0
-    /// What most messages carry at most: a tenth of a large cluster.
+    /// The usual maximum of entries per message: a tenth of a large cluster.
     private let usualRoom: Int
-    /// Where that room is from.
+    /// Allocates that storage.
     private let memory: Allocator
     private var drawing: Drawing
 
-    /// Room for a message's entries, which stays with its place in `messages`.
+    /// Storage for a message's entries, tied to its slot in `messages`.
     private struct Room {
-        /// Nil where there is none.
+        /// Nil if there is none.
         var start: UnsafeMutablePointer<GossipEntry>?
         var size: Int32
-        /// Else it is part of a slab.
+        /// Allocated separately rather than from a slab.
         var isAlone = false
     }
 
-    /// Whom one message tells of already (last_in_ping_gossip), by the number of the contact. One message is
-    /// made at a time, so all senders share the room for it.
+    /// The nodes already in the message being built (last_in_ping_gossip), by contact number. Only one message is built
+    /// at a time, so all senders share this.
     struct Drawing {
-        /// `stamp` where this message has the node.
+        /// Equals `stamp` if this message has the node.
         let drawn: UnsafeMutablePointer<UInt32>
         let count: Int
         var stamp: UInt32 = 0
@@ -62,7 +62,7 @@ package struct ClusterBus: ~Copyable {
         }
     }
 
-    /// Gives so many bytes, which `deallocate` takes back.
+    /// Allocates the given number of bytes, to be freed with `deallocate`.
     package typealias Allocator = @Sendable (Int) -> UnsafeMutableRawPointer
 
     package init(
@@ -108,7 +108,7 @@ package struct ClusterBus: ~Copyable {
     /// Says which shard ids the parts' masters were created with, in the order of the parts.
     package mutating func nameShards(_ keys: [UInt64]) { shardKeys = keys }
 
-    /// What orders shards as their ids do; by parts where nobody has named them.
+    /// A key that sorts shards like their IDs; the part's index if no IDs were set.
     package func shardKey(ofPart part: Int) -> UInt64 { part < shardKeys.count ? shardKeys[part] : UInt64(part) }
 
     /// The first `count` slots of a part become the last part, which goes to another shard.
@@ -141,7 +141,7 @@ package struct ClusterBus: ~Copyable {
 
     // MARK: Messages
 
-    /// A place for a message without gossip, or with none yet.
+    /// Allocates a slot for a message whose gossip, if any, is added later.
     @inline(__always)
     package mutating func allocate(_ message: ClusterMessage) -> MessageRef {
         let ref = message.type.hasGossip ? takePlace() : takePlaceWithoutRoom()
@@ -203,7 +203,7 @@ package struct ClusterBus: ~Copyable {
         return enlarge(ref, to: room)
     }
 
-    /// Where a message's gossip begins, for who wants to have it near; most have `usualGossipBytes`.
+    /// Where a message's gossip begins, for prefetching; most have `usualGossipBytes`.
     @inline(__always)
     package mutating func gossipPlace(_ ref: MessageRef) -> UnsafeRawPointer? {
         UnsafeRawPointer(rooms[Int(ref)].start)
@@ -248,7 +248,7 @@ package struct ClusterBus: ~Copyable {
         for place in (before..<larger).reversed() { release(MessageRef(place)) }
     }
 
-    /// Where many nodes have failed, pings tell of all of them.
+    /// Needed when many nodes have failed, since pings carry all of them.
     @inline(never)
     private mutating func enlarge(_ ref: MessageRef, to size: Int) -> UnsafeMutablePointer<GossipEntry> {
         let room = rooms[Int(ref)]

@@ -45,7 +45,8 @@ package struct ClusterMessage: Sendable, BitwiseCopyable {
     package var flags: NodeFlags
     /// The sender's master, or `noNode`.
     package var master: NodeID = noNode
-    /// FAIL: the failing node. UPDATE: the node whose slots are described. Of a refusal `aboutEpoch` is the request's.
+    /// FAIL: the failing node. UPDATE: the node whose slots are described. In a vote refusal `aboutEpoch` is the
+    /// request's.
     package var about: NodeID = noNode
     /// The sender's own port, as an address without ip resolution: the address it listens on.
     package var address: Address
@@ -101,7 +102,7 @@ package struct GossipEntry: Sendable, BitwiseCopyable {
         bits = UInt64(contact.number) | UInt64(flags.rawValue) << 16 | UInt64(pongSecond) << 32
     }
 
-    /// While a ping is made: whom a draw has hit.
+    /// A placeholder for a randomly drawn node while a ping is built.
     @inline(__always)
     static func drawn(_ contact: ContactNumber) -> GossipEntry { GossipEntry(bits: UInt64(contact)) }
 

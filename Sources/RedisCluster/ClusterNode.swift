@@ -3,17 +3,18 @@ package import Randomness
 /// One server's view of the cluster, and the rules by which it changes: cluster.c of Redis 7.0.15 as a value, with the
 /// differences of other versions in `EngineRules`.
 ///
-/// It reads no clock, opens no socket and writes no file: time, dice and input come in, effects go out. The same value
-/// runs in simulated time and is compared with live servers. Large state lies in flat arrays that are reused.
+/// It reads no clock, opens no socket and writes no file: time, random streams and input come in, effects go out. The
+/// same value runs in simulated time and is compared with live servers. Large state lies in flat arrays that are
+/// reused.
 package struct ClusterNode: ~Copyable, Sendable {
-    // MARK: What every message reads, side by side
+    // MARK: Fields that every message reads, stored together
 
     package var todo: Todo = []
     /// The next tick is not quiet: it does all that a tick can do, with the peers that are due.
     var looksAtAll = true
     /// Some peer may have no outbound link: the next tick connects, whatever else it does.
     package var lacksLinks = true
-    /// So many links were lost so far: whoever foresees ticks has to look again when this changes.
+    /// The number of links lost so far; code that predicts ticks must recompute when it changes.
     package var linksLost: UInt32 = 0
     /// No tick before this can do more than connect where a link is missing, and the random ping; see `Cron`.
     package var quietUntil: Milliseconds = 0
@@ -42,7 +43,7 @@ package struct ClusterNode: ~Copyable, Sendable {
     package var election = Election()
     /// Owner of each part of the slots, or `noPeer`.
     package var owners = FlatArray<PeerIndex>()
-    /// Parts whose owner's header has left them out (owner_not_claiming_slot).
+    /// Parts that their owner's header no longer claims (owner_not_claiming_slot).
     var notClaimed = FlatArray<Bool>()
     package var firstStateCall: Milliseconds = 0
     var amongMinorityTime: Milliseconds = 0
@@ -93,11 +94,11 @@ package struct ClusterNode: ~Copyable, Sendable {
         static let broadcast = Todo(rawValue: 32)
     }
 
-    /// The one entrance: everything that happens to a node happens here.
+    /// The single entry point for all of a node's inputs.
     ///
     /// - Parameters:
     ///   - now: this node's wall clock, ms.
-    ///   - dice: the node's own streams.
+    ///   - dice: the node's own random streams.
     ///   - effects: appended to, in order.
     package mutating func handle(
         _ input: Input, at now: Milliseconds, dice: inout NodeDice, bus: inout ClusterBus, effects: inout Effects
@@ -179,7 +180,7 @@ package struct ClusterNode: ~Copyable, Sendable {
     package mutating func schedule(_ work: Todo) { todo.formUnion(work) }
 }
 
-/// The streams a node draws from; each purpose its own, so that one's draws move no other's.
+/// The random streams of a node, one per purpose, so that draws from one don't affect the others.
 package struct NodeDice: Sendable {
     package var gossip: RandomStream
     package var election: RandomStream

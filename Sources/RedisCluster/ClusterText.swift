@@ -1,4 +1,4 @@
-/// What a node answers when it is asked about the cluster, in Redis's own words.
+/// A node's replies to cluster queries, in Redis's own format.
 extension ClusterNode {
     /// CLUSTER NODES as data, in this process's hash order.
     package func clusterView(_ bus: borrowing ClusterBus) -> ClusterView {
@@ -13,8 +13,8 @@ extension ClusterNode {
         describe(index, bus)
     }
 
-    /// clusterGenNodeDescription. A replica's epoch is its master's; `connected` means that a link object exists, were
-    /// it still connecting.
+    /// clusterGenNodeDescription. A replica's epoch is its master's; `connected` means that a link object exists, even
+    /// if it is still connecting.
     private func describe(_ index: PeerIndex, _ bus: borrowing ClusterBus) -> ClusterView.Node {
         let peer = table.peers[Int(index)]
         let source = peer.isReplica && peer.master != noPeer ? table.peers[Int(peer.master)] : peer
@@ -71,8 +71,8 @@ extension ClusterNode {
         return lines + ["cluster_stats_messages_\(direction):\(total)"]
     }
 
-    /// CLUSTER SLOTS (clusterReplyMultiBulkSlots): every range with its owner, be it FAIL, and the owner's replicas but
-    /// those that are FAIL or have no data yet. PFAIL does not show.
+    /// CLUSTER SLOTS (clusterReplyMultiBulkSlots): every range with its owner, even if it is FAIL, and the owner's
+    /// replicas except those that are FAIL or have no data yet. PFAIL does not show.
     package func clusterSlots(_ bus: borrowing ClusterBus) -> Reply {
         var replies: [Reply] = []
         let (parts, order) = (bus.slots.layout.parts, bus.slots.layout.order)
@@ -160,8 +160,8 @@ package struct AttachedReplica: Sendable, Equatable {
 package enum ReplicaLinkState: String, Sendable { case none, connect, connecting, handshake, sync, connected }
 
 extension SavedConfig {
-    /// The file's text, but for times: pings and pongs are 1 where there were any. `port` is the writer's own, printed
-    /// where it does not know its address yet.
+    /// The file's text, but for times: pings and pongs are 1 if there were any. `port` is the writer's own, printed if
+    /// it does not know its address yet.
     package func text(_ bus: borrowing ClusterBus, port: Int) -> String {
         var nodes: [ClusterView.Node] = []
         for number in lines {

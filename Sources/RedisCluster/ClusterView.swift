@@ -112,7 +112,7 @@ package struct ClusterView: Sendable, Equatable {
         package var text: String { (["vars"] + pairs.flatMap { [$0.name, $0.value] }).joined(separator: " ") }
     }
 
-    /// The observer, where the text says who that is.
+    /// The observer, if the text identifies it.
     package var myself: NodeName? { nodes.first { $0.flags.has(.myself) }?.id }
 
     package subscript(_ id: NodeName) -> Node? { nodes.first { $0.id == id } }
@@ -134,7 +134,7 @@ package struct NodeAddress: Sendable, Equatable {
     package var busPort: Int?
     /// Since Redis 7.0; empty where only auxiliary fields follow.
     package var hostname: String?
-    /// Since Redis 7.2: `shard-id=...` and its like, in the order read.
+    /// Since Redis 7.2: `shard-id=...` and similar fields, in the order read.
     package var auxiliary: [String]
 
     package init(ip: String, port: Int, busPort: Int?, hostname: String? = nil, auxiliary: [String] = []) {

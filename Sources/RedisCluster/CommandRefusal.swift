@@ -1,4 +1,4 @@
-/// Why a server refuses a command of an operator (clusterCommand), and what it answers then.
+/// Why a server refuses an operator's command (clusterCommand), and what it answers then.
 package enum CommandRefusal: Int64, Sendable, CaseIterable {
     case unknownNode = 1, ownReplica, replicaOfReplica, notEmpty, ownForgetting, forgottenMaster, keys, slotsOfReplica
     case slotsForReplica

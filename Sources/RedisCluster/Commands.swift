@@ -19,7 +19,7 @@ extension ClusterNode {
         if rules.announcesReplicas { announce(now, &dice, &bus, &effects) }
     }
 
-    /// Tells everybody what is new here: at once (clusterBroadcastPong), or before the loop sleeps.
+    /// Broadcasts this node's changes: at once (clusterBroadcastPong), or before the loop sleeps.
     mutating func announce(
         _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
@@ -30,8 +30,8 @@ extension ClusterNode {
         }
     }
 
-    /// CLUSTER RESET (clusterReset): a master that knows nobody and has no slots, and after a hard one no past either.
-    /// A replica's data go with it; a master with keys refuses.
+    /// CLUSTER RESET (clusterReset): the node becomes a master without peers or slots; a hard reset also clears its ID
+    /// and epochs. A replica drops its data; a master with keys refuses.
     mutating func reset(
         isHard: Bool, hasKeys: Bool, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
@@ -60,7 +60,7 @@ extension ClusterNode {
         effects.append(.observed(Observation(.reset, value: isHard ? 1 : 0)))
     }
 
-    /// CLUSTER SET-CONFIG-EPOCH: only on a node that knows nobody and has no epoch yet.
+    /// CLUSTER SET-CONFIG-EPOCH: only on a node that has no peers and no epoch yet.
     mutating func setConfigEpoch(_ epoch: UInt64) {
         guard table.count == 1, table.peers[0].configEpoch == 0 else { return }
         table.peers[0].configEpoch = epoch
@@ -70,7 +70,7 @@ extension ClusterNode {
 
     // MARK: Slots
 
-    /// CLUSTER ADDSLOTS of parts that nobody owns here.
+    /// CLUSTER ADDSLOTS of parts that have no owner in this node's view.
     mutating func addSlots(_ set: SlotSetID, _ bus: inout ClusterBus) {
         for part in bus.slots.parts(of: set) where owners[part] == noPeer {
             setOwner(of: part, to: ClusterNode.myself, &bus)
@@ -78,8 +78,8 @@ extension ClusterNode {
         schedule([.updateState, .save])
     }
 
-    /// CLUSTER SETSLOT NODE for each slot of some parts, whose keys have moved. Who imported them takes a new epoch
-    /// without asking anybody, so that the others believe it, and tells them.
+    /// CLUSTER SETSLOT NODE for each slot of some parts, whose keys have moved. The importing node bumps its epoch
+    /// without consensus, so that the others accept the change, and broadcasts it.
     mutating func assignSlots(
         _ set: SlotSetID, to owner: NodeID, _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus,
         _ effects: inout Effects
@@ -107,7 +107,7 @@ extension ClusterNode {
         announce(now, &dice, &bus, &effects)
     }
 
-    /// A shard whose last slot has gone goes with it.
+    /// A shard that loses its last slot follows that slot's new owner.
     private mutating func followLastSlot(of former: PeerIndex, to index: PeerIndex, _ effects: inout Effects) {
         guard rules.followsLastSlot, conf.allowReplicaMigration, !table.peers[Int(former)].ownsSlots else { return }
         becomeReplica(of: index, &effects)
@@ -115,9 +115,9 @@ extension ClusterNode {
         schedule(rules.announcesMoves ? [.fsync, .broadcast] : .fsync)
     }
 
-    /// A part of the slots has become two, the second of which comes last.
+    /// Splits a slot range in two; the new part is appended.
     package mutating func cutSlots(_ part: Int) {
-        // One that has never started knows of no slots.
+        // A node that has never started has no slot table.
         guard part < owners.count else { return }
         owners.append(owners[part])
         notClaimed.append(notClaimed[part])

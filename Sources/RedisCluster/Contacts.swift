@@ -1,4 +1,4 @@
-/// A node, and where somebody has it.
+/// A node together with an address at which it is known.
 package struct Contact: Sendable, BitwiseCopyable, Equatable {
     package let node: NodeID
     /// Its place in `Contacts`.
@@ -6,10 +6,10 @@ package struct Contact: Sendable, BitwiseCopyable, Equatable {
     package let address: Address
 }
 
-/// What stands for a contact in a simulation's gossip: equal contacts have equal numbers.
+/// A contact's compact form in simulated gossip: equal contacts have equal numbers.
 package typealias ContactNumber = UInt16
 
-/// All contacts that anybody had: one for each node, and another for each address that it moved to.
+/// All contacts ever known: one for each node, and another for each address that it moved to.
 struct Contacts: ~Copyable, Sendable {
     private var contacts = FlatArray<Contact>()
     /// By number: the same node's contact before that one, or `none`.

@@ -3,8 +3,8 @@ extension ClusterNode {
     /// Most ticks of a healthy cluster find nothing due. `table.deadlines` holds the earliest time at which a pass
     /// could act on each peer, and `quietUntil` the least of them: a tick before that costs a comparison, and one after
     /// it looks at the peers that are due. It is a cache, never a rule: whatever could make a pass act earlier calls
-    /// `wakeCron`, after which a tick looks at everybody; a test compares runs with and without it. Where only a link
-    /// is missing (`lacksLinks`), ticks connect and do nothing else: a dead peer costs little, however long.
+    /// `wakeCron`, after which a tick checks every peer; a test compares runs with and without it. Where only a link is
+    /// missing (`lacksLinks`), ticks connect and do nothing else: a dead peer costs little, however long.
     ///
     /// The host asks this first: true if the tick is over with that, but for missing links; see `nextToConnect`.
     package mutating func passQuietTick(at now: Milliseconds) -> Bool {
@@ -13,9 +13,9 @@ extension ClusterNode {
         return true
     }
 
-    /// A deadline may be stale: gossip tells of pongs without putting it off. True if a tick whose work would be done
-    /// at `now` finds nothing due after all, which `quietUntil` says from then on; false changes nothing that a tick
-    /// would do.
+    /// A deadline may be stale: gossip updates pong times without postponing it. True if a tick whose work would be
+    /// done at `now` finds nothing due after all, which `quietUntil` says from then on; false changes nothing that a
+    /// tick would do.
     package mutating func findsNothingDue(at now: Milliseconds) -> Bool {
         guard !looksAtAll, gossipedPfailCount == 0 else { return false }
         let deadlines = table.deadlines.start
@@ -70,8 +70,8 @@ extension ClusterNode {
         }
     }
 
-    /// What a tick does that is quiet but for missing links: the next peer in the pass's order to which it connects, or
-    /// `noPeer` at its end.
+    /// For a tick that is quiet except for missing links: the next peer to connect to in the pass's order, or `noPeer`
+    /// at its end.
     package mutating func nextToConnect(_ pass: inout ReconnectPass, at now: Milliseconds) -> PeerIndex {
         if pass.position == 0 {
             lacksLinks = false
@@ -115,7 +115,7 @@ extension ClusterNode {
         to index: PeerIndex, _ now: Milliseconds, _ attemptsLeft: inout Milliseconds
     ) -> Bool {
         let peer = table.peers.start + Int(index)
-        // The number goes below zero, and then nobody is held back any more, as in the source.
+        // The counter goes negative, after which no connect is throttled, as in the source.
         if rules.spacesReconnects, peer.pointee.accepted < 0, attemptsLeft == 0,
             now - table.seldomTimes(index).connectTried < conf.nodeTimeout / 2 / 10
         {

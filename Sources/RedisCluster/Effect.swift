@@ -1,7 +1,7 @@
-/// What a node asks of the world at one input, in order.
+/// The effects of one input, in order.
 package typealias Effects = FlatArray<Effect>
 
-/// Everything a node can do to the world, in order.
+/// The actions that a node can ask its host to perform.
 ///
 /// Sends are performed after any save of the same loop iteration: Redis queues the bytes and writes them in the next
 /// iteration, after clusterBeforeSleep (measured by strace). A `save` blocks the process that performs it.
@@ -22,7 +22,7 @@ package enum Effect: Sendable, BitwiseCopyable {
     case save(fsync: Bool)
     /// replicationSetMaster: follow the node at this address.
     case follow(NodeID, Address)
-    /// What was replicated so far is of another shard: the offset is 0 until the replica is in sync (Valkey 8).
+    /// What was replicated so far belongs to another shard: the offset is 0 until the replica is in sync (Valkey 8).
     case forgetOffset
     /// replicationUnsetMaster: this node is a master now.
     case stopFollowing
@@ -103,13 +103,13 @@ package struct Observation: Sendable, Equatable, BitwiseCopyable {
         case slotsMoved
         case becameMaster
         case becameReplica
-        /// The replica may not stand: `value` is a `FailoverObstacle`.
+        /// The replica may not start an election: `value` is a `FailoverObstacle`.
         case cannotFailover
         case manualFailoverStarted
         case manualFailoverTimedOut
         /// An operator's command; `value` is a `CommandRefusal`.
         case commandRefused
-        /// CLUSTER FORGET removed `subject`, here or at a node that told of it.
+        /// CLUSTER FORGET removed `subject`, here or at a node that propagated it.
         case forgotten
         /// CLUSTER RESET; `value` is 1 for a hard one.
         case reset
@@ -124,7 +124,7 @@ package enum VoteRefusal: Int64, Sendable {
     case slotsHaveNewerOwner
 }
 
-/// Why a replica does not stand (CLUSTER_CANT_FAILOVER_*).
+/// Why a replica does not start an election (CLUSTER_CANT_FAILOVER_*).
 package enum FailoverObstacle: Int64, Sendable {
     case none = 0, dataAge, waitingDelay, expired, waitingVotes, noData
 }

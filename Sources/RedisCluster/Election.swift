@@ -6,7 +6,7 @@ package struct Election: Sendable, Equatable {
     /// When votes may be asked for (failover_auth_time).
     package var time: Milliseconds = 0
     package var votes = 0
-    /// Voters that have said no, where they say it.
+    /// Voters that have refused, in versions that send refusals.
     package var refusals = 0
     package var requestSent = false
     package var rank = 0
@@ -68,8 +68,8 @@ extension ClusterNode {
             && (dead.pointee.ownsSlots || rules.electsWithoutSlots)
     }
 
-    /// Whole seconds since the master was last heard, less the timeout that condemning it took. Since the epoch, if no
-    /// link ever stood: so a replica that restarted while its master was down is never elected.
+    /// Whole seconds since the master was last heard, less the timeout that marking it FAIL took. Since the epoch, if
+    /// no link was ever up: so a replica that restarted while its master was down is never elected.
     private func dataIsTooOld(_ now: Milliseconds) -> Bool {
         let since = replication.linkUp ? replication.lastInteraction : replication.downSince
         var age = (now / 1000 - since) * 1000
@@ -109,11 +109,11 @@ extension ClusterNode {
         broadcastPong(siblings: true, now, &dice, &bus, &effects)
     }
 
-    /// The election's fixed delay, ms: FAIL and the offsets are to spread meanwhile. As much again at most is drawn, a
-    /// rank costs twice as much.
+    /// The election's fixed delay, ms, which lets FAIL and the offsets propagate. A random delay of up to the same
+    /// length is added, and twice the length per rank.
     private var electionDelay: Milliseconds { rules.scalesElectionDelay ? min(500, conf.nodeTimeout / 30) : 500 }
 
-    /// What a replica without data waits longer since Valkey 9, ms: it may not know its siblings yet.
+    /// The extra delay of a replica without data since Valkey 9, ms: it may not know its siblings yet.
     static let newcomersDelay: Milliseconds = 500
 
     /// clusterGetSlaveRank: siblings known to have more data. In 7.0.15 equal offsets share a rank; the dead count too.
@@ -135,7 +135,7 @@ extension ClusterNode {
     }
 
     /// clusterGetFailedPrimaryRank: dead masters with slots and replicas whose shards come before this one's, as long
-    /// as replicas of theirs may still stand.
+    /// as their replicas may still start an election.
     private func shardRank(_ now: Milliseconds, _ bus: borrowing ClusterBus) -> Int {
         guard rules.ranksFailedMasters, let own = shard(of: master, bus) else { return 0 }
         var before = 0
@@ -152,7 +152,8 @@ extension ClusterNode {
         return before
     }
 
-    /// Where a master's shard stands in the order of shard ids; nil without slots, since slots never leave their shard.
+    /// The position of a master's shard in the order of shard ids; nil without slots, since slots never leave their
+    /// shard.
     private func shard(of index: PeerIndex, _ bus: borrowing ClusterBus) -> UInt64? {
         owners.firstIndex { $0 == index }.map { bus.shardKey(ofPart: $0) }
     }
@@ -166,8 +167,7 @@ extension ClusterNode {
         return !table.peers.contains { $0.inUse && $0.master == master && !$0.flags.has(.masterFailed) }
     }
 
-    /// Offsets and failures that were heard of since the election was scheduled. In 7.0.15 only a worse rank is
-    /// applied.
+    /// Applies offsets and failures learned since the election was scheduled. In 7.0.15 only a worse rank is applied.
     private mutating func reviseRanks(
         _ now: Milliseconds, _ bus: borrowing ClusterBus, _ effects: inout Effects
     ) {

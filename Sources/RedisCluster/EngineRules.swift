@@ -1,8 +1,8 @@
 /// The rules by which the modelled servers differ from each other; all else is as in 7.0.15.
 ///
-/// Chosen once for each node and read as stored values. A field says since when its rule holds and where it is from:
-/// `cluster.c`, since Valkey 8 `cluster_legacy.c`, where no file is named, of the releases that `EngineVersion` names.
-/// The initial values are those of 7.0.15.
+/// Chosen once for each node and read as stored values. Each field states since when its rule holds and its source in
+/// the releases that `EngineVersion` names. The default file is `cluster.c`, or `cluster_legacy.c` since Valkey 8. The
+/// initial values are those of 7.0.15.
 ///
 /// Left out are:
 /// - the second timer of 100 ms that Valkey has since 8.1 (clientsTimeProc): it begins together with serverCron, and on
@@ -20,36 +20,37 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     var gossipsAboutReceiver = true
     /// Only masters with slots report failures and count themselves (Valkey 8, #634; clusterNodeIsVotingPrimary).
     var reportersNeedSlots = false
-    /// An entry flagged by anybody makes the receiver count what it has heard, and anybody's healthy entry withdraws
-    /// the sender's report; before, only those of masters (Valkey 8.1: clusterProcessGossipSection).
+    /// A failure flag from any sender makes the receiver recount its reports, and a healthy entry from any sender
+    /// withdraws that sender's report; before, only masters' entries did (Valkey 8.1: clusterProcessGossipSection).
     var weighsEveryEntry = false
     /// Reports about a node that is FAIL already are kept. Not in Valkey 9 (#2434).
     var keepsReportsOfFailed = true
-    /// Others' pongs from a node that is PFAIL or FAIL here put off the next ping to it. Not in Valkey 9
-    /// (clusterProcessGossipSection, nodeInNormalState), which so hears sooner that it is back.
+    /// Gossiped pongs of a node that is PFAIL or FAIL here postpone the next ping to it. Not in Valkey 9
+    /// (clusterProcessGossipSection, nodeInNormalState), which therefore notices its return sooner.
     var believesPongsOfFailed = true
     /// A report counts as of the end of its second, and so lives up to a second longer (Valkey 9:
     /// encodeFailureReportKey).
     var roundsReportTimes = false
     /// A replica whose master's address is learnt by gossip follows it there at once (Valkey 8, #965).
     var followsGossipedAddress = false
-    /// A link that is only being made counts as an unanswered ping: peers of a server that was killed suspect it a node
-    /// timeout after its end, within 0.2 s of each other. Up to 5.0 (clusterCron; since 6.0 clusterLinkConnectHandler).
+    /// A link that is still connecting counts as an unanswered ping: peers of a server that was killed suspect it a
+    /// node timeout after its end, within 0.2 s of each other. Up to 5.0 (clusterCron; since 6.0
+    /// clusterLinkConnectHandler).
     var connectingAsks = false
-    /// Whatever a peer sends puts off that it is suspected; up to 5.0.9 only its answer to a ping (clusterCron).
+    /// Any data from a peer postpone its PFAIL; up to 5.0.9 only its answer to a ping does (clusterCron).
     var anyDataReassures = true
     /// MEET is sent again at every reconnect until the node is heard (Valkey 8, #461); before, once.
     var meetsUntilAnswered = false
     /// A peer without a link of its own to us is connected to once in a 20th of the node timeout, unless the tick's
     /// number of attempts allows more (Valkey 9, #2154: clusterNodeCronHandleReconnect); before, in every tick.
     var spacesReconnects = false
-    /// A link on which a ping is unanswered for a node timeout is made anew, whatever else comes from the peer (Valkey
-    /// 9.2).
+    /// A link on which a ping is unanswered for a node timeout is reconnected, whatever else comes from the peer
+    /// (Valkey 9.2).
     var renewsUnansweredLinks = false
     /// A gossip section takes neighbours in the table of nodes from a random place on (Valkey 9.1: clusterSendPing with
-    /// dictGetSomeKeys, 9.0 not yet); before, each entry is drawn anew, and one drawn twice is carried once.
+    /// dictGetSomeKeys, 9.0 not yet); before, each entry is drawn independently, and one drawn twice is carried once.
     var gossipsNeighbours = false
-    /// A node at whose address another answers is FAIL from then on, and everybody is told (Valkey 8.1, #1191).
+    /// A node at whose address another answers is FAIL from then on, and this is broadcast (Valkey 8.1, #1191).
     var failsLostAddresses = false
 
     /// Bytes that a ping, pong or MEET has behind its gossip: the sender's shard and its header (7.2:
@@ -58,46 +59,46 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
 
     // MARK: FAIL
 
-    /// Who counts a majority tells everybody, replicas too (markNodeAsFailingIfNeeded, 6.0.6); before, only masters: a
-    /// replica that counts first asks in vain, and again after four node timeouts.
+    /// Any node that counts a majority broadcasts FAIL, even a replica (markNodeAsFailingIfNeeded, 6.0.6); before, only
+    /// masters: a replica that counts first requests votes in vain, and retries after four node timeouts.
     var replicasTellFail = true
     /// The size before the first count: 0 since 7.2, 1 before (clusterInit).
     var sizeBeforeCount = 1
     /// The only master makes its own PFAIL a FAIL at once (clusterCron, 7.2).
     var loneMasterCondemns = false
-    /// Any master with slots counts what it has heard as soon as it suspects a node itself, and not only at the next
+    /// Any master with slots counts its failure reports as soon as it suspects a node itself, and not only at the next
     /// flagged entry (Valkey 8.1, #1061).
     var suspicionCondemns = false
 
     // MARK: Roles and slots
 
-    /// Slots that their owner's header leaves out may be bound to anybody (owner_not_claiming_slot, 7.0).
+    /// Slots that their owner's header leaves out may be assigned to any node (owner_not_claiming_slot, 7.0).
     var notesUnclaimedSlots = true
     /// A replica whose master has become a replica follows that one's master; the check comes with slots since 7.0,
     /// with roles in Valkey 8 (#944), not at all in 6.2.
     var followsGrandMaster = GrandMasterCheck.withSlots
     /// A replica's own epoch is loaded as it was saved, its master's; 0 since 7.0 (clusterLoadConfig).
     var loadsReplicasEpochs = false
-    /// Only headers of masters teach a config epoch, bind slots and are answered by UPDATE (Valkey 8, #754).
+    /// Only headers of masters update a config epoch, bind slots and are answered by UPDATE (Valkey 8, #754).
     var onlyMastersTeach = false
-    /// A demoted master's header makes its new master one in the receiver's table, with its epoch (Redis 7.4; Valkey 8,
-    /// #754); before, the slots were nobody's until the new master was heard.
+    /// A demoted master's header marks its new master as a master in the receiver's table, with its epoch (Redis 7.4;
+    /// Valkey 8, #754); before, the slots had no owner until the new master was heard.
     var demotionNamesMaster = false
-    /// With that, the slots change hands (clusterMoveNodeSlots; Redis 7.4, Valkey 9).
+    /// The slots move to the new master at the same time (clusterMoveNodeSlots; Redis 7.4, Valkey 9).
     var demotionMovesSlots = false
-    /// A header that makes a replica of its sender in an older epoch than the sender is known in ends the packet's
+    /// A header that announces its sender as a replica, with an epoch older than the known one, ends the packet's
     /// processing (Valkey 8.0.3); before, the role is believed and only the slots are not.
     var dropsStaleDemotions = false
-    /// So does one of a sender that is known in a newer epoch itself: it was a replica of the other when it was sent
-    /// (Valkey 9.1).
+    /// Likewise a header whose sender is itself known in a newer epoch: it was sent while that node was still the
+    /// other's replica (Valkey 9.1).
     var dropsLateHeaders = false
-    /// A node that becomes a replica because of slots, and a master that moves on from an epoch that another has too,
-    /// tells everybody before it sleeps (Valkey 8.1, #1295; Redis 8.6, #14504).
+    /// A node that becomes a replica because of slots, and a master that resolves an epoch collision, broadcasts that
+    /// before it sleeps (Valkey 8.1, #1295; Redis 8.6, #14504).
     var announcesRoleAndEpoch = false
     /// So does a replica that follows another master, which it saves too (Valkey 9, Redis 8.6).
     var announcesMoves = false
-    /// What else is to be told at once waits for that moment too: who has won, whom a replica follows by command, and
-    /// which slots were imported (Valkey 8.1: CLUSTER_TODO_BROADCAST_ALL; Redis 8.6: CLUSTER_TODO_BROADCAST_PONG).
+    /// Other immediate broadcasts are deferred until before sleep too: an election win, a new master set by command,
+    /// and imported slots (Valkey 8.1: CLUSTER_TODO_BROADCAST_ALL; Redis 8.6: CLUSTER_TODO_BROADCAST_PONG).
     var announcesBeforeSleep = false
     /// So do the saves of nodes.conf after a promotion, and after a collision of epochs (Valkey 8.1); before, and in
     /// Redis 8.6, they are done at once.
@@ -119,7 +120,7 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     var winEndsElection = false
     /// So does another master's config epoch that is not below the election's (Valkey 8.0.5, #1009).
     var claimEndsElection = false
-    /// Replicas of several dead masters stand in turn, in the order of the shards' ids (Valkey 8.1, #1018).
+    /// Replicas of several dead masters hold elections in turn, in the order of the shards' ids (Valkey 8.1, #1018).
     var ranksFailedMasters = false
     /// The election's delay is a 30th of the node timeout, 500 ms at most (Valkey 9, #2449); before, 500 ms.
     var scalesElectionDelay = false
@@ -127,7 +128,7 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     var delaysEmptyReplicas = false
     /// FAIL of the own master is acted upon before the loop sleeps, not at the next tick (Valkey 9, #2209).
     var electsBeforeSleep = false
-    /// An election without delay starts in the step that schedules it, a manual one that is (Valkey 8.1); before, in
+    /// An election without delay, that is a manual one, starts in the step that schedules it (Valkey 8.1); before, in
     /// the next.
     var startsWhatIsDue = false
     /// The best replica of the first dead master does not wait at all, once all of the shard's replicas say that their
@@ -140,9 +141,10 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// A candidate that claims slots of a newer owner is told of that one (Valkey 7.2.10 and 8.0.5:
     /// clusterSendFailoverAuthIfNeeded).
     var correctsCandidates = false
-    /// A voter that refuses says so, and a candidate that can't win any more tries again at once (Valkey 9.2).
+    /// A voter that refuses sends a refusal, and a candidate that can't win any more tries again at once (Valkey 9.2).
     var refusesAloud = false
-    /// Who has seen its master FAIL forgets that once the master is back, or another one takes its place (Valkey 9.2).
+    /// A replica that has seen its master FAIL forgets that once the master is back, or another one takes its place
+    /// (Valkey 9.2).
     var forgetsMastersFailure = false
     /// Before sleep the state is updated first, then elections go on (Valkey 9: clusterBeforeSleep); before, the other
     /// way round.
@@ -158,21 +160,21 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// time.
     package var endsPause = true
 
-    /// A master that is to hand over pings at once, and the replica that has all of its stream stands before it sleeps
-    /// (6.2); before, both wait for their next tick.
+    /// A master that is to hand over pings at once, and the replica that has all of its stream starts its election
+    /// before it sleeps (6.2); before, both wait for their next tick.
     var handsOverBetweenTicks = true
 
     // MARK: Operators' commands
 
-    /// Pings and pongs tell whom their sender has forgotten, so that one CLUSTER FORGET reaches everybody; and CLUSTER
-    /// RESET ends all that (7.2: clusterMsgPingExtForgottenNode, clusterReset).
+    /// Pings and pongs list the nodes that their sender has forgotten, so that one CLUSTER FORGET reaches all nodes;
+    /// CLUSTER RESET clears the list (7.2: clusterMsgPingExtForgottenNode, clusterReset).
     package var spreadsForgetting = false
-    /// CLUSTER REPLICATE tells everybody at once (Valkey 8, Redis 8.6); before, the others hear of it by the next ping
-    /// or pong.
+    /// CLUSTER REPLICATE is broadcast at once (Valkey 8, Redis 8.6); before, the others hear of it by the next ping or
+    /// pong.
     var announcesReplicas = false
-    /// It changes nothing for a replica of that master (Valkey 8); before, the link is made anew.
+    /// CLUSTER REPLICATE of the current master is a no-op (Valkey 8); before, the replica reconnects.
     var keepsOwnMaster = false
-    /// A master that CLUSTER SETSLOT leaves without slots follows who got the last one (7.0).
+    /// A master that CLUSTER SETSLOT leaves without slots follows the new owner of its last slot (7.0).
     var followsLastSlot = true
     /// CLUSTER SETSLOT reaches replicas too, and before their master does it (Valkey 8, #445).
     package var replicatesSlotMoves = false
@@ -182,7 +184,7 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// Each message is a write of its own, so that Nagle's rule holds back the second that leaves together with a first
     /// (clusterWriteHandler, 7.2); before, all that is queued for a link is one write.
     package var writesEachMessage = false
-    /// The event loop's timeout is reckoned after what is done before it sleeps (aeProcessEvents, 7.2); before, a save
+    /// The event loop's timeout is computed after what is done before it sleeps (aeProcessEvents, 7.2); before, a save
     /// in there put the next tick off by its length.
     package var reckonsTimeoutLast = false
     /// nodes.conf is written beside the old one and renamed over it, with a second fsync of the directory (7.2). The
@@ -195,7 +197,7 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     package var restoresMastersHistory = true
     /// A replica's files tell it where it was (loadDataFromDisk, 5.0.7); before, a restarted one copies everything.
     package var restoresReplicasHistory = true
-    /// Who loses its source, or gets another, connects at once (replication.c, 6.2); before, at its next
+    /// A replica that loses its source, or gets another, connects at once (replication.c, 6.2); before, at its next
     /// replicationCron.
     package var reconnectsAtOnce = true
     /// Replicas of a replica keep their links while that moves to another source (replicationSetMaster, 7.0).
@@ -203,10 +205,10 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// `appendfsync everysec` counts from the last fsync on, in ms (aof.c, Redis 7.4 and Valkey 8.0); before, in
     /// seconds of the wall clock, so that all servers flush together.
     package var countsAppendMilliseconds = false
-    /// What FLUSHALL SYNC takes for a key, ns: a million strings of 100 bytes each, just written.
+    /// The time of FLUSHALL SYNC per key, ns, for a million strings of 100 bytes each, just written.
     package var nanosecondsToFreeKey = 1300.0
     /// A replica that frees its old data before it loads new ones answers -LOADING and reads the bus meanwhile (Redis
-    /// 8); before, and in Valkey, nobody hears from it.
+    /// 8); before, and in Valkey, it is silent.
     package var answersWhileEmptying = false
     /// SHUTDOWN waits for replicas that lag, with writes paused (7.0).
     package var waitsForReplicas = true
@@ -225,14 +227,14 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// The word behind an option's bare name is its value, dashes or not (server.c, main, 7.0); before, every word with
     /// dashes begins a line.
     package var optionsTakeDashes = true
-    /// A line of `save` has any number of points (7.0); before, one, and the server passes over other lines (config.c,
+    /// A line of `save` has any number of points (7.0); before, one, and the server ignores other lines (config.c,
     /// loadServerConfigFromString).
     package var savesInOneLine = true
     /// redis.conf may have directives of modules, which have a dot in their names (7.0).
     package var knowsModulesDirectives = true
     /// `protected-mode` holds for servers that are bound to an address too (networking.c, clientAcceptHandler, 7.0).
     package var protectsBoundServers = true
-    /// Whom a node suspects is logged at level notice (Valkey 8); before, at debug.
+    /// Suspected nodes are logged at level notice (Valkey 8); before, at debug.
     package var tellsSuspicions = false
     /// Masters log it too. Not since Valkey 8.1 (clusterCron).
     package var mastersLogSuspicions = true

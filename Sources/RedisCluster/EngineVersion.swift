@@ -1,20 +1,21 @@
 /// A version of a server whose rules are modelled, and all that sets it apart.
 ///
-/// Everybody else asks this table: what `engine` and `--set` take, what an image's tag stands for, which directives are
-/// refused, and what messages say of versions. So a new version is an entry here.
+/// All other code consults this table for what `engine` and `--set` take, what an image's tag stands for, which
+/// directives are refused, and what messages say of versions. So a new version is an entry here.
 package struct EngineVersion: Sendable {
     package let version: ServerVersion
-    /// The release whose sources were read; of 8.2.0, 8.4.0 and 8.8.0 those that they were cut from, a few days before.
+    /// The release whose sources were read; for 8.2.0, 8.4.0 and 8.8.0, the sources that they were cut from, a few days
+    /// before.
     package let release: String
     /// The oldest version whose directives were read with it (config.c).
     private(set) var oldestRead: ServerVersion
     package private(set) var rules = EngineRules()
-    /// What a redis.conf that says nothing means (config.c).
+    /// The configuration that an empty redis.conf gives (config.c).
     package private(set) var defaults = RedisConf()
     /// The allocator that is built with it, as INFO names it (deps/jemalloc/VERSION).
     package private(set) var allocator = "jemalloc-5.2.1"
 
-    /// In the order of their age, Redis first.
+    /// Oldest first, Redis before Valkey.
     package static let all = listed([
         Entry(ServerVersion(.redis, 4, 0), read: "4.0.14") {
             $0.rules.nanosecondsToFreeKey = 2300
@@ -175,7 +176,7 @@ package struct EngineVersion: Sendable {
         },
     ])
 
-    /// What is different in a version from the one that it came after; from 7.0.15 where it names none.
+    /// How a version differs from its predecessor, or from 7.0.15 if it names none.
     private struct Entry {
         let version: ServerVersion
         let former: ServerVersion?

@@ -1,14 +1,14 @@
-/// Failure reports about all peers of one node (clusterNodeAddFailureReport and its kin). A report is a master's word
-/// that a peer is PFAIL or FAIL; it expires 2 x node-timeout after its last refresh.
+/// Failure reports about all peers of one node (clusterNodeAddFailureReport and related functions). A report is a
+/// master's claim that a peer is PFAIL or FAIL; it expires 2 x node-timeout after its last refresh.
 ///
-/// The source keeps a list for each peer. Here a peer that is reported has a sheet with a place for every reporter:
-/// where hundreds have failed each ping tells of all of them, and every one of these reports has to be found.
+/// The source keeps a list for each peer. Here a peer that is reported has a sheet, a row with one slot per reporter:
+/// when hundreds have failed each ping carries all of them, and every one of these reports has to be found.
 package struct FailureReports: ~Copyable, Sendable {
     /// By sheet and reporter.
     private var stamps = FlatArray<Stamp>()
     private var sheets = FlatArray<Sheet>()
     private var free = FlatArray<Int16>()
-    /// Places on a sheet: more than the highest reporter's index.
+    /// Slots per sheet: more than the highest reporter index.
     private var width = 8
 
     /// Not private, because other modules destroy what holds them.
@@ -52,7 +52,7 @@ package struct FailureReports: ~Copyable, Sendable {
 
     /// True if the report is new, false if an existing one was refreshed.
     ///
-    /// - Parameter sheet: the peer's, or -1 while nobody reports it.
+    /// - Parameter sheet: the peer's, or -1 while it has no reports.
     package mutating func add(_ sheet: inout Int16, from reporter: PeerIndex, at now: Milliseconds) -> Bool {
         if Int(reporter) >= width { widen(to: Int(reporter) + 1) }
         if sheet < 0 { sheet = takeSheet() }
@@ -79,7 +79,7 @@ package struct FailureReports: ~Copyable, Sendable {
         return true
     }
 
-    /// The peer is gone, and what was said of it.
+    /// Drops all reports about a removed peer.
     package mutating func drop(_ sheet: inout Int16) {
         guard sheet >= 0 else { return }
         for place in Int(sheet) * width..<Int(sheet) * width + width { stamps[place] = .none }
@@ -108,7 +108,7 @@ package struct FailureReports: ~Copyable, Sendable {
         return left
     }
 
-    /// As `count`, and forgets nothing.
+    /// Like `count`, but keeps expired reports.
     package func valid(_ sheet: Int16, at now: Milliseconds, validity: Milliseconds) -> Int {
         guard sheet >= 0 else { return 0 }
         let present = Stamp(now)

@@ -1,14 +1,14 @@
-/// A growable array of plain values that one owner holds: an index is a load, and a change is a store.
+/// A growable array of plain values with a single owner: an index is a load, and a change is a store.
 ///
-/// Swift's own array asks before each change whether somebody else shares its storage, which costs more than most
-/// changes a simulated event makes. This one cannot be shared, because it cannot be copied. Storage is kept when
-/// elements are removed, so a steady state allocates nothing; it starts a cache line.
+/// Swift's own array checks before each change whether its storage is shared, which costs more than most changes a
+/// simulated event makes. This one cannot be shared, because it cannot be copied. Storage is kept when elements are
+/// removed, so a steady state allocates nothing; it starts a cache line.
 @frozen
 public struct FlatArray<Element: BitwiseCopyable>: ~Copyable, @unchecked Sendable {
     @usableFromInline var base: UnsafeMutablePointer<Element>
     @usableFromInline var capacity: Int
     @usableFromInline var length = 0
-    /// False where the storage is a slab's.
+    /// False if the storage belongs to a slab.
     @usableFromInline var isOwner = true
 
     @inlinable
@@ -20,8 +20,7 @@ public struct FlatArray<Element: BitwiseCopyable>: ~Copyable, @unchecked Sendabl
     @inlinable
     deinit { if isOwner { UnsafeMutableRawPointer(base).deallocate() } }
 
-    /// Moves to a place in the slab with room for so many elements, if it has no such room. The slab's memory has to
-    /// outlive this.
+    /// Moves the storage into the slab if the capacity is below `amount`. The slab's memory must outlive the array.
     public mutating func reserve(_ amount: Int, in slab: inout Slab) {
         guard amount > capacity else { return }
         let place = slab.take(amount * MemoryLayout<Element>.stride).bindMemory(to: Element.self, capacity: amount)
@@ -62,7 +61,7 @@ public struct FlatArray<Element: BitwiseCopyable>: ~Copyable, @unchecked Sendabl
         length &+= 1
     }
 
-    /// Takes the last element away; nil where there is none.
+    /// Removes and returns the last element; nil if empty.
     @inlinable @inline(__always)
     public mutating func popLast() -> Element? {
         guard length > 0 else { return nil }
@@ -73,7 +72,7 @@ public struct FlatArray<Element: BitwiseCopyable>: ~Copyable, @unchecked Sendabl
     @inlinable @inline(__always)
     public mutating func removeAll() { length = 0 }
 
-    /// Forgets the first `amount` elements, at most `count`; the others move up.
+    /// Removes the first `amount` elements, at most `count`; the others move up.
     @inlinable
     public mutating func removeFirst(_ amount: Int) {
         precondition(amount >= 0 && amount <= length, "more elements removed than there are")
@@ -81,7 +80,7 @@ public struct FlatArray<Element: BitwiseCopyable>: ~Copyable, @unchecked Sendabl
         base.update(from: base + amount, count: length)
     }
 
-    /// Becomes `amount` times `element`.
+    /// Replaces the contents with `amount` copies of `element`.
     @inlinable
     public mutating func reset(to element: Element, count amount: Int) {
         length = 0

@@ -19,7 +19,7 @@ extension ClusterNode {
         forget(index, until: now / 1000 + conf.forgettingSeconds, &bus, &effects)
     }
 
-    /// What a ping of 7.2 tells of a node that its sender has forgotten (clusterMsgPingExtForgottenNode).
+    /// Handles an entry in a 7.2 ping for a node that its sender has forgotten (clusterMsgPingExtForgottenNode).
     mutating func forgetAsTold(
         _ entry: GossipEntry, _ now: Milliseconds, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
@@ -55,7 +55,7 @@ extension ClusterNode {
         }
     }
 
-    /// Tells of them in a ping or pong, as entries that have the end of their time instead of a pong's.
+    /// Adds the forgotten nodes to a ping or pong, as entries with their expiry time in place of the pong time.
     mutating func appendForgotten(_ ref: MessageRef, _ bus: inout ClusterBus) {
         guard rules.spreadsForgetting else { return }
         for position in forgotten.indices {

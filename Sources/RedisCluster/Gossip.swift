@@ -34,8 +34,8 @@ extension ClusterNode {
         }
     }
 
-    /// `learn` in the common case: the node is known, and nobody suspects it, neither the sender nor anybody here.
-    /// Returns the position of the first entry that is another case, or `end`.
+    /// `learn` in the common case: the node is known, and is neither flagged by the sender nor suspected or reported
+    /// here. Returns the position of the first entry that is another case, or `end`.
     @inline(__always)
     private mutating func learnPongs(
         _ entries: UnsafeMutablePointer<GossipEntry>, from start: Int, to end: Int, _ now: Milliseconds
@@ -54,8 +54,8 @@ extension ClusterNode {
             if pulse.pointee.flags.union(entry.pointee.flags).has(uncommon) || known == 0 { break }
             let pong = entry.pointee.pongSecond
             let isBelieved = pong > first &+ known && pong <= latest && !pulse.pointee.flags.has(.asked)
-            // Which pong is the later one cannot be foreseen, so a place is chosen instead of a way. What is no news is
-            // written over itself, where it costs nothing: most of the table would have to go back to memory.
+            // Which pong is later is unpredictable, so the code selects a store address instead of branching. A stale
+            // entry is written over itself, which is free; writing to the table would dirty most of its cache lines.
             let place = isBelieved ? UnsafeMutableRawPointer(pulse) : UnsafeMutableRawPointer(entry)
             let news = UInt32(pulse.pointee.flags.rawValue) | (pong &- first) &<< 16
             place.storeBytes(of: isBelieved ? news : UInt32(truncatingIfNeeded: entry.pointee.bits), as: UInt32.self)
@@ -79,7 +79,7 @@ extension ClusterNode {
                 table.peers.set(pongSecond: entry.pongSecond, of: index)
             }
         }
-        // A node I cannot reach, but others can, elsewhere: go there. In 7.0.15 replication stays where it was.
+        // Others reach a failing node at a different address: switch to it. In 7.0.15 replication stays where it was.
         let told = bus.contact(of: entry)
         if table.peers[Int(index)].flags.has(.failing), !entry.flags.has(.noAddress),
             table.peers[Int(index)].address != told.address
@@ -123,8 +123,8 @@ extension ClusterNode {
         markFailingIfNeeded(index, now, &bus, &effects)
     }
 
-    /// PFAIL was set by this node's own clock: whether that is the last opinion that was missing. In 7.0.15 it never
-    /// is, because only an entry from a master makes a node count.
+    /// After this node sets PFAIL itself, checks whether that completes the majority. 7.0.15 never does, because it
+    /// only counts when an entry from a master arrives.
     mutating func condemnIfOwnSuspicionDecides(
         _ index: PeerIndex, _ now: Milliseconds, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
@@ -134,7 +134,7 @@ extension ClusterNode {
         }
     }
 
-    /// A known sender vouches for a node I have never heard of: it is added as gossiped, flags and all.
+    /// A known sender gossips about an unknown node: it is added with the gossiped flags.
     private mutating func addFromGossip(
         _ entry: GossipEntry, sender: PeerIndex, _ now: Milliseconds, _ dice: inout NodeDice,
         _ bus: borrowing ClusterBus,
@@ -154,7 +154,7 @@ extension ClusterNode {
         return reports.count(&table.peers[Int(index)].reports, at: now, validity: conf.nodeTimeout * 2)
     }
 
-    /// markNodeAsFailingIfNeeded: PFAIL here, and a majority of masters with me (if I am one) say so.
+    /// markNodeAsFailingIfNeeded: PFAIL here, and a majority of masters agree, counting this node if it is a master.
     private mutating func markFailingIfNeeded(
         _ index: PeerIndex, _ now: Milliseconds, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
@@ -173,7 +173,7 @@ extension ClusterNode {
         broadcast(message, &bus, &effects)
     }
 
-    /// Nobody can reach a node without an address: in Valkey 9 it counts as dead.
+    /// A node without an address is unreachable: in Valkey 9 it counts as dead.
     mutating func failLostAddress(
         of index: PeerIndex, _ now: Milliseconds, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
@@ -211,7 +211,7 @@ extension ClusterNode {
             peer.isMaster && peer.ownsSlots && now - table.seldomTimes(index).failed <= conf.nodeTimeout * 2
         guard !tooEarly else { return }
         table.peers[Int(index)].flags.remove(.fail)
-        // In 9.1.2 the own flag of a failed master stays: what is cleared there is the master's entry's.
+        // In 9.1.2 this node's own master-failed flag stays set: only the flag in the master's entry is cleared.
         if rules.forgetsMastersFailure, index == master { table.peers[0].flags.remove(.masterFailed) }
         schedule([.updateState, .save])
         wakeCron()

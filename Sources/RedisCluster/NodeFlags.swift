@@ -14,10 +14,10 @@ package struct NodeFlags: OptionSet, Sendable, BitwiseCopyable, Hashable {
     package static let meet = NodeFlags(rawValue: 128)
     package static let migrateTo = NodeFlags(rawValue: 256)
     package static let noFailover = NodeFlags(rawValue: 512)
-    /// Of a replica that has seen its master FAIL (CLUSTER_NODE_MY_PRIMARY_FAIL of Valkey 9.1).
+    /// Set on a replica that has seen its master FAIL (CLUSTER_NODE_MY_PRIMARY_FAIL of Valkey 9.1).
     package static let masterFailed = NodeFlags(rawValue: 1024)
 
-    /// Of a gossip entry: its sender has forgotten the node (since 7.2).
+    /// In a gossip entry: its sender has forgotten the node (since 7.2).
     static let forgotten = NodeFlags(rawValue: 2048)
 
     /// PFAIL or FAIL.

@@ -9,7 +9,7 @@ package struct NodeTable: ~Copyable, Sendable {
     private var contactsInOrder = FlatArray<ContactNumber>()
     /// Where each non-empty bucket's chain begins in `order`, and at last where the last one ends.
     private var chains = FlatArray<UInt16>()
-    /// How many entries a ping or pong tells of: a tenth, at least three, neither its sender nor its receiver
+    /// How many entries a ping or pong carries: a tenth, at least three, neither its sender nor its receiver
     /// (clusterSendPing).
     private(set) var gossipShare = 0
     /// Entries in iteration order: bucket by bucket, newest first inside a chain.
@@ -18,7 +18,7 @@ package struct NodeTable: ~Copyable, Sendable {
     var deadlines = FlatArray<Milliseconds>()
     /// When the outbound link object to each peer was created, by index: connect start, not completion.
     package var linksCreated = FlatArray<Milliseconds>()
-    /// The shard that each is known to be of, by index: the id of the master that it began with (updateShardId).
+    /// Each peer's known shard, by index: the id of the master that it began with (updateShardId).
     private var shards = FlatArray<NodeID>()
     /// Index by NodeID, or `noPeer`.
     private var indexByID = FlatArray<PeerIndex>()
@@ -35,7 +35,7 @@ package struct NodeTable: ~Copyable, Sendable {
 
     package init() {}
 
-    /// Room for so many nodes, where all tables lie together.
+    /// Reserves storage for `nodes` entries in the slab shared by all tables.
     package mutating func reserve(_ nodes: Int, in slab: inout Slab) {
         // What pings read comes first, in one piece.
         peers.reservePulses(nodes, in: &slab)
@@ -57,7 +57,7 @@ package struct NodeTable: ~Copyable, Sendable {
             + 4 * Slab.rounded(nodes * MemoryLayout<PeerIndex>.stride)
     }
 
-    /// So much of it, at its beginning, is what pings read and write.
+    /// The size of the leading part that pings read and write.
     package static func pingByteCount(_ nodes: Int) -> Int {
         Slab.rounded(nodes * MemoryLayout<Pulse>.stride) + Slab.rounded(nodes * MemoryLayout<ContactNumber>.stride)
             + Slab.rounded((nodes + 1) * MemoryLayout<UInt16>.stride)
@@ -96,8 +96,8 @@ package struct NodeTable: ~Copyable, Sendable {
         let count = deadlines.count
         var earliest = Milliseconds.max
         var index = 0
-        // Nothing is below 0. To ask for that keeps the loop from being made of vectors, whose 64-bit comparisons cost
-        // more on a plain x86-64.
+        // No deadline is below 0. Testing for that prevents vectorisation, since 64-bit vector comparisons are slower
+        // on baseline x86-64.
         while index < count, earliest > 0 {
             earliest = min(earliest, start[index])
             index &+= 1
@@ -105,16 +105,16 @@ package struct NodeTable: ~Copyable, Sendable {
         return earliest
     }
 
-    /// Who has a contact, until the table next changes.
+    /// Peer indices by contact; valid until the table next changes.
     var contacts: PeersByContact {
         @inline(__always) mutating get { PeersByContact(start: indexByContact.start, count: indexByContact.count) }
     }
 
-    /// When a pong of the peer was last heard, to the millisecond, or heard of, to the second.
+    /// The time of the peer's last pong: to the millisecond if received directly, to the second if gossiped.
     @inline(__always)
     package func pongReceived(_ index: PeerIndex) -> Milliseconds {
         let second = Milliseconds(peers.pongSecond(index)) * 1000
-        // What was heard in another second is outdated by what was told.
+        // A directly received pong from another second has been superseded by gossip.
         let heard = (peers.start + Int(index)).pointee.pongHeard &- UInt32(truncatingIfNeeded: second)
         return heard < 1000 ? second + Milliseconds(heard) : second
     }
@@ -191,13 +191,13 @@ package struct NodeTable: ~Copyable, Sendable {
         rebuildOrder(newest: index)
     }
 
-    /// The same node is somewhere else.
+    /// Changes a node's address.
     package mutating func move(_ index: PeerIndex, to address: Address, _ bus: inout ClusterBus) {
         replaceContact(of: index, by: bus.contact(peers[Int(index)].id, at: address))
         nameOrder()
     }
 
-    /// A replica is of its master's shard, and stays there when it is promoted.
+    /// A replica belongs to its master's shard, and stays there when it is promoted.
     mutating func joinShard(_ index: PeerIndex, of master: PeerIndex) { shards[Int(index)] = shards[Int(master)] }
 
     func areOfOneShard(_ one: PeerIndex, _ other: PeerIndex) -> Bool { shards[Int(one)] == shards[Int(other)] }
@@ -214,7 +214,7 @@ package struct NodeTable: ~Copyable, Sendable {
     @inline(__always)
     mutating func pulse(inOrder place: Int) -> Pulse { peers.pulses[Int(contactsInOrder.start[place])] }
 
-    /// What a ping tells of the peer with a contact.
+    /// The gossip entry for the peer with this contact.
     @inline(__always)
     mutating func entry(about contact: ContactNumber) -> GossipEntry {
         let pulse = peers.pulses[Int(contact)]
@@ -270,7 +270,7 @@ package struct NodeTable: ~Copyable, Sendable {
         }
     }
 
-    /// - Parameter ends: where each bucket's chain ends; for a while.
+    /// - Parameter ends: scratch space for the end of each bucket's chain.
     private mutating func fillOrder(
         _ sequence: UnsafeMutableBufferPointer<PeerIndex>, _ ends: UnsafeMutableBufferPointer<UInt16>
     ) {
@@ -300,12 +300,12 @@ package struct NodeTable: ~Copyable, Sendable {
     private func bucket(of index: PeerIndex) -> Int { Int(peers[Int(index)].hash) & (buckets - 1) }
 }
 
-/// Whose contact is whose, in a table that does not change meanwhile.
+/// Maps contacts to peers, for a table that does not change meanwhile.
 struct PeersByContact {
     let start: UnsafeMutablePointer<PeerIndex>
     let count: Int
 
-    /// `noPeer` also for a node that the table has elsewhere.
+    /// `noPeer` also for a node that the table has at another address.
     @inline(__always)
     subscript(_ number: ContactNumber) -> PeerIndex { Int(number) < count ? start[Int(number)] : noPeer }
 }

@@ -7,9 +7,9 @@ package struct SavedConfig: Sendable {
 
     package init() {}
 
-    /// Writes today's addresses into the file, as start scripts do that ask for them by the servers' names.
+    /// Writes the current addresses into the file, like start scripts that resolve the servers' names.
     ///
-    /// - Parameter addresses: of those that have one.
+    /// - Parameter addresses: the addresses of the nodes that have one.
     package mutating func take(_ addresses: [(node: NodeID, address: Address)], _ bus: inout ClusterBus) {
         for index in lines.indices {
             var line = bus.savedLines[lines[index]]
@@ -45,8 +45,8 @@ extension ClusterNode {
             hasAnswered: table.pongReceived(index) != 0)
     }
 
-    /// A process without nodes.conf: a new id, a master that knows nobody. It owns no slots, but claims those it has
-    /// keys for (verifyClusterConfigWithData) if `dataset` is given.
+    /// A process without nodes.conf: a new id, a master without peers. It owns no slots, but claims those it has keys
+    /// for (verifyClusterConfigWithData) if `dataset` is given.
     package mutating func startFresh(
         id: NodeID, at address: Address = noAddress, dataset: SlotSetID = SlotSets.empty, _ dice: inout NodeDice,
         _ bus: inout ClusterBus
@@ -59,8 +59,8 @@ extension ClusterNode {
 
     /// clusterLoadConfig: flags come back as printed, PFAIL and FAIL included (dated now); pings and pongs are dated
     /// now if they ever happened; a replica's own epoch is forced to 0 (since 7.0). The node's own address is the saved
-    /// one, however stale. Lines are read in order, which decides who is MIGRATE_TO: masters with replicas, and masters
-    /// whose slots come after a replica's line.
+    /// one, however stale. Lines are read in order, which decides which nodes get MIGRATE_TO: masters with replicas,
+    /// and masters whose slots come after a replica's line.
     package mutating func start(
         from saved: SavedConfig, at now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus
     ) {
@@ -99,7 +99,7 @@ extension ClusterNode {
         if line.flags.has(.fail) { table.note(now, as: \.failed, of: index) }
     }
 
-    /// An empty process: nothing of an earlier life survives but the storage it is kept in.
+    /// Resets the node for a new process, keeping only the allocated storage.
     private mutating func clear(parts: Int) {
         table.removeAll()
         reports.removeAll()

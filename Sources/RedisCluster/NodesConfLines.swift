@@ -1,4 +1,4 @@
-/// A line of nodes.conf as far as a start reads it, which asks of pings and pongs only whether there were any.
+/// The fields of a nodes.conf line that a starting server reads; for pings and pongs, only whether there were any.
 struct NodesConfLine: Sendable, Equatable, BitwiseCopyable {
     var contact: Contact
     /// As printed.
@@ -24,8 +24,8 @@ struct NodesConfLines: ~Copyable, Sendable {
     /// By number of the contact: the last line about it, or -1.
     private var latest = FlatArray<Int32>()
 
-    /// So many lines about a contact are compared, the last ones first. A line that is older than these gets another
-    /// number, which does no harm.
+    /// The number of a contact's most recent lines searched for a duplicate. An older duplicate gets a new number,
+    /// which is harmless.
     private static let mostCompared = 64
 
     subscript(_ number: Int32) -> NodesConfLine { lines[Int(number)] }

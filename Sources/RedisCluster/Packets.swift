@@ -60,7 +60,7 @@ extension ClusterNode {
         }
     }
 
-    /// What every header from a known node teaches: epochs, offset, the paused master's offset.
+    /// Takes over what every header from a known node carries: epochs, offset, the paused master's offset.
     @inline(__always)
     private mutating func absorbHeader(_ message: ClusterMessage, _ sender: PeerIndex) {
         let peer = table.peers.start + Int(sender)
@@ -124,8 +124,8 @@ extension ClusterNode {
         from address: Address, local: Address, _ now: Milliseconds,
         _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
-        // A node learns its own address from whoever MEETs it (or from a PING if it has none); a later PING never
-        // corrects it, which is why a pod that returned elsewhere shows its old address for itself.
+        // A node learns its own address from a MEET (or from a PING if it has none); a later PING never corrects it,
+        // which is why a pod that returned elsewhere shows its old address for itself.
         if message.type == .meet || table.peers[0].address == noAddress, table.peers[0].address != local {
             table.move(ClusterNode.myself, to: local, &bus)
             schedule(.save)
@@ -161,7 +161,7 @@ extension ClusterNode {
     ) -> Bool {
         if table.peers[Int(peer)].flags.has(.handshake) {
             if sender != noPeer {
-                // Known already under its real id: the handshake entry was a second door to the same node.
+                // Known already under its real id: the handshake entry was a duplicate of the same node.
                 if updateAddress(of: sender, to: address, &bus, &effects) { schedule([.save, .updateState]) }
                 removePeer(peer, &bus, &effects)
                 return false
@@ -175,7 +175,7 @@ extension ClusterNode {
             wakeCron()
             return true
         }
-        // Somebody else lives there now.
+        // A different node has that address now.
         table.peers[Int(peer)].flags.insert(.noAddress)
         table.move(peer, to: noAddress, &bus)
         closeLink(peer, &effects)
@@ -215,7 +215,7 @@ extension ClusterNode {
         }
         let announced = table.index(of: message.master)
         if table.peers[Int(sender)].isMaster {
-            // Taking the late word would leave a chain of replicas without a master.
+            // Accepting the stale header would leave a chain of replicas without a master.
             if rules.dropsStaleDemotions, announced != noPeer, table.areOfOneShard(announced, sender),
                 epoch(of: announced) > message.configEpoch
                     || rules.dropsLateHeaders && epoch(of: sender) > message.configEpoch
@@ -239,8 +239,8 @@ extension ClusterNode {
         return table.peers[Int(master == noPeer ? index : master)].configEpoch
     }
 
-    /// A master says that it is a replica now. In 7.0.15 its slots are nobody's until their new owner is heard; later
-    /// ones take the old master's word for a failover in its shard, unless it is older news than theirs.
+    /// A master says that it is a replica now. In 7.0.15 its slots have no owner until their new owner is heard; later
+    /// versions accept the old master's report of a failover in its shard, unless they have newer information.
     private mutating func learnDemotion(
         of sender: PeerIndex, to announced: PeerIndex, epoch: UInt64, _ bus: inout ClusterBus,
         _ effects: inout Effects

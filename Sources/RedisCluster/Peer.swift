@@ -1,9 +1,9 @@
 /// One entry of a node's table (clusterNode, cluster.h): what this node knows of another, or of itself.
 ///
-/// What gossip reads and writes of it is in its `Pulse`, and times that few peers have in `SeldomTimes`: a cluster of
-/// two thousand has four million of these, and each is a cache line, which every packet reads.
+/// The fields that gossip uses are in its `Pulse`, and times that few peers have in `SeldomTimes`: a cluster of two
+/// thousand has four million of these, and each is a cache line, which every packet reads.
 package struct Peer: Sendable, BitwiseCopyable {
-    /// The table changes it, which finds peers by it; see `NodeTable.move`.
+    /// Only the table changes it, since it indexes peers by it; see `NodeTable.move`.
     package internal(set) var contact: Contact
     package var flags: NodeFlags
     package var link = LinkState.none
@@ -13,13 +13,13 @@ package struct Peer: Sendable, BitwiseCopyable {
     /// Where the per-process random hash puts the entry: tables have no more buckets than it has values.
     package var hash: UInt16 = 0
     package var slots: SlotSetID = SlotSets.empty
-    /// This peer's sheet of `FailureReports`, or -1 where nobody reports it.
+    /// This peer's sheet of `FailureReports`, or -1 if it has no reports.
     package var reports: Int16 = -1
-    /// Its place among the table's `SeldomTimes`, or -1 where it has none.
+    /// Its index in the table's `SeldomTimes`, or -1 if it has none.
     var seldom: Int16 = -1
     /// The connection that this peer opened to us, or -1.
     package var accepted: ConnectionID = -1
-    /// The last pong that came from the peer itself, the lower half of it; see `NodeTable.pongReceived`.
+    /// The low 32 bits of the time of the last pong from the peer itself; see `NodeTable.pongReceived`.
     var pongHeard: UInt32 = 0
     package var configEpoch: UInt64 = 0
     /// When the unanswered ping was sent; 0 if none.
@@ -43,7 +43,7 @@ package struct Peer: Sendable, BitwiseCopyable {
 /// The outbound link object. CLUSTER NODES says `connected` for both of the last two.
 package enum LinkState: UInt8, Sendable, BitwiseCopyable { case none, connecting, connected }
 
-/// When things happened to a peer that happen to few, ms; 0 if they have not.
+/// Timestamps that few peers need, ms; 0 if unset.
 struct SeldomTimes: BitwiseCopyable {
     var failed: Milliseconds = 0
     /// A replica of this master got this node's vote.

@@ -2,7 +2,7 @@
 package struct Peers: ~Copyable, Sendable {
     private var entries = FlatArray<Peer>()
     private var beats = FlatArray<Pulse>()
-    /// From which second on pulses count.
+    /// The base second for the pong times in pulses.
     private(set) var firstSecond: UInt32 = 0
     private var seldomTimes = FlatArray<SeldomTimes>()
     private var freeSeldomTimes = FlatArray<Int16>()
@@ -19,15 +19,15 @@ package struct Peers: ~Copyable, Sendable {
         }
     }
 
-    /// For loops over many, and for changes of what no pulse has: whoever changes flags, a link, a ping or reports by
-    /// it says so to `refresh`.
+    /// Direct access for bulk loops and for fields not mirrored in a pulse. After changing flags, link, ping or reports
+    /// through it, call `refresh`.
     var start: UnsafeMutablePointer<Peer> { @inline(__always) get { entries.start } }
 
     /// By the number of a contact below `pulseCount`, until the table next grows.
     var pulses: UnsafeMutablePointer<Pulse> { @inline(__always) get { beats.start } }
     var pulseCount: Int { @inline(__always) get { beats.count } }
 
-    /// That of a peer.
+    /// The pulse of a peer.
     @inline(__always)
     func pulse(_ index: PeerIndex) -> UnsafeMutablePointer<Pulse> {
         beats.start + Int(entries.start[Int(index)].contact.number)
@@ -36,7 +36,7 @@ package struct Peers: ~Copyable, Sendable {
     @inline(__always)
     func refresh(_ index: PeerIndex) {
         let peer = entries.start + Int(index)
-        // A hole's contact may be somebody else's.
+        // A deleted entry's contact may belong to another peer.
         if peer.pointee.inUse { pulse(index).pointee.set(flags: .ofPulse(peer.pointee)) }
     }
 
@@ -52,7 +52,7 @@ package struct Peers: ~Copyable, Sendable {
         set(pongSecond: UInt32(truncatingIfNeeded: pongReceived / 1000), of: PeerIndex(index))
     }
 
-    /// Makes a hole of it.
+    /// Deletes an entry, leaving a hole.
     mutating func remove(_ index: PeerIndex) {
         pulse(index).pointee = .absent
         entries[Int(index)].inUse = false
@@ -90,7 +90,7 @@ package struct Peers: ~Copyable, Sendable {
     func firstIndex(where matches: (Peer) -> Bool) -> Int? { entries.firstIndex(where: matches) }
 }
 
-/// The last pong of each, which came from the peer itself or was told of.
+/// Each peer's last pong, received directly or by gossip.
 extension Peers {
     @inline(__always)
     func pongSecond(_ index: PeerIndex) -> UInt32 {
@@ -118,7 +118,7 @@ extension Peers {
         if isEarly { note(Milliseconds(second) * 1000, as: \.earlyPong, of: index) }
     }
 
-    /// Pulses can have pongs of a second, from which on they count later if they could not: every nine hours.
+    /// Ensures that pulses can represent this second, moving their base if necessary: every nine hours.
     @inline(__always)
     mutating func makeRoom(forSecond second: UInt32) {
         if second > firstSecond, second &- firstSecond > Pulse.lastSecond { countPulses(before: second) }

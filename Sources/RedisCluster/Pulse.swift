@@ -1,19 +1,19 @@
-/// What gossip reads and writes of a peer, apart from the rest, in four bytes.
+/// The fields of a peer that gossip uses, packed separately into four bytes.
 ///
-/// A ping tells of a tenth of all nodes at random, and its receiver looks each of them up. In a cluster of a thousand
-/// all tables together have a million entries, and to read one is to wait for memory: so these few bytes lie side by
-/// side, sixteen of them in a cache line, at the number of the peer's contact, which entries name.
+/// A ping carries a random tenth of all nodes, and its receiver looks each of them up. In a cluster of a thousand the
+/// tables have a million entries in all, so each lookup is a cache miss. These bytes are therefore stored contiguously,
+/// sixteen pulses to a cache line, indexed by the contact number that gossip entries carry.
 struct Pulse: BitwiseCopyable {
-    /// The flags, and above them the second of the last pong, counted from the table's `firstSecond`: 0 where it is not
-    /// later than that, and stands in the peer's `SeldomTimes`.
+    /// The flags, and above them the second of the last pong, counted from the table's `firstSecond`: 0 if it is not
+    /// later than that, in which case it is in the peer's `SeldomTimes`.
     private(set) var bits: UInt32
 
     init(flags: NodeFlags, seconds: UInt32) { bits = UInt32(flags.rawValue) | seconds << 16 }
 
-    /// Of a contact that nobody in the table has.
+    /// The pulse of a contact that is not in the table.
     static let absent = Pulse(flags: .forgotten, seconds: 0)
 
-    /// The peer's, and those of `ofPulse`.
+    /// The peer's flags plus those of `ofPulse`.
     var flags: NodeFlags { @inline(__always) get { NodeFlags(rawValue: UInt16(truncatingIfNeeded: bits)) } }
     var seconds: UInt32 { @inline(__always) get { bits >> 16 } }
 
@@ -32,7 +32,7 @@ struct Pulse: BitwiseCopyable {
         bits = asked ? bits | bit : bits & ~bit
     }
 
-    /// What a ping says of the node: nothing that only a pulse has.
+    /// The node's gossip entry, without the pulse-only flags.
     @inline(__always)
     func entry(_ contact: ContactNumber, pongSecond: UInt32) -> GossipEntry {
         let told = UInt64(bits & 0xFFFF & ~UInt32(NodeFlags.ofPulse.rawValue))
@@ -40,22 +40,22 @@ struct Pulse: BitwiseCopyable {
     }
 }
 
-/// Only of a `Pulse`: what else decides whether its node is told of, and whether a gossiped pong is believed.
+/// Flags used only in a `Pulse`: they decide whether its node is gossiped and whether a gossiped pong is accepted.
 extension NodeFlags {
     /// There is no outbound link to it.
     static let unlinked = NodeFlags(rawValue: 4096)
     /// A ping of ours is unanswered.
     static let asked = NodeFlags(rawValue: 8192)
-    /// Somebody has reported it as failing.
+    /// It has failure reports.
     static let reported = NodeFlags(rawValue: 16384)
     /// That link is not established.
     static let unconnected = NodeFlags(rawValue: 32768)
     static let ofPulse: NodeFlags = [.unlinked, .asked, .reported, .unconnected]
 
-    /// Where an entry of gossip is more than news of a pong: somebody suspects its node, or the table has no such node.
+    /// Flags that take a gossip entry off the fast path: its node is suspected, or not in the table.
     static let uncommon: NodeFlags = [.pfail, .fail, .reported, .forgotten]
 
-    /// As the pulse of a peer has them.
+    /// The flags for a peer's pulse.
     @inline(__always)
     static func ofPulse(_ peer: borrowing Peer) -> NodeFlags {
         var flags = peer.flags

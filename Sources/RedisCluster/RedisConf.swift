@@ -7,7 +7,7 @@ package struct RedisConf: Sendable, Equatable {
     package var nodeTimeout: Int64 = 15_000
     /// `cluster-ping-interval`, ms, a hidden directive since 7.2; 0 is half the node timeout.
     package var pingInterval: Int64 = 0
-    /// `cluster-replica-validity-factor`; 0 lets any replica stand, however old its data.
+    /// `cluster-replica-validity-factor`; 0 lets any replica start an election, however old its data.
     package var replicaValidityFactor: Int64 = 10
     /// `cluster-migration-barrier`: replicas a master keeps before one may migrate away.
     package var migrationBarrier: Int = 1
@@ -16,14 +16,15 @@ package struct RedisConf: Sendable, Equatable {
     package var allowReadsWhenDown = false
     /// `replica-serve-stale-data`: a replica answers while it has no link to its master.
     package var servesStaleData = true
-    /// `cluster-blacklist-ttl`, s: a directive since Valkey 8, CLUSTER_BLACKLIST_TTL before. Whoever wants a node to be
-    /// gone has to tell all others within it, or, since 7.2, one.
+    /// `cluster-blacklist-ttl`, s: a directive since Valkey 8, CLUSTER_BLACKLIST_TTL before. To remove a node, CLUSTER
+    /// FORGET must reach all others within this time; since 7.2 one is enough.
     package var forgettingSeconds: Int64 = 60
     /// `cluster-replica-no-failover`.
     package var replicaFailover = ReplicaFailover.stands
     /// `cluster-manual-failover-timeout`, ms: a directive since Valkey 8.1, CLUSTER_MF_TIMEOUT before.
     package var manualFailoverTimeout: Int64 = 5000
-    /// `cluster-message-gossip-perc`: how many of the nodes a ping or pong tells of, a directive since Valkey 9.1.
+    /// `cluster-message-gossip-perc`: the percentage of nodes that a ping or pong carries, a directive since Valkey
+    /// 9.1.
     package var gossipPercentage: Int = 10
     /// `repl-ping-replica-period`, s.
     package var replicationPingPeriodSeconds: Int64 = 10
@@ -34,13 +35,12 @@ package struct RedisConf: Sendable, Equatable {
     package var disklessSync = true
     /// `repl-diskless-sync-delay`, s.
     package var disklessSyncDelaySeconds: Int64 = 5
-    /// `repl-diskless-sync-max-replicas`: so many waiting replicas end the delay; 0 never does.
+    /// `repl-diskless-sync-max-replicas`: this many waiting replicas end the delay; 0 never does.
     package var disklessSyncMaxReplicas: Int = 0
-    /// `replica-lazy-flush`: what a replica had is freed on another thread.
+    /// `replica-lazy-flush`: a replica's old data are freed on another thread.
     package var emptiesInBackground = false
     package var disklessLoad = DisklessLoad.disabled
-    /// `repl-rdb-channel`: where no file is between them, a source gives a replica all it has on a connection of its
-    /// own.
+    /// `repl-rdb-channel`: a diskless full copy uses a separate connection.
     package var copiesOnOwnConnection = false
     /// `rdb-del-sync-files`: a server that persists nothing keeps no file of a synchronisation.
     package var deletesSyncFiles = false
@@ -57,15 +57,15 @@ package struct RedisConf: Sendable, Equatable {
     package var configSaving = ConfigSaving.sync
     /// `shutdown-timeout`, s.
     package var shutdownTimeoutSeconds: Int64 = 10
-    /// `shutdown-on-sigterm failover`, where the version knows it.
+    /// `shutdown-on-sigterm failover`, if the version knows it.
     package var failoverAtShutdown = false
     package var hz: Int64 = 10
     package var port: Int = 6379
     package var directory = "."
     package var clusterEnabled = false
     package var clusterConfigFile = "nodes.conf"
-    /// No directive: a rule that is wrong on purpose, to show that a comparison with real clusters notices. Replicas
-    /// stand for election whoever has newer data.
+    /// Not a directive: a deliberately wrong rule, to show that a comparison with real clusters detects it. Replicas
+    /// start elections even if others have newer data.
     package var ignoresRank = false
 
     /// `repl-diskless-load`: when a replica loads its master's data from the socket, and leaves no file.
@@ -85,7 +85,7 @@ package struct RedisConf: Sendable, Equatable {
 }
 
 extension RedisConf {
-    /// Whether replicas stand for election by themselves, as `cluster-replica-no-failover` has it.
+    /// Whether replicas start elections automatically, per `cluster-replica-no-failover`.
     package enum ReplicaFailover: String, Sendable {
         case stands = "no"
         case never = "yes"

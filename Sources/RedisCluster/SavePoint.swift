@@ -1,4 +1,4 @@
-/// `save`: a snapshot is due once that many changes and that many seconds have come about since the last one.
+/// `save`: a snapshot is due once that many changes and that many seconds have accumulated since the last one.
 package struct SavePoint: Sendable, Equatable {
     package var seconds: Double
     package var changes: Double
@@ -8,7 +8,7 @@ package struct SavePoint: Sendable, Equatable {
         self.changes = changes
     }
 
-    /// What config.c sets where redis.conf says nothing.
+    /// What config.c sets by default.
     package static let usual = [
         SavePoint(seconds: 3600, changes: 1), SavePoint(seconds: 300, changes: 100),
         SavePoint(seconds: 60, changes: 10_000),
@@ -22,6 +22,6 @@ package struct SavePoint: Sendable, Equatable {
         }
     }
 
-    /// Seconds between two snapshots for its sake; nil without writes.
+    /// Seconds between two snapshots under this rule; nil without writes.
     package func period(writes: Double) -> Double? { writes > 0 ? max(seconds, changes / writes) : nil }
 }

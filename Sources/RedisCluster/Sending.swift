@@ -5,7 +5,7 @@ extension ClusterNode {
     @inline(__always)
     mutating func header(_ type: MessageType) -> ClusterMessage {
         let master = table.peers[0].master
-        // A replica speaks for its master: its slots, its epoch.
+        // A replica reports its master's slots and epoch.
         let source = table.peers[0].isReplica && master != noPeer ? Int(master) : 0
         var message = ClusterMessage(
             type: type, sender: table.peers[0].id, flags: table.peers[0].flags, address: table.peers[0].address,
@@ -55,7 +55,7 @@ extension ClusterNode {
         if deadline < quietUntil { quietUntil = deadline }
     }
 
-    /// clusterBroadcastPong. `siblings` limits it to the replicas of my master (or of me).
+    /// clusterBroadcastPong. `siblings` limits it to the replicas of this node's master (or of this node).
     mutating func broadcastPong(
         siblings: Bool, _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
@@ -78,7 +78,7 @@ extension ClusterNode {
     /// In 7.0.15 the receiver is not excluded. Draws are with replacement and limited, and a node that is PFAIL here is
     /// carried only from this node's next tick on, because the count of such nodes is that of the last tick's start.
     ///
-    /// - Parameter receiver: the node of the link, or `noPeer` where it is not known yet.
+    /// - Parameter receiver: the node of the link, or `noPeer` if it is not known yet.
     mutating func gossipMessage(
         _ type: MessageType, to receiver: PeerIndex, _ dice: inout NodeDice, _ bus: inout ClusterBus
     ) -> MessageRef {
@@ -121,9 +121,9 @@ extension ClusterNode {
 
     /// Writes entries about different nodes, and returns how many.
     ///
-    /// At least as many nodes are drawn as are told of. So these draws are made at once, and then all that they hit is
-    /// looked at: in a large cluster that is memory far away, and the processor waits for many of them together. Until
-    /// then an entry has its contact alone.
+    /// At least as many nodes are drawn as are gossiped, so those draws are made first and the nodes looked up
+    /// afterwards: in a large cluster each lookup misses the cache, and this lets the misses overlap. Until then an
+    /// entry holds only its contact.
     @inline(__always)
     private mutating func drawEntries(
         _ entries: UnsafeMutablePointer<GossipEntry>, besides receiver: PeerIndex, _ drawing: ClusterBus.Drawing,
@@ -154,7 +154,7 @@ extension ClusterNode {
         if position >= ahead {
             dice = stream
         } else {
-            // The server would have drawn fewer: the dice go on where its last draw left them.
+            // The server would have made fewer draws: the random stream continues after its last one.
             for _ in 0..<position { _ = dice.next() }
         }
         return carried
@@ -162,7 +162,7 @@ extension ClusterNode {
 
     private static let seldomGossiped: NodeFlags = [.pfail, .handshake, .noAddress, .unlinked]
 
-    /// The draws from `position` on, where somebody is not told of, or was drawn twice.
+    /// The slow path for the draws from `position` on, when a node is not to be gossiped or was drawn twice.
     private mutating func drawOneByOne(
         _ entries: UnsafeMutablePointer<GossipEntry>, from position: inout Int, _ carried: inout Int,
         besides excluded: PeerIndex, _ drawing: ClusterBus.Drawing, _ dice: inout RandomStream
@@ -170,7 +170,7 @@ extension ClusterNode {
         let picks = table.picks
         let contacts = table.contacts
         let ahead = table.gossipShare
-        // Nodes besides this one and the receiver; those that may not be told of are taken off.
+        // Nodes besides this one and the receiver; those that may not be gossiped are subtracted.
         var others = table.count &- 2
         var limit = ahead
         while carried < limit, position < ahead &* 3 {

@@ -1,4 +1,4 @@
-/// Somebody else's memory, from which tables that are read together take their places, one after another.
+/// A bump allocator over borrowed memory, which keeps tables that are read together adjacent.
 public struct Slab: ~Copyable {
     private let base: UnsafeMutableRawPointer
     private let size: Int

@@ -1,6 +1,6 @@
 /// The 16384 hash slots, cut into the parts that ever move together.
 ///
-/// Only a resharding cuts a part in two, for everybody at once, so a set of slots is a set of parts, and two equal
+/// Only a resharding cuts a part in two, for all nodes at once, so a set of slots is a set of parts, and two equal
 /// bitmaps are two equal numbers. What costs Redis a `memcmp` of 2048 bytes a packet costs one comparison here.
 package struct SlotLayout: Sendable, Equatable {
     /// First and last slot of each part, ascending but for those that were cut off later.
@@ -77,7 +77,7 @@ package struct SlotSets: Sendable {
         return SlotSetID(members.count - 1)
     }
 
-    /// True where a known set is `set` but for `part`.
+    /// True if a known set equals `set` with `part` changed.
     private func isChanged(_ set: SlotSetID, part: Int, to present: Bool, _ known: Int) -> Bool {
         guard members[known][part] == present else { return false }
         for other in members[known].indices where other != part && members[known][other] != members[Int(set)][other] {

@@ -1,4 +1,4 @@
-/// Who owns which slots, by epoch; UPDATE; collisions (clusterUpdateSlotsConfigWith and what surrounds it).
+/// Slot ownership by epoch; UPDATE; collisions (clusterUpdateSlotsConfigWith and what surrounds it).
 extension ClusterNode {
     /// Binds or unbinds one part, keeping the owners' sets in step.
     package mutating func setOwner(of part: Int, to owner: PeerIndex, _ bus: inout ClusterBus) {
@@ -21,9 +21,9 @@ extension ClusterNode {
 
     private func isUnclaimed(_ part: Int) -> Bool { owners[part] == noPeer || notClaimed[part] }
 
-    /// The header's slots against mine: rebind, tell a stale sender, resolve equal epochs.
+    /// Compares the header's slots with the local view: rebind, tell a stale sender, resolve equal epochs.
     ///
-    /// - Parameter formerMaster: whose replica the sender was here until this packet, or `noPeer`.
+    /// - Parameter formerMaster: the sender's master in this node's view until this packet, or `noPeer`.
     @inline(__always)
     mutating func learnSlots(
         _ message: ClusterMessage, _ sender: PeerIndex, _ formerMaster: PeerIndex, _ bus: inout ClusterBus,
@@ -103,7 +103,7 @@ extension ClusterNode {
         reconfigureIfSlotless(sender, current, senderParts, movedFromCurrent, &effects)
     }
 
-    /// A shard without slots has a new master, which no slot can tell of (Valkey 8, #445).
+    /// A shard without slots has a new master, which no slot change reveals (Valkey 8, #445).
     private mutating func followSuccessorWithoutSlots(
         _ successor: PeerIndex, epoch: UInt64, _ effects: inout Effects
     ) {
@@ -114,7 +114,7 @@ extension ClusterNode {
         if rules.announcesRoleAndEpoch { schedule(.broadcast) }
     }
 
-    /// A master left without slots, or the replica of one, follows whoever took them.
+    /// A master left without slots, or the replica of one, follows their new owner.
     private mutating func reconfigureIfSlotless(
         _ sender: PeerIndex, _ current: PeerIndex, _ senderParts: Int, _ moved: Int, _ effects: inout Effects
     ) {
@@ -165,7 +165,7 @@ extension ClusterNode {
             of: index, epoch: message.aboutEpoch, claimed: message.aboutSlots, formerMaster: noPeer, &bus, &effects)
     }
 
-    /// clusterHandleConfigEpochCollision: of two masters with one epoch, the smaller id moves on.
+    /// clusterHandleConfigEpochCollision: of two masters with one epoch, the smaller id takes a new epoch.
     private mutating func resolveCollision(with sender: PeerIndex, _ bus: inout ClusterBus, _ effects: inout Effects) {
         let theirs = table.peers[Int(sender)]
         guard theirs.configEpoch == table.peers[0].configEpoch, bus.names[Int(theirs.id)] > bus.names[Int(id)] else {

@@ -1,6 +1,6 @@
-/// One change in one observer's view of one node: what a recorder of a real cluster and a simulated run both tell.
+/// One change in one observer's view of one node: the common format of real recordings and simulated runs.
 package struct Transition: Sendable, Equatable {
-    /// Who saw it; nil where the view does not say whose it is.
+    /// The observing node; nil if the view does not identify it.
     package var observer: NodeName?
     package var subject: NodeName
     package var change: Change

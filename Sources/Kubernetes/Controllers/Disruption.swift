@@ -53,8 +53,8 @@ package enum EvictionVerdict: Sendable, Equatable {
         evicting pod: Pod, budgets: [PodDisruptionBudget], version: KubernetesVersion,
         count: (PodDisruptionBudget) -> (healthy: Int, expected: Int)
     ) {
-        // A pod that has finished disturbs nobody; in current releases neither does one that has not begun, or that
-        // goes already (eviction.go, canIgnorePDB).
+        // A finished pod causes no disruption; in current releases neither does one that is pending or already
+        // terminating (eviction.go, canIgnorePDB).
         let isCurrent = version == .current
         if pod.isFinished || isCurrent && (pod.phase == .pending || pod.isTerminating) {
             self = .granted
@@ -71,7 +71,7 @@ package enum EvictionVerdict: Sendable, Equatable {
         }
         let (healthy, expected) = count(budget)
         let desired = budget.desired(expected: expected)
-        // One that is not Ready serves nobody: it may go where enough others do, or where the budget says so.
+        // A pod that is not Ready may be evicted if enough others are healthy, or if the budget allows it.
         let isFree = isCurrent && !pod.ready && (budget.letsUnhealthyGo || healthy >= desired && desired > 0)
         let isGranted = isFree || budget.allowedDisruptions(healthy: healthy, expected: expected) > 0
         self = isGranted ? .granted : .tooManyRequests(budget: budget.name)

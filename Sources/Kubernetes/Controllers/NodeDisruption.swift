@@ -21,8 +21,8 @@ package struct NodeDisruption: Sendable, Equatable {
 
     /// Zones in order of first sight; nodes without zone labels share one zone of empty names.
     package private(set) var zones: [ZoneState] = []
-    /// True where every zone is fully disrupted: NoExecute taints are taken off and nothing is evicted until a node is
-    /// ready again, when all timers start anew.
+    /// True if every zone is fully disrupted: NoExecute taints are taken off and nothing is evicted until a node is
+    /// ready again, when all timers restart.
     package var evictionsStopped: Bool { zones.allSatisfy { $0.state == .full } }
 
     package static let unhealthyThreshold = 0.55
@@ -55,7 +55,7 @@ package struct NodeDisruption: Sendable, Equatable {
         return zones.firstIndex { $0.region == key?.region ?? "" && $0.zone == key?.zone ?? "" }
     }
 
-    /// In the node's own zone. One of which no node counts is never taken for disrupted.
+    /// The rate in the node's zone. A zone without counted nodes is never treated as disrupted.
     package func evictionsPerSecond(around node: KubernetesNode) -> Double {
         zoneIndex(of: node).map { zones[$0].evictionsPerSecond } ?? Self.evictionsPerSecond
     }

@@ -8,7 +8,7 @@ package struct NodeLifecycle: Sendable, Equatable {
     package var monitorPeriod = 5 * second
     /// A lease that was last renewed longer ago than this makes the node Unknown.
     package var monitorGrace: Int64
-    /// Admission gives every pod that says nothing tolerations of this length for not-ready and unreachable.
+    /// Admission gives every pod without its own tolerations of this length for not-ready and unreachable.
     package var defaultToleration = 300 * second
 
     package init(version: KubernetesVersion) {
@@ -30,7 +30,7 @@ package struct NodeLifecycle: Sendable, Equatable {
     /// condition still sees the old one. It is applied as soon as the zone's rate limiter has a token.
     package func taintQueuedAt(unknownAt: Int64) -> Int64 { unknownAt &+ monitorPeriod }
 
-    /// How long after the taint the pod is deleted: the shortest toleration that matches; nil where it stays for ever.
+    /// How long after the taint the pod is deleted: the shortest toleration that matches; nil if it is never deleted.
     package func toleration(of pod: PodSpec, to taint: Taint) -> Int64? {
         let matching = pod.tolerations.filter { $0.tolerates(taint) }
         guard !matching.isEmpty else {

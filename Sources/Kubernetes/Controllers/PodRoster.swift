@@ -1,8 +1,8 @@
-/// The pods of one or several StatefulSets of one namespace, numbered through.
+/// The pods of one or several StatefulSets of one namespace, numbered consecutively.
 ///
-/// Each set keeps what is its own: ordinals, template, claims, policies. A pod's number says nothing about them.
+/// Each set keeps its own ordinals, template, claims, policies. A pod's number says nothing about them.
 package struct PodRoster: Sendable, Equatable {
-    /// Where a pod belongs.
+    /// A pod's set and ordinal.
     package struct Seat: Sendable, Equatable {
         /// Index into `sets`.
         package var set: Int
@@ -53,7 +53,7 @@ package struct PodRoster: Sendable, Equatable {
         }
     }
 
-    /// Nil where no set has a pod of that name.
+    /// Nil if no set has a pod of that name.
     package func number(ofPod name: String) -> Int? {
         for (index, set) in sets.enumerated() {
             guard let ordinal = set.ordinal(ofPod: name), ordinal < numbers[index].count else { continue }
@@ -104,7 +104,7 @@ package struct PodRoster: Sendable, Equatable {
         for index in sets.indices { change(&sets[index]) }
     }
 
-    /// The set of a pod grows by one, which gets the next number.
+    /// Adds a pod to the given pod's set; it gets the next number.
     package mutating func grow(like pod: Int) {
         let set = seats[pod].set
         numbers[set].append(seats.count)

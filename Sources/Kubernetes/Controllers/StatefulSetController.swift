@@ -1,7 +1,7 @@
-/// One pass of the StatefulSet controller: the pods as they are in, what it does next out.
+/// One pass of the StatefulSet controller: takes the current pods and returns the next actions.
 ///
-/// kubernetes v1.17 pkg/controller/statefulset/stateful_set_control.go updateStatefulSet; the order of the steps is
-/// its. The current release differs in that a pod that Succeeded is replaced like one that Failed.
+/// kubernetes v1.17 pkg/controller/statefulset/stateful_set_control.go updateStatefulSet; the steps are in the same
+/// order. The current release differs in that a pod that Succeeded is replaced like one that Failed.
 package struct StatefulSetController: Sendable {
     /// A pod of the set, as the controller sees it.
     package struct Replica: Sendable, Equatable {
@@ -45,7 +45,7 @@ package struct StatefulSetController: Sendable {
 
     package struct Pass: Sendable, Equatable {
         package var actions: [Action]
-        /// Nil where nothing is waited for.
+        /// Nil if nothing is waited for.
         package var waiting: Wait?
 
         package init(actions: [Action] = [], waiting: Wait? = nil) {
@@ -91,7 +91,7 @@ package struct StatefulSetController: Sendable {
         return pass
     }
 
-    /// No new pod comes before every old one is gone; false where there is none.
+    /// No new pod comes before every old one is gone; false if there are no old pods.
     private func clear(_ pods: [Replica], _ pass: inout Pass) -> Bool {
         let old = pods.filter { $0.revision != .update }
         pass.actions = old.filter { !$0.isTerminating }.map { .delete(ordinal: $0.ordinal, because: .update) }
@@ -170,8 +170,8 @@ package struct StatefulSetController: Sendable {
         }
     }
 
-    /// As many as may be away together, from the highest ordinal down, whoever of the others has the new template
-    /// (v1.35, updateStatefulSetAfterInvariantEstablished with the gate MaxUnavailableStatefulSet).
+    /// Replaces as many pods as may be unavailable at once, from the highest ordinal down, regardless of the others'
+    /// templates (v1.35, updateStatefulSetAfterInvariantEstablished with the gate MaxUnavailableStatefulSet).
     private func updateSeveral(_ pods: [Replica], from partition: Int, _ pass: inout Pass) {
         let away = (0..<replicas).filter { ordinal in !(pods.first { $0.ordinal == ordinal }?.isHealthy ?? false) }
         var budget = maxUnavailable - away.count
@@ -179,7 +179,7 @@ package struct StatefulSetController: Sendable {
             guard let pod = pods.first(where: { $0.ordinal == ordinal }), pod.revision != .update, !pod.isTerminating,
                 !pass.actions.contains(.delete(ordinal: ordinal, because: .finished))
             else { continue }
-            // Under Parallel a pod that is away already is replaced whatever the budget says.
+            // Under Parallel a pod that is unavailable already is replaced whatever the budget says.
             if policy == .parallel, away.contains(ordinal) {
                 pass.actions.append(.delete(ordinal: ordinal, because: .update))
             } else if budget > 0 {

@@ -1,13 +1,13 @@
 /// What a StatefulSet gives each of its pods: a stable name, host name and claims (stateful_set_utils.go).
 extension StatefulSet {
-    /// What a pod is called.
+    /// The pod's name.
     ///
-    /// A Deployment's pods have another name each time; what they are called here is what stays: the Deployment's own.
+    /// A Deployment's pods get a new name each time, so the model uses the Deployment's own, stable name.
     package func podName(ordinal: Int) -> String {
         controller == .deployment && replicas <= 1 ? name : "\(name)-\(firstNumber + ordinal)"
     }
 
-    /// The ordinal of a pod of this set; nil where the name does not belong to it.
+    /// The ordinal of a pod of this set; nil if the name does not belong to it.
     package func ordinal(ofPod podName: String) -> Int? {
         if controller == .deployment, replicas <= 1 { return isOwn(podName) ? 0 : nil }
         guard podName.hasPrefix(name + "-"), let number = Int(podName.dropFirst(name.count + 1)),

@@ -1,6 +1,6 @@
-/// When an image is asked for at the registry.
+/// When the registry is queried for an image.
 package enum ImagePull: Sendable, Equatable {
-    /// At every start of a container: even a cached image does not start while the registry is away.
+    /// At every start of a container: even a cached image does not start while the registry is unreachable.
     case always
     case ifNotPresent
     case never

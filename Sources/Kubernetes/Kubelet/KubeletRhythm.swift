@@ -1,11 +1,11 @@
 package import Randomness
 
-/// When a kubelet looks again at what it can't do at once. Times are ns.
+/// The timing of a kubelet's periodic work and retries. Times are ns.
 package struct KubeletRhythm: Sendable, Equatable {
     /// Objects of pods that are gone wait for the kubelet's next round through all statuses (status_manager.go,
     /// syncPeriod); since 1.27 they go at once.
     package var removesInRounds: Bool
-    /// Since 1.35 a pod whose container has to wait is looked at again when the wait is over (pod_workers.go,
+    /// Since 1.35 a pod whose container has to wait is synced again when the wait is over (pod_workers.go,
     /// completeWork; kubernetes/kubernetes#133066); before, every 10 to 15 s, whatever the wait was.
     package var knowsEndOfBackOff: Bool
 
@@ -23,13 +23,13 @@ package struct KubeletRhythm: Sendable, Equatable {
         knowsEndOfBackOff = release >= KubernetesRelease(major: 1, minor: 35)
     }
 
-    /// Where no release is known.
+    /// For use when the release is unknown.
     package init(_ version: KubernetesVersion) {
         self.init(of: KubernetesRelease(major: 1, minor: version == .v117 ? 17 : 35))
     }
 
-    /// When the kubelet finds that a wait is over which ends at `end`, having found at `time` that there is one. Each
-    /// look is up to half as late again by chance, and up to a second later, as due pods are gathered once a second.
+    /// When the kubelet notices the end of a back-off that it first saw at `time` and that ends at `end`. Each retry
+    /// has up to 50 % jitter, plus up to a second because due pods are collected once a second.
     package func look(from time: Int64, until end: Int64, _ dice: inout RandomStream) -> Int64 {
         var now = time
         while now < end {
@@ -39,9 +39,9 @@ package struct KubeletRhythm: Sendable, Equatable {
         return now
     }
 
-    /// How long after a cut of `length` the kubelet hears again what becomes of its pods. Its watch is tried again
-    /// after 0.8 s, then after twice as long each time up to 30 s, up to as much again by chance (client-go,
-    /// reflector.go). The connection of a kubelet that is cut off breaks when its health checks find nobody.
+    /// How long after a cut of `length` the kubelet receives pod updates again. Its watch is retried after 0.8 s,
+    /// doubling up to 30 s, with up to 100 % jitter (client-go, reflector.go). A cut-off kubelet's connection breaks
+    /// when its health checks fail.
     package static func deafness(after length: Int64, _ dice: inout RandomStream) -> Int64 {
         var tried = brokenAfter
         var wait = 0.8 * second
@@ -52,6 +52,6 @@ package struct KubeletRhythm: Sendable, Equatable {
         return length > brokenAfter ? tried - length : 0
     }
 
-    /// 30 s without a word, and 15 s without an answer to a ping (apimachinery, net/http.go).
+    /// 30 s without traffic, and 15 s without an answer to a ping (apimachinery, net/http.go).
     private static let brokenAfter: Int64 = 45_000_000_000
 }

@@ -1,19 +1,19 @@
-/// A container's `livenessProbe` or `startupProbe`: whether the kubelet lets the container run on. What it asks is the
-/// server's to answer.
+/// A container's `livenessProbe` or `startupProbe`: whether the kubelet lets the container run on. The server model
+/// decides the result.
 package struct LivenessProbe: Sendable, Equatable {
     /// What makes a try succeed.
     package enum Demand: String, Sendable {
         /// Nothing that the server does.
         case nothing
-        /// A connection, which the kernel takes in the server's stead.
+        /// A connection, which the kernel accepts on the server's behalf.
         case connection
         /// Any answer. To redis-cli, which ends with 0 for errors too, -LOADING is one.
         case answer
-        /// That of a server that has read its dataset.
+        /// An answer from a server that has loaded its dataset.
         case dataset
-        /// The same, and of a replica that the link to its master is up.
+        /// The same, and a replica's link to its master must be up.
         case link
-        /// The same, and that the server's cluster_state is ok.
+        /// The same, and the server's cluster_state must be ok.
         case state
     }
 
@@ -25,7 +25,7 @@ package struct LivenessProbe: Sendable, Equatable {
     /// How long the container has to end when this probe stops it; nil: as long as at the pod's end.
     package var terminationGraceSeconds: Int?
     package var demand: Demand
-    /// It runs a command that has no end of its own while nobody answers.
+    /// It runs a command that has no timeout of its own.
     package var waitsForAnswer: Bool
 
     /// The defaults are those of the API, which takes 0 for what is left out.

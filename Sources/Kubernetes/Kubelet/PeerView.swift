@@ -1,4 +1,4 @@
-/// What became of the far end of a TCP connection, where its process's network namespace is gone too.
+/// The state of the far end of a TCP connection, where its process's network namespace is gone too.
 package enum PeerSituation: Sendable, Equatable {
     /// The pod and its address are gone; its node, which is also the peer's, lives.
     case podGoneSameNode
@@ -14,7 +14,7 @@ package enum PodNetwork: String, Sendable, CaseIterable {
     case hostGateway = "host-gw"
 }
 
-/// What a new connect() to such an address meets.
+/// The result of a new connect() to such an address.
 package enum ConnectOutcome: Sendable, Equatable {
     /// EHOSTUNREACH, once the neighbour entry is gone: a cached one first keeps it silent.
     case unreachable
@@ -51,7 +51,7 @@ package struct PodAddressPool: Sendable, Equatable {
         self.last = min(max(last, 1), 254)
     }
 
-    /// The next free address; nil where all 253 are taken.
+    /// The next free address; nil if all 253 are taken.
     package mutating func take() -> String? {
         for step in 1...253 {
             let host = (last - 2 + step + 253) % 253 + 2
@@ -63,7 +63,7 @@ package struct PodAddressPool: Sendable, Equatable {
         return nil
     }
 
-    /// Takes one address out of turn; false where it is not of this range, or taken.
+    /// Takes one address out of turn; false if it is outside this range, or taken.
     package mutating func claim(_ address: String) -> Bool {
         guard let host = host(of: address), !used.contains(host) else { return false }
         used.append(host)

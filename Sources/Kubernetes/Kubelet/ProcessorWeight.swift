@@ -1,20 +1,19 @@
-// How a kubelet weighs its pods against each other where they want more of a worker's processors than there is
-// (pkg/kubelet/cm).
+// How a kubelet weighs its pods against each other when they compete for a worker's CPU (pkg/kubelet/cm).
 
-/// In whose cgroup a pod's own stands (qos_container_manager_linux.go).
+/// The QoS class, which determines the parent of a pod's cgroup (qos_container_manager_linux.go).
 package enum QualityOfService: Sendable {
-    /// Beside those of the two other classes.
+    /// A sibling of the two other classes' cgroups.
     case guaranteed
-    /// In one that weighs what all burstable pods request together.
+    /// Under a cgroup weighted by the total requests of all burstable pods.
     case burstable
-    /// In one that weighs the least that there is, however many pods it holds.
+    /// Under a cgroup with the minimum weight, however many pods it holds.
     case bestEffort
 }
 
 extension KubernetesVersion {
-    /// What a cgroup weighs whose pods request so many thousandths of a core (MilliCPUToShares): 1,024 `cpu.shares` a
-    /// core, and 2 at least. cgroup v2, which kubelets of 1.17 don't know, has weights of its own, 1 at least
-    /// (getCPUWeight); the other formula of newer runtimes (runc 1.3.2, crun 1.23) is for the containers inside a pod.
+    /// The weight of a cgroup whose pods request `milli` millicores (MilliCPUToShares): 1,024 `cpu.shares` a core, and
+    /// 2 at least. cgroup v2, which kubelets of 1.17 don't know, has weights of its own, 1 at least (getCPUWeight); the
+    /// other formula of newer runtimes (runc 1.3.2, crun 1.23) is for the containers inside a pod.
     package func processorWeight(ofRequest milli: Int) -> Int {
         let shares = max(2, min(max(milli, 0), 256_000) * 1024 / 1000)
         return self == .v117 ? shares : 1 + (shares - 2) * 9999 / 262_142

@@ -1,12 +1,12 @@
-/// A container's `readinessProbe`, as far as it decides when a pod is Ready. What it asks is the server's to answer.
+/// A container's `readinessProbe`, as far as it decides when a pod is Ready. The server model decides the result.
 package struct ReadinessProbe: Sendable, Equatable {
     package var initialDelaySeconds: Int
     package var periodSeconds: Int
     /// Successes in a row that make the pod Ready.
     package var successThreshold: Int
-    /// It asks more than whether the server answers: of a replica whether its link to its master is up.
+    /// The probe also requires that a replica's link to its master is up.
     package var waitsForLink = false
-    /// Whether the server's cluster_state is ok.
+    /// The probe also requires that the server's cluster_state is ok.
     package var waitsForState = false
 
     /// It does not look at what the server answers: a connection is enough, or redis-cli's exit status, which is 0 for
@@ -25,7 +25,7 @@ package struct ReadinessProbe: Sendable, Equatable {
 
     /// From the container's start to the first try that asks it, ns (pkg/kubelet/prober, worker.go: run and doProbe).
     ///
-    /// Tries come once a period, and those within the initial delay ask nothing. Those of v1.17 begin at a random
+    /// Tries come once a period, and those within the initial delay are skipped. Those of v1.17 begin at a random
     /// phase; the current release tries as soon as the kubelet has seen the container run, for which it looks every
     /// second (prober_manager.go: UpdatePodStatus; pkg/kubelet/pleg).
     ///

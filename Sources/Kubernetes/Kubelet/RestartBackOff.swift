@@ -1,8 +1,8 @@
 /// How long the kubelet waits before it starts a container again: 0, 10, 20, 40, 80, 160, 300, 300... s.
 ///
 /// client-go util/flowcontrol/backoff.go with the kubelet's 10 s and 300 s. A wait is counted from the container's end.
-/// What the wait is, is decided by the last start: more than 10 minutes between that and the end, and there is none;
-/// more than 10 minutes between two starts, and the doubling begins anew.
+/// The wait depends on the last start: more than 10 minutes between that and the end, and there is none; more than 10
+/// minutes between two starts, and the doubling restarts.
 package struct RestartBackOff: Sendable, Equatable {
     package static let initial: Int64 = 10_000_000_000
     package static let maximum: Int64 = 300_000_000_000
@@ -11,7 +11,7 @@ package struct RestartBackOff: Sendable, Equatable {
 
     private var backOff: Int64?
     private var lastStart: Int64 = 0
-    /// When the last container ended; nil where this is the first.
+    /// When the last container ended; nil if this is the first.
     private var lastEnd: Int64?
 
     package init() {}
@@ -29,8 +29,8 @@ package struct RestartBackOff: Sendable, Equatable {
         return start
     }
 
-    /// The same for a container that the kubelet has stopped itself, as failed probes make it. It starts the next in
-    /// the same pass, which knows only of the container before: there is a wait where that ended too shortly ago, and
+    /// The same for a container that the kubelet stopped itself, as after failed probes. The restart happens in the
+    /// same pass, which only knows of the container before that: there is a wait if that one ended too recently, and
     /// none after the first (kuberuntime_manager.go: SyncPod, doBackOff).
     package mutating func restart(stoppedAt end: Int64) -> Int64 {
         guard let before = lastEnd else {
@@ -45,7 +45,7 @@ package struct RestartBackOff: Sendable, Equatable {
         return end
     }
 
-    /// The kubelet found later than it might have that the wait was over, and counts from then.
+    /// Records the actual start, which may be later than the end of the back-off; the kubelet counts from it.
     package mutating func started(at time: Int64) { lastStart = time }
 
     private mutating func record(_ next: Int64, _ start: Int64) {

@@ -23,7 +23,7 @@ package struct PodAffinityTerm: Sendable, Equatable {
         self.mismatchLabelKeys = mismatchLabelKeys
     }
 
-    /// Whether `pod` is one that this term of a pod in namespace `owner` speaks of.
+    /// Whether `pod` matches this term of a pod in namespace `owner`.
     package func matches(_ pod: Pod, ofOwnerIn owner: String) -> Bool {
         let inNamespace = namespaces.isEmpty ? pod.namespace == owner : namespaces.contains(pod.namespace)
         guard inNamespace, let labelSelector else { return false }
@@ -102,7 +102,7 @@ package struct Toleration: Sendable, Equatable {
     package var value: String
     /// Nil tolerates every effect.
     package var effect: Taint.Effect?
-    /// How long a NoExecute taint is borne; nil is for ever, zero or less not at all.
+    /// How long a NoExecute taint is tolerated; nil is for ever, zero or less not at all.
     package var seconds: Int?
 
     package init(

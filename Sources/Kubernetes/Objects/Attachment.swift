@@ -1,7 +1,7 @@
 /// Whether a volume is a disk that is attached to one node at a time. A pod that comes to another node waits until it
-/// is detached from the one before, and for six minutes where that one does not answer (attachdetach/reconciler).
+/// is detached from the one before, and for six minutes if that one does not answer (attachdetach/reconciler).
 package enum Attachment {
-    /// Drivers of disks that reach their data themselves, or never leave a node (`attachRequired: false`).
+    /// Drivers that need no attach step, or whose disks never leave a node (`attachRequired: false`).
     private static let unattached = [
         "", "local", "hostPath", "kubernetes.io/no-provisioner", "kubernetes.io/host-path", "portworxVolume",
         "kubernetes.io/portworx-volume", "pxd.portworx.com", "storageos", "kubernetes.io/storageos", "scaleIO",
@@ -20,8 +20,8 @@ package enum Attachment {
         return StorageKind(driver: driver, parameters: parameters) == .disk
     }
 
-    /// Of the volumes that the pods of a set have by their claims. What is bound tells its driver itself; of the others
-    /// the class does.
+    /// The same for the volumes that a set's pods claim. A bound volume gives its own driver; for the others the class
+    /// does.
     package static func isExclusive(toPodsOf set: StatefulSet, in objects: ClusterObjects) -> Bool {
         let named = set.template.spec.claimNames
         let own = objects.persistentVolumeClaims.filter { $0.namespace == set.namespace && named.contains($0.name) }
@@ -37,7 +37,7 @@ package enum Attachment {
         }
     }
 
-    /// One that is bound to the claims, else one that waits for such; nil where none says what it is.
+    /// A volume bound to the claims, else an unclaimed one of the same class; nil if none states its driver.
     private static func volume(
         of names: [String], like claim: PersistentVolumeClaim, in objects: ClusterObjects
     ) -> PersistentVolume? {

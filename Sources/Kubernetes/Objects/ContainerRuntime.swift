@@ -1,4 +1,4 @@
-/// What starts the containers of a node: how long that takes depends on it more than on anything else.
+/// A node's container runtime, the main factor in container start time.
 package enum ContainerRuntime: Sendable, Equatable {
     /// containerd, CRI-O and whatever else the kubelet speaks to directly.
     case cri
@@ -7,7 +7,7 @@ package enum ContainerRuntime: Sendable, Equatable {
     /// Docker 1.x, as distributions of its time had it.
     case docker1
 
-    /// - Parameter version: as nodes report it: `containerd://1.6.20`, `docker://1.13.1`; nil where it names none.
+    /// - Parameter version: as nodes report it: `containerd://1.6.20`, `docker://1.13.1`; nil if it names none.
     package init?(_ version: String) {
         let parts = version.split(separator: ":", maxSplits: 1).map(String.init)
         guard parts.count == 2, parts[1].hasPrefix("//") else { return nil }
@@ -18,8 +18,8 @@ package enum ContainerRuntime: Sendable, Equatable {
         self = parts[1].dropFirst(2).prefix { $0 != "." } == "1" ? .docker1 : .docker
     }
 
-    /// Of a release whose nodes name none: Docker was what most had while the kubelet brought its dockershim along,
-    /// which went with 1.24.
+    /// The default for a release whose nodes name no runtime: most used Docker until the dockershim was removed in
+    /// 1.24.
     package init(usualIn release: KubernetesRelease) {
         self = release < KubernetesRelease(major: 1, minor: 24) ? .docker : .cri
     }

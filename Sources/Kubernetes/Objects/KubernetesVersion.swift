@@ -1,11 +1,11 @@
-/// Whose rules the control plane follows.
+/// The Kubernetes version whose rules the control plane follows.
 ///
 /// `v117` is the release line of the reference deployment (v1.17); `current` was read from v1.34.1.
 package enum KubernetesVersion: String, Sendable, CaseIterable {
     case v117 = "1.17"
     case current
 
-    /// Any release is the nearest of the two.
+    /// Maps any release to the nearer of the two.
     package init?(rawValue: String) {
         if rawValue == "current" {
             self = .current
@@ -21,8 +21,7 @@ package enum KubernetesVersion: String, Sendable, CaseIterable {
 package struct KubernetesRelease: Sendable, Hashable, Comparable, CustomStringConvertible {
     package let major: Int
     package let minor: Int
-    /// Nil where nobody says it. Rules hold for all patches of a release but few, so that it does not count when
-    /// releases are compared.
+    /// Nil if unknown. Few rules depend on the patch, so comparisons of releases ignore it.
     package let patch: Int?
 
     package init(major: Int, minor: Int, patch: Int? = nil) {
@@ -31,7 +30,7 @@ package struct KubernetesRelease: Sendable, Hashable, Comparable, CustomStringCo
         self.patch = patch
     }
 
-    /// Nil for what is no version of Kubernetes.
+    /// Nil if the text is not a Kubernetes version.
     package init?(_ text: String) {
         let parts = (text.hasPrefix("v") ? text.dropFirst() : text[...])
             .split(separator: ".", maxSplits: 2, omittingEmptySubsequences: false)
@@ -79,7 +78,7 @@ package struct KubernetesRelease: Sendable, Hashable, Comparable, CustomStringCo
 
 extension KubernetesVersion {
     /// The release of the control plane, as far as its nodes tell: a kubelet is never newer than its API server, so it
-    /// is the newest of theirs. Nil where none says its version.
+    /// is the newest of theirs. Nil if none reports its version.
     package static func release(of nodes: [KubernetesNode]) -> KubernetesRelease? {
         nodes.compactMap { $0.kubeletVersion.flatMap { KubernetesRelease($0) } }.max()
     }

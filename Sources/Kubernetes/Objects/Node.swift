@@ -86,11 +86,11 @@ package struct KubernetesNode: Sendable, Equatable {
     package var attachedVolumes: AttachedVolumes?
     /// `status.addresses`, the one of type InternalIP.
     package var address: String?
-    /// `status.nodeInfo.kubeletVersion`, such as `v1.29.3`; nil where the object doesn't say.
+    /// `status.nodeInfo.kubeletVersion`, such as `v1.29.3`; nil if absent.
     package var kubeletVersion: String?
-    /// `status.nodeInfo.kernelVersion`, such as `5.4.0-42-generic`; nil where the object doesn't say.
+    /// `status.nodeInfo.kernelVersion`, such as `5.4.0-42-generic`; nil if absent.
     package var kernelVersion: String?
-    /// `status.nodeInfo.containerRuntimeVersion`, such as `containerd://1.6.20`; nil where the object doesn't say.
+    /// `status.nodeInfo.containerRuntimeVersion`, such as `containerd://1.6.20`; nil if absent.
     package var runtimeVersion: String?
 
     package init(
@@ -115,12 +115,13 @@ package struct KubernetesNode: Sendable, Equatable {
 }
 
 extension KubernetesNode {
-    /// Where it stands, as Kubernetes labels it; the second is of releases before 1.17.
+    /// The node's zone label; the second is from releases before 1.17.
     package var zone: String? {
         labels["topology.kubernetes.io/zone"] ?? labels["failure-domain.beta.kubernetes.io/zone"]
     }
 
-    /// Somebody knows whether its machine still exists. Distributions that run anywhere write ids of their own.
+    /// Whether a cloud provider can tell if the machine still exists. Portable distributions write provider IDs of
+    /// their own, which don't count.
     package var isOfCloud: Bool {
         guard let scheme = providerID?.split(separator: ":").first else { return false }
         return !["kind", "k3s", "rke2", "k0s", "microk8s", "minikube"].contains(scheme)
@@ -134,9 +135,9 @@ extension KubernetesNode {
 }
 
 extension KubernetesNode {
-    /// An annotation that tells nodes of which no Node object is there, in listings too.
+    /// An annotation that marks nodes assumed without a Node object, in listings too.
     package static let assumedMark = "rehearse/assumed"
 
-    /// True where no Node object says what it is: its room is only as much as its pods are taken to need.
+    /// True if no Node object describes it: its capacity is only what its pods are assumed to need.
     package var isAssumed: Bool { annotations[Self.assumedMark] != nil }
 }

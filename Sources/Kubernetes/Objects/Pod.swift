@@ -18,7 +18,7 @@ package struct ContainerPort: Sendable, Equatable {
     }
 }
 
-/// Requests or limits of one container; nil where the manifest says nothing, which is not the same as 0.
+/// Requests or limits of one container; nil if the manifest omits it, which is not the same as 0.
 package struct ContainerResources: Sendable, Equatable {
     package var cpuMilli: Int?
     package var memoryBytes: Int?
@@ -30,7 +30,7 @@ package struct ContainerResources: Sendable, Equatable {
         self.others = others
     }
 
-    /// The larger of each; where only one of the two says something, that.
+    /// The larger of each value; if only one side sets it, that one.
     package func raised(to other: ContainerResources) -> ContainerResources {
         var others = others
         others.join(other.others, by: max)
@@ -56,12 +56,12 @@ package struct Container: Sendable, Equatable {
     package var variableMaps: [String]
     /// Nil: `Always` where the image's tag is `latest` or absent, else `IfNotPresent`.
     package var imagePullPolicy: String?
-    /// It has a part of the grace period.
+    /// Its run time counts towards the grace period.
     package var preStop: PreStopHandler?
     /// Nil: the pod is Ready as soon as it runs.
     package var readinessProbe: ReadinessProbe?
     package var livenessProbe: LivenessProbe?
-    /// Until it has passed the other probes ask nothing.
+    /// The other probes don't run until this one has passed.
     package var startupProbe: LivenessProbe?
     /// `restartPolicy: Always` of an init container: a sidecar, which runs as long as the pod.
     package var isSidecar: Bool
@@ -139,7 +139,7 @@ package struct PodVolume: Sendable, Equatable {
         case emptyDir(inMemory: Bool)
         /// A directory of the worker.
         case hostPath(String)
-        /// Such as `nfs` or `secret`; of `csi` and `ephemeral` the driver.
+        /// Such as `nfs` or `secret`; for `csi` and `ephemeral`, the driver.
         case other(String)
     }
 

@@ -9,7 +9,7 @@ package struct ResourceQuantity: Sendable, Equatable, Comparable {
 
     package init(thousandths: Int) { self.thousandths = thousandths }
 
-    /// Why a text is no quantity.
+    /// Why a text is not a valid quantity.
     package enum ParseError: Error, Equatable {
         case empty
         /// The number before the suffix is not written as digits with at most one dot.

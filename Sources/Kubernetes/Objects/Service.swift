@@ -22,7 +22,7 @@ package struct Service: Sendable, Equatable {
 
     package var namespace: String
     package var name: String
-    /// Nil selects nothing; its Endpoints are somebody else's.
+    /// Nil selects nothing; its Endpoints are managed externally.
     package var selector: Labels?
     /// `clusterIP: None`.
     package var isHeadless: Bool

@@ -14,7 +14,7 @@ package struct SortedEntries<Value: Sendable & Equatable>: Sendable, Equatable {
 
     package init() {}
 
-    /// Of a key given twice the last value holds, as in a YAML mapping read leniently.
+    /// For a duplicate key the last value wins, as in a YAML mapping read leniently.
     package init(_ pairs: [(key: String, value: Value)]) {
         for pair in pairs { self[pair.key] = pair.value }
     }

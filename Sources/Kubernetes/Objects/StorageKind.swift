@@ -4,7 +4,7 @@ package enum StorageKind: Sendable, Equatable {
     case disk
     /// Mounted over NFS: every flush is a round trip to a server.
     case nfs
-    /// Something else that is shared over a network, whose delays and locks nobody has measured here: its name.
+    /// Another kind of network storage, by name, whose delays and locks have not been measured.
     case unknown(String)
 
     /// Drivers and provisioners by what they mount, where their names don't say it.

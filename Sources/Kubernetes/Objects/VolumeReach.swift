@@ -1,11 +1,11 @@
-/// From which nodes a volume can be mounted that a class has made.
+/// The nodes that can mount a volume provisioned by a class.
 package enum VolumeReach: Sendable, Equatable {
     case everywhere
-    /// From the zone of the node that it was made for, named by the first of these labels that the node has.
+    /// Only from the zone of the node that it was made for, named by the first of these labels that the node has.
     case zone(labels: [String])
     case node
 
-    /// As Kubernetes labels the zone of a node; the second is of releases before 1.17.
+    /// The zone labels of nodes; the second is from releases before 1.17.
     private static let zones = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"]
 
     /// Disks of the large clouds live in one zone: the drivers that make them, with their own labels for it.
@@ -41,8 +41,8 @@ package enum VolumeReach: Sendable, Equatable {
         parameters.entries.contains { $0.value == "regional-pd" || $0.value.hasSuffix("_ZRS") }
     }
 
-    /// The node affinity of a volume that was made for `node`; nil where every node can mount it, or where the node
-    /// does not say in which zone it is.
+    /// The node affinity of a volume that was made for `node`; nil if every node can mount it, or if the node has no
+    /// zone label.
     package func affinity(to node: KubernetesNode) -> [NodeSelectorTerm]? {
         switch self {
         case .everywhere: return nil
@@ -64,7 +64,7 @@ package enum VolumeReach: Sendable, Equatable {
 
 extension VolumeReach {
     /// The node whose zone gets a volume that is made before its pod has a node: zones take turns by the ordinals of a
-    /// StatefulSet's claims, from one that its name decides on (external-provisioner, topology.go,
+    /// StatefulSet's claims, starting at one chosen by a hash of the name (external-provisioner, topology.go,
     /// getPVCNameHashAndIndexOffset).
     func turn(of claim: String, among nodes: [KubernetesNode]) -> KubernetesNode? {
         guard self != .everywhere else { return nil }

@@ -30,7 +30,7 @@ package struct NFSExport: Sendable, Equatable {
 package struct ClaimReference: Sendable, Equatable {
     package var namespace: String
     package var name: String
-    /// Nil where an administrator reserved the volume by name.
+    /// Nil if an administrator reserved the volume by name.
     package var uid: String?
 
     package init(namespace: String, name: String, uid: String? = nil) {
@@ -143,9 +143,9 @@ package struct StorageClass: Sendable, Equatable {
     /// Annotated as the cluster's default.
     package var isDefault: Bool
     package var parameters: Labels
-    /// Of the volumes that it makes.
+    /// Which nodes can mount the volumes that it provisions.
     package var reach: VolumeReach
-    /// The nodes for which it makes them; without a term for all.
+    /// The nodes for which it provisions volumes; empty means all.
     package var allowedTopologies: [NodeSelectorTerm] = []
 
     package init(

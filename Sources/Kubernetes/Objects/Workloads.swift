@@ -12,12 +12,12 @@ package enum StatefulSetUpdateStrategy: Sendable, Equatable {
     case rollingUpdate(partition: Int)
 }
 
-/// What makes pods that keep their files. A Deployment whose pod names a claim of its own does so, too: it stands here
-/// as a StatefulSet, with what is different about it said by `controller`.
+/// A workload whose pods keep their files. A Deployment whose pod names its own claim is represented as a StatefulSet
+/// too; `controller` marks the difference.
 package struct StatefulSet: Sendable, Equatable {
     package enum Controller: String, Sendable {
         case statefulSet = "StatefulSet"
-        /// Its successor is created as soon as a pod is told to go, under another name.
+        /// A pod's successor is created, under another name, as soon as the pod is deleted.
         case deployment = "Deployment"
     }
 
@@ -32,9 +32,9 @@ package struct StatefulSet: Sendable, Equatable {
     package var serviceName: String
     package var podManagementPolicy: PodManagementPolicy
     package var updateStrategy: StatefulSetUpdateStrategy
-    /// For so long a pod must have been Ready before the next one's turn comes. v1.17 doesn't know it.
+    /// How long a pod must be Ready before the next one is handled. v1.17 doesn't know it.
     package var minReadySeconds = 0
-    /// So many pods may be away while a rolling update replaces them. v1.17 doesn't know it.
+    /// How many pods may be unavailable during a rolling update. v1.17 doesn't know it.
     package var maxUnavailable = 1
     package var template: PodTemplate
     /// Each becomes a claim named after it and the pod; `name` is the template's.

@@ -1,5 +1,4 @@
-/// Affinity terms that refer to namespaces by labels, or to their own pod's labels, with those names and values
-/// instead.
+/// Resolves affinity terms that refer to namespace labels or their own pod's labels into explicit names and values.
 ///
 /// The current release's interpodaffinity looks up namespaces once a cycle (mergeAffinityTermNamespacesIfNotEmpty); its
 /// API server writes a pod's own labels into the selectors when it is created (registry/core/pod/strategy.go,

@@ -18,7 +18,7 @@ struct ClusterSnapshot {
 
     /// Finished pods hold nothing: the scheduler's informers leave them out.
     ///
-    /// - Parameter standing: what is known of the first of the objects' pods.
+    /// - Parameter standing: cached totals for the first of the objects' pods.
     init(objects: ClusterObjects, version: KubernetesVersion, standing: StandingPods? = nil) {
         self.objects = objects
         let known = standing.flatMap { $0.count <= objects.pods.count ? $0 : nil }
@@ -33,7 +33,7 @@ struct ClusterSnapshot {
     }
 }
 
-/// Pods in place, added up node by node: a namespace has hundreds that no decision moves.
+/// Per-node totals of pods that are already placed: a namespace has hundreds that no decision moves.
 struct StandingPods: Sendable {
     struct Here: Sendable {
         var pods: [Pod] = []

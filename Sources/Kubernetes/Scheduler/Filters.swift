@@ -123,7 +123,7 @@ struct HostPort {
     let number: Int
     let `protocol`: String
 
-    /// Current releases know sidecars, whose ports are taken as long.
+    /// Current releases know sidecars, whose ports stay taken too.
     static func all(of spec: PodSpec, _ version: KubernetesVersion) -> [HostPort] {
         let sidecars = version == .current ? spec.initContainers.filter(\.isSidecar) : []
         return (spec.containers + sidecars).flatMap(\.ports).compactMap { port in
@@ -148,7 +148,7 @@ enum RequiredNodeAffinity {
         return terms.contains { $0.matches(node) }
     }
 
-    /// The nodes that every term names by `metadata.name`, as a DaemonSet's pods do; nil where a term names none
+    /// The nodes that every term names by `metadata.name`, as a DaemonSet's pods do; nil if a term names none
     /// (nodeaffinity's PreFilter).
     static func nodeNames(_ spec: PodSpec) -> [String]? {
         guard let terms = spec.affinity.node.required, !terms.isEmpty else { return nil }

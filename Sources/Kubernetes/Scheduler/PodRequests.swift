@@ -12,7 +12,7 @@ enum PodRequests {
         /// Also sidecars, which run beside both, what the pod asks for as a whole, and its overhead.
         case everything
 
-        /// v1.17 sums the containers alone of pods in place, and in scores.
+        /// v1.17 sums only the regular containers, for placed pods and in scores.
         static func inPlace(_ version: KubernetesVersion) -> Scope { version == .v117 ? .containers : .everything }
 
         /// What an incoming pod must find free.
@@ -29,8 +29,8 @@ enum PodRequests {
         total(spec, omitted: defaults, scope)
     }
 
-    /// What a pod in place counts in scores. Where it asks for something as a whole, `defaults` stand only for what
-    /// none of its containers asks for (framework/types.go, getNonMissingContainerRequests).
+    /// What a placed pod counts in scores. If it has pod-level resources, `defaults` apply only to resources that none
+    /// of its containers requests (framework/types.go, getNonMissingContainerRequests).
     static func nonZeroInPlace(_ spec: PodSpec, _ version: KubernetesVersion) -> Resources {
         var omitted = defaults
         if version == .current, let whole = spec.podLevel, whole != PodLevelResources() {
@@ -52,9 +52,9 @@ enum PodRequests {
                 cpuMilli: overhead.cpuMilli ?? 0, memoryBytes: overhead.memoryBytes ?? 0, others: overhead.others))
     }
 
-    /// What a pod asks for as a whole stands in place of what its containers ask for. Where it has limits, a request
-    /// that it leaves out is what the containers ask for, or its limit where they ask for none (defaults.go,
-    /// defaultPodRequests). Huge pages are not looked at.
+    /// Pod-level requests replace those of the containers. If the pod has limits, an omitted request defaults to the
+    /// containers' total, or to its limit if they request none (defaults.go, defaultPodRequests). Huge pages are
+    /// ignored.
     private static func replace(_ sum: inout Resources, of spec: PodSpec, by whole: PodLevelResources) {
         let written = containers(spec, omitted: Resources(), .everything)
         let isCompleted = whole.limits != ContainerResources()
@@ -65,7 +65,7 @@ enum PodRequests {
         }
     }
 
-    /// Of what pods can ask for as a whole, where it is written and where it is summed.
+    /// For each pod-level resource, the key paths to its request and to its total.
     private static var measures: [(KeyPath<ContainerResources, Int?>, WritableKeyPath<Resources, Int>)] {
         [(\.cpuMilli, \.cpuMilli), (\.memoryBytes, \.memoryBytes)]
     }

@@ -16,7 +16,7 @@ package struct Scheduler: Sendable {
     package var hardPodAffinityWeight: Int
     /// The alpha gate BalanceAttachedNodeVolumes of v1.17, off by default; current releases have dropped it.
     package var balancesAttachedVolumes: Bool
-    /// The first pods of all objects that it is asked about, where somebody asks again and again.
+    /// Cached totals for the leading pods of the objects, to speed up repeated evaluations.
     private var standing: StandingPods?
     private var standingRefer = false
 
@@ -26,7 +26,7 @@ package struct Scheduler: Sendable {
         self.balancesAttachedVolumes = balancesAttachedVolumes
     }
 
-    /// The same for many questions about objects that begin with these pods.
+    /// A scheduler that caches these pods, for many evaluations of objects that begin with them.
     func knowing(_ pods: [Pod]) -> Scheduler {
         var scheduler = self
         scheduler.standing = StandingPods(pods, version)
@@ -37,7 +37,7 @@ package struct Scheduler: Sendable {
     /// Judges every node for `pod`. Pods in `objects` count where they are bound and not finished.
     ///
     /// With `explainingAll`, nodes that fail a filter have scores too: those that they would have if every node passed.
-    /// They explain and decide nothing; upstream never computes them.
+    /// They only explain and do not affect the decision; upstream never computes them.
     package func evaluate(pod: Pod, in objects: ClusterObjects, explainingAll: Bool = false) -> Decision {
         guard !objects.nodes.isEmpty else {
             return Decision(nodes: [], tied: [], unschedulableReason: "no nodes available to schedule pods")
@@ -123,7 +123,7 @@ package struct Scheduler: Sendable {
         }
     }
 
-    /// What ends the cycle before any node is looked at, and the filter that says so; nil where nothing does.
+    /// What ends the cycle before any node is looked at, and the filter that says so; nil if nothing does.
     private func refusal(of pod: Pod, in objects: ClusterObjects) -> FilterVerdict? {
         if version == .current, RequiredNodeAffinity.nodeNames(pod.spec)?.isEmpty == true {
             return FilterVerdict(name: "NodeAffinity", reasons: ["pod affinity terms conflict"])

@@ -45,7 +45,7 @@ struct ScorePlugin {
     }
 
     /// Go's conversion of a float to int64: toward zero. Upstream's values stay far inside the range; out of it the
-    /// nearest bound stands in, since the conversion would trap here.
+    /// nearest bound is used, since the conversion would trap here.
     static func truncated(_ value: Double) -> Int {
         if value.isNaN { return 0 }
         if value >= 0x1p63 { return .max }

@@ -37,7 +37,7 @@ enum SelectorSpread {
     }
 
     /// The selectors of all Services, ReplicationControllers, ReplicaSets and StatefulSets that select the pod. Empty
-    /// ones say nothing.
+    /// ones are ignored.
     private static func selectors(of pod: Pod, in objects: ClusterObjects) -> [LabelSelector] {
         var selectors = objects.services.filter { $0.selects(pod) }.map {
             LabelSelector(matchLabels: $0.selector ?? [:])

@@ -55,8 +55,8 @@ enum TopologySpreadScore {
         }
     }
 
-    /// helper/spread.go: the labels of all Services that select the pod, and the selector of its controller. Nil where
-    /// neither says anything.
+    /// helper/spread.go: the labels of all Services that select the pod, and the selector of its controller. Nil if
+    /// both are empty.
     private static func defaultSelector(of pod: Pod, in objects: ClusterObjects) -> LabelSelector? {
         var selector = LabelSelector()
         for service in objects.services where service.selects(pod) {
@@ -78,7 +78,7 @@ enum TopologySpreadScore {
 }
 
 extension ClusterObjects {
-    /// The selector of a pod's controller; nil where the objects lack it, or where pods aren't spread by its kind.
+    /// The selector of a pod's controller; nil if the objects lack it, or if pods aren't spread by its kind.
     fileprivate func selector(of owner: OwnerReference, in namespace: String) -> LabelSelector? {
         if owner.kind == "StatefulSet" {
             return statefulSets.first { $0.name == owner.name && $0.namespace == namespace }?.selector
@@ -89,8 +89,8 @@ extension ClusterObjects {
         }?.selector
     }
 
-    /// The pod's controller where its selector would take part in spreading the pod (helper/spread.go,
-    /// DefaultSelector), but the objects lack it.
+    /// The pod's controller if its selector would take part in spreading the pod (helper/spread.go, DefaultSelector),
+    /// but the objects lack it.
     package func missingController(of pod: Pod, _ version: KubernetesVersion) -> OwnerReference? {
         guard let owner = pod.controller, selector(of: owner, in: pod.namespace) == nil,
             ["StatefulSet", "ReplicaSet", "ReplicationController"].contains(owner.kind),

@@ -5,7 +5,7 @@ package import Randomness
 /// kubernetes v1.17 pkg/controller/volume/persistentvolume: util/util.go FindMatchingVolume, index.go,
 /// pv_controller.go.
 package enum VolumeBinder {
-    /// What becomes of one claim.
+    /// The result of binding one claim.
     package enum Binding: Sendable, Equatable {
         /// Bound to this volume; already, or now.
         case bound(volume: String)
@@ -18,7 +18,7 @@ package enum VolumeBinder {
     }
 
     /// The volumes that the controller may choose for a pending claim, in the objects' order: all of the smallest
-    /// capacity that fits, or the one reserved for the claim. Empty where none fits.
+    /// capacity that fits, or the one reserved for the claim. Empty if none fits.
     ///
     /// The controller looks at volumes with the fewest access modes first and keeps the first of the smallest that it
     /// meets; it meets them in the order of a Go map, so each of the smallest is equally likely here.
@@ -111,7 +111,7 @@ package enum VolumeBinder {
         claim index: Int, in objects: inout ClusterObjects, on node: KubernetesNode?
     ) -> Binding {
         let claim = objects.persistentVolumeClaims[index]
-        // Who may not list volumes has none among the manifests; the claim says which one it has.
+        // A user who may not list volumes has none in the manifests; the claim names its volume.
         if let named = claim.volumeName, objects.persistentVolumes.isEmpty {
             objects.persistentVolumeClaims[index].phase = .bound
             return .bound(volume: named)
@@ -145,8 +145,8 @@ package enum VolumeBinder {
         guard let reference = volume.claim, reference.name == claim.name, reference.namespace == claim.namespace else {
             return false
         }
-        // A claim without an id is one as it was written; the volume says that it is bound to it, or was to one of its
-        // name that is gone (Released).
+        // A claim without a UID comes straight from a manifest; the volume states that it is bound to it, or was bound
+        // to a deleted claim of that name (Released).
         if volume.phase == .bound, claim.uid == nil { return true }
         return isFree(volume) && (reference.uid == nil || reference.uid == claim.uid)
     }

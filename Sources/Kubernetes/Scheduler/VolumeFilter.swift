@@ -2,7 +2,7 @@
 enum VolumeFilter {
     static let unboundReason = "pod has unbound immediate PersistentVolumeClaims"
 
-    /// What ends the cycle before any node is looked at; nil where nothing does.
+    /// What ends the cycle before any node is looked at; nil if nothing does.
     ///
     /// Claims that do not exist or are being deleted do so in both versions. Unbound claims do so in the current
     /// release only, whose VolumeBinding has a PreFilter.
@@ -52,7 +52,7 @@ enum VolumeFilter {
         "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another "
         + "pod"
 
-    /// Whether a pod in place uses a claim of `pod` that only one may use (volumerestrictions/volume_restrictions.go;
+    /// Whether a placed pod uses a claim of `pod` that only one may use (volumerestrictions/volume_restrictions.go;
     /// v1.17 has no ReadWriteOncePod).
     static func isClaimTaken(of pod: Pod, _ snapshot: ClusterSnapshot) -> Bool {
         let single = pod.spec.claimNames.filter {

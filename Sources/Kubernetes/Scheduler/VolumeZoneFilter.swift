@@ -31,7 +31,8 @@ enum VolumeZoneFilter {
         return node.labels[newer[index]]
     }
 
-    /// Of a volume's label, joined by `__`; nil where one is empty: such a label says nothing.
+    /// The zones or regions in a volume's label, which are joined by `__`; nil if one is empty, since such a label is
+    /// ignored.
     private static func places(_ label: String) -> [String]? {
         let places = label.split(separator: "__", omittingEmptySubsequences: false).map(String.init)
         return places.contains("") ? nil : places

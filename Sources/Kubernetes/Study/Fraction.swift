@@ -1,4 +1,4 @@
-/// A non-negative fraction in lowest terms. Operations that leave 64 bits give nil.
+/// A non-negative fraction in lowest terms. Operations that overflow 64 bits give nil.
 package struct Fraction: Sendable, Hashable, CustomStringConvertible {
     package let numerator: Int
     package let denominator: Int
@@ -6,7 +6,7 @@ package struct Fraction: Sendable, Hashable, CustomStringConvertible {
     package static let zero = Fraction(reduced: 0, 1)
     package static let one = Fraction(reduced: 1, 1)
 
-    /// Nil where the numerator is negative or the denominator is not positive.
+    /// Nil if the numerator is negative or the denominator is not positive.
     package init?(_ numerator: Int, _ denominator: Int) {
         guard numerator >= 0, denominator > 0 else { return nil }
         let divisor = Self.commonDivisor(numerator, denominator)

@@ -24,7 +24,7 @@ package struct PlacementOutcome: Sendable, Equatable {
     /// By the pods' numbers.
     package var assignment: [Placement]
     package var probability: Double
-    /// Exact, or the share of the trials; nil where an exact one leaves 64 bits.
+    /// Exact, or the share of the trials; nil if the exact one overflows 64 bits.
     package var fraction: Fraction?
 }
 
@@ -50,7 +50,7 @@ package struct PlacementDistribution: Sendable {
         return exactSum(matching)?.value ?? matching.reduce(0) { $0 + $1.probability }
     }
 
-    /// The same as a fraction in lowest terms; nil where it leaves 64 bits.
+    /// The same as a fraction in lowest terms; nil if it overflows 64 bits.
     package func fraction(where holds: ([Placement]) -> Bool) -> Fraction? {
         exactSum(outcomes.filter { holds($0.assignment) })
     }

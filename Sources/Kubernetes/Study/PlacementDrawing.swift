@@ -1,14 +1,13 @@
 package import Randomness
 
-/// Deployments from scratch, drawn one at a time: what one costs is the scheduling of its pods, and nothing is paid for
-/// deployments that nobody draws.
+/// Draws fresh deployments lazily, one at a time; each costs the scheduling of its pods.
 ///
 /// A draw depends on the study and the two streams only. Decisions of earlier draws are remembered, which changes
 /// nothing but the time.
 package struct PlacementDrawing {
     private let study: PlacementStudy
     private var memory: DecisionMemory
-    /// What the last draw has left: its claims are bound, and volumes are made for them.
+    /// The objects after the last draw, with claims bound and volumes provisioned.
     package private(set) var settled: ClusterObjects
 
     package init(_ study: PlacementStudy) {
@@ -78,13 +77,13 @@ private struct DecisionMemory {
         let claims: [String?]
     }
 
-    /// Of a decision, what a draw needs.
+    /// The part of a decision that a draw needs.
     struct Verdict {
         let tied: [String]
         let unschedulableReason: String
     }
 
-    /// Beyond this many, new ones are made anew each time: a million draws must not fill memory.
+    /// The cache's size limit, beyond which decisions are recomputed: a million draws must not fill memory.
     private static let limit = 50_000
 
     let isSound: Bool

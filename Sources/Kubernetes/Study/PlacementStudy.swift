@@ -11,11 +11,11 @@ package struct PlacementStudy: Sendable {
     let start: ClusterObjects
     /// By number, not placed yet.
     private let pods: [Pod]
-    /// By their turns: a set's lowest ordinal is created first, whatever part it has in the cluster.
+    /// In creation order: a set's lowest ordinal comes first, whatever its role in the cluster.
     let created: [Pod]
-    /// The numbers of these.
+    /// The numbers of the pods in `created`.
     private let numbers: [Int]
-    /// For each turn the one whose pod must run before.
+    /// For each pod in creation order, the position of the pod that must run before it.
     private let predecessors: [Int?]
 
     /// One deployment from scratch.
@@ -71,7 +71,7 @@ package struct PlacementStudy: Sendable {
 
     // MARK: Exact
 
-    /// Every assignment with its probability, by walking all ties; nil where more than `limit` ends would be reached.
+    /// Every assignment with its probability, by walking all ties; nil if more than `limit` leaves would be reached.
     package func exact(limit: Int = 20_000) -> PlacementDistribution? {
         var walk = Walk(limit: limit)
         visit(volumes: start, path: [], probability: 1, fraction: .one, &walk)
@@ -88,10 +88,10 @@ package struct PlacementStudy: Sendable {
         return PlacementDistribution(outcomes: walk.outcomes, trials: trials)
     }
 
-    /// Trials where walking all coin flips is too much.
+    /// The number of trials used when enumerating all ties is too expensive.
     private static let trialsIfNotExact = 10_000
 
-    /// The distribution that whoever needs one asks for, so that all name the same likeliest placement of a model.
+    /// The distribution that all callers use, so that they agree on a model's likeliest placement.
     package func likely(seed: UInt64 = 1) -> PlacementDistribution {
         distribution(trials: PlacementStudy.trialsIfNotExact, seed: seed)
     }
@@ -130,9 +130,9 @@ package struct PlacementStudy: Sendable {
         }
     }
 
-    // MARK: One pod again
+    // MARK: Recreating one pod
 
-    /// What the scheduler thinks when one pod is created anew while the others are where `assignment` says.
+    /// The scheduler's decision when one pod is recreated while the others are where `assignment` says.
     ///
     /// A number that no pod has fits nowhere.
     package func recreate(
@@ -160,7 +160,7 @@ package struct PlacementStudy: Sendable {
 
     // MARK: Steps
 
-    /// What is by turn as it is by number.
+    /// Reorders values from creation order to pod number.
     func byNumber<Element>(_ values: [Element]) -> [Element] {
         var ordered = values
         for (turn, number) in numbers.enumerated() where turn != number { ordered[number] = values[turn] }
@@ -201,7 +201,7 @@ package struct PlacementStudy: Sendable {
     }
 }
 
-/// The ends of a walk, equal ones merged.
+/// The leaves of the enumeration, equal ones merged.
 private struct Walk {
     let limit: Int
     var outcomes: [PlacementOutcome] = []

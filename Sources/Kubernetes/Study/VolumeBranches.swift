@@ -4,7 +4,7 @@
 struct VolumeBranches {
     var objects: ClusterObjects
     var probability = 1.0
-    /// The same exactly; nil where it leaves 64 bits.
+    /// The same exactly; nil if it overflows 64 bits.
     var fraction: Fraction? = .one
 
     /// Claims that bind at once where `node` is nil, those that waited for the pod's node otherwise. Never empty.
@@ -49,7 +49,7 @@ struct VolumeBranches {
 }
 
 extension PersistentVolume {
-    /// Itself without what tells equal volumes apart.
+    /// A copy without the fields that distinguish otherwise equal volumes.
     fileprivate var anonymous: PersistentVolume {
         var volume = self
         volume.name = ""

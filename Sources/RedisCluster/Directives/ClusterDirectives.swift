@@ -1,5 +1,5 @@
 extension RedisDirective {
-    /// Of clusters and replication: their value changes nothing that is simulated.
+    /// Cluster and replication directives that don't affect the simulation.
     static let ofClusters: [RedisDirective] = [
         RedisDirective("availability-zone", .text, .valkey80),
         RedisDirective("cluster-allow-pubsubshard-when-down", .flag, .since70),

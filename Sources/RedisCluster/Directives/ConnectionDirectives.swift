@@ -1,5 +1,5 @@
 extension RedisDirective {
-    /// Of clients, their rights and their connections.
+    /// Directives for clients, ACLs and connections.
     static let ofConnections: [RedisDirective] = [
         RedisDirective("acl-pubsub-default", .word("allchannels resetchannels"), .since62),
         RedisDirective("aclfile", .text),

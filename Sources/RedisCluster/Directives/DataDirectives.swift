@@ -2,7 +2,7 @@ extension RedisDirective {
     private static let policies =
         "volatile-lru volatile-lfu volatile-random volatile-ttl allkeys-lru allkeys-lfu allkeys-random noeviction"
 
-    /// Of keys, memory and files.
+    /// Directives for keys, memory and files.
     static let ofData: [RedisDirective] = [
         RedisDirective("active-defrag-cycle-max", .number(1, 99)),
         RedisDirective("active-defrag-cycle-min", .number(1, 99)),

@@ -1,14 +1,14 @@
 /// The versions of both products that know a directive. Valkey began as Redis 7.2, and knows what that knew.
 package struct DirectiveLifetime: Sendable {
-    /// The first version of each product that has any.
+    /// The first version of each product that has the directive.
     private let first: [ServerVersion]
-    /// The last one, where it was dropped.
+    /// The last version, if the directive was dropped.
     private let last: ServerVersion?
 
     init(_ first: ServerVersion..., until last: ServerVersion? = nil) { (self.first, self.last) = (first, last) }
 
     package func includes(_ version: ServerVersion) -> Bool {
-        // No directive came with a release: those of one minor version know the same.
+        // Patch releases add no directives: all releases of a minor version know the same ones.
         let version = ServerVersion(version.product, version.major, version.minor)
         guard let first = first.first(where: { $0.product == version.product }), !version.isOlder(than: first) else {
             return false
@@ -16,11 +16,11 @@ package struct DirectiveLifetime: Sendable {
         return last.map { !$0.isOlder(than: version) } ?? true
     }
 
-    /// Who knows the directive, said to somebody whose server does not: `Redis knows it since 7.0`.
+    /// Which versions know the directive, for a user whose server does not: `Redis knows it since 7.0`.
     package func spoken(to version: ServerVersion) -> String {
         if let last { return "\(last.product.spoken) knew it up to \(last.number)" }
         let known = first.first { $0.product == version.product } ?? first[0]
-        // Of versions that were not read nobody looked at which minor one came first.
+        // For versions whose sources were not read, the first minor version is unknown.
         let since = RedisDirective.isCovered(known) ? known.number : String(known.major)
         return "\(known.product.spoken) knows it since \(since)"
     }

@@ -1,12 +1,12 @@
 /// Where the model keeps a directive's value.
 struct DirectiveSetting: Sendable {
-    /// It says where one server has its files and its port, and nothing of how the cluster behaves.
+    /// The directive only sets a server's paths or port and does not affect cluster behaviour.
     let isOfPlace: Bool
     /// The value, as redis.conf has it.
     let text: @Sendable (RedisConf) -> String
-    /// Takes a value as CONFIG GET prints it. False, with nothing changed, for one that the model can't follow.
+    /// Takes a value as CONFIG GET prints it. False, with nothing changed, for one that the model does not support.
     let take: @Sendable (inout RedisConf, String) -> Bool
-    /// The numbers that the model can follow, where servers take more.
+    /// The range that the model supports, if servers accept more.
     private(set) var bearable: String?
 
     private init<Value>(
@@ -34,7 +34,7 @@ struct DirectiveSetting: Sendable {
         DirectiveSetting(setting, isOfPlace: isOfPlace, text: { "\($0)" }) { Value($0) }
     }
 
-    /// Numbers beyond these are refused.
+    /// Numbers outside the range are refused.
     static func number<Value: FixedWidthInteger & Sendable>(
         _ setting: any WritableKeyPath<RedisConf, Value> & Sendable, within range: ClosedRange<Value>
     ) -> DirectiveSetting {
@@ -45,7 +45,7 @@ struct DirectiveSetting: Sendable {
         return number
     }
 
-    /// Numbers beyond these do what the nearest of them does.
+    /// Numbers outside the range are clamped to it.
     static func number<Value: FixedWidthInteger & Sendable>(
         _ setting: any WritableKeyPath<RedisConf, Value> & Sendable, cutTo range: ClosedRange<Value>
     ) -> DirectiveSetting {
@@ -71,7 +71,7 @@ struct DirectiveSetting: Sendable {
             rules.isEmpty ? "\"\"" : rules.map { "\(Int64($0.seconds)) \(Int64($0.changes))" }.joined(separator: " ")
         }, value: { SavePoint.list($0.split(separator: " ")) })
 
-    /// Of what a server does at SIGTERM only handing over changes what is simulated.
+    /// Of the SIGTERM options, only `failover` affects the simulation.
     static let handsOver = DirectiveSetting(
         \.failoverAtShutdown, text: { $0 ? "failover" : "default" },
         value: { $0.split(separator: " ").contains("failover") })

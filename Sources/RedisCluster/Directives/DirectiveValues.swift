@@ -7,11 +7,11 @@ package struct ValueRefusal: Error, Sendable, Equatable {
 /// What a server takes as a directive's value (config.c).
 enum DirectiveValues: Sendable {
     case flag
-    /// From one number to another, without a unit.
+    /// An integer range, without a unit.
     case number(Int64, Int64)
     /// Permissions of a file.
     case octal
-    /// From one number to another, with a unit if need be.
+    /// A range of byte counts, with an optional unit.
     case bytes(Int64, Int64)
     /// As a share of maxmemory: `5%`.
     case bytesOrPercent
@@ -19,16 +19,16 @@ enum DirectiveValues: Sendable {
     case word(String)
     /// Some of these.
     case words(String)
-    /// One text, whatever it says.
+    /// Any single string.
     case text
     /// Pairs of seconds and changes, or an empty text.
     case savePoints
     /// `CLASS HARD SOFT SECONDS`, once or more.
     case bufferLimits
-    /// So many arguments, whatever they say.
+    /// A minimum and maximum number of arbitrary arguments.
     case arguments(Int, Int)
 
-    /// The value as CONFIG GET prints it, of the arguments that follow the directive's name.
+    /// The value as CONFIG GET prints it, given the arguments that follow the directive's name.
     func text(of arguments: [String]) throws(ValueRefusal) -> String {
         switch self {
         case .arguments(let least, let most):
@@ -155,7 +155,7 @@ enum DirectiveValues: Sendable {
         return limits.joined(separator: " ")
     }
 
-    /// Where several are taken they may all stand in one, as `--save "3600 1 300 10"` has them.
+    /// Several values may be given in one argument, as in `--save "3600 1 300 10"`.
     private static func split(_ arguments: [String]) -> [String] {
         arguments.flatMap { $0.split { $0.isWhitespace }.map(String.init) }
     }

@@ -1,15 +1,14 @@
 extension RedisDirective {
     static let int32 = Int64(Int32.max)
 
-    /// Before anything happens a cluster is watched for a node timeout: one of a day takes a minute for each
-    /// replication.
+    /// The warm-up includes a node timeout: a timeout of one day costs a minute per replication.
     private static let longestTimeout: Int64 = 86_400_000
 
-    /// Data older than so many node timeouts has no replica: 8 months at 2 s. Times the longest timeout it can still be
-    /// counted.
+    /// No replica has data older than this many node timeouts: 8 months at 2 s. Its product with the longest timeout
+    /// does not overflow.
     private static let longestValidity: Int64 = 10_000_000
 
-    /// Directives that change what is simulated. What a server takes is by config.c of Redis 6.2.5 to 8.8.0 and Valkey
+    /// Directives that change what is simulated. Accepted values follow config.c of Redis 6.2.5 to 8.8.0 and Valkey
     /// 7.2.13 to 9.1.2.
     static let followed: [RedisDirective] = [
         RedisDirective("cluster-enabled", .flag, follows: .flag(\.clusterEnabled, isOfPlace: true)),
@@ -43,7 +42,7 @@ extension RedisDirective {
             "repl-ping-replica-period", formerly: "repl-ping-slave-period", .number(1, int32),
             follows: .number(\.replicationPingPeriodSeconds)),
         RedisDirective("repl-timeout", .number(1, int32), follows: .number(\.replicationTimeoutSeconds)),
-        // A double, in which bytes are reckoned with, has every number up to 2^50.
+        // Bytes are computed in doubles, which represent every integer up to 2^50.
         RedisDirective(
             "repl-backlog-size", .bytes(1, .max),
             follows: .number(\.replicationBacklogBytes, within: 1...1_125_899_906_842_624)),
@@ -76,7 +75,7 @@ extension RedisDirective {
         RedisDirective(
             "shutdown-on-sigterm", .words("default save nosave now force"), follows: .handsOver, .since70,
             others: (.valkey90, .words("default save nosave now force safe failover"))),
-        // Servers keep it within these whatever is written (server.h, CONFIG_MIN_HZ and CONFIG_MAX_HZ).
+        // Servers clamp it to this range (server.h, CONFIG_MIN_HZ and CONFIG_MAX_HZ).
         RedisDirective("hz", .number(0, int32), follows: .number(\.hz, cutTo: 1...500)),
         RedisDirective("port", .number(0, 65_535), follows: .number(\.port, isOfPlace: true)),
         RedisDirective("dir", .text, follows: .path(\.directory)),

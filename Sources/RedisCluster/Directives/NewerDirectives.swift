@@ -1,5 +1,5 @@
 extension RedisDirective {
-    /// That came with Redis 8 and Valkey 9, or with the last releases of older versions. None changes what is
+    /// Directives added in Redis 8 and Valkey 9, or with the last releases of older versions. None changes what is
     /// simulated.
     static let ofNewerVersions: [RedisDirective] = [
         RedisDirective("aof-load-corrupt-tail-max-size", .number(0, .max), .redis84),

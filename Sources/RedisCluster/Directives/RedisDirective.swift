@@ -1,12 +1,12 @@
-/// A directive of redis.conf: who knows it, what it takes and what follows from it here.
+/// A directive of redis.conf: the versions that know it, its valid values and its effect on the model.
 ///
-/// `all` is the one table of directives. Whoever reads redis.conf, compares configurations, writes them for real
+/// `all` is the one table of directives. All code that reads redis.conf, compares configurations, writes them for real
 /// servers or asks servers for theirs takes names and values from it.
 package struct RedisDirective: Sendable {
     package enum Use: Sendable, Equatable {
         /// It changes what is simulated.
         case simulation
-        /// Only `capacity` asks for it.
+        /// Used only by `capacity`.
         case sizing
         case nothing
     }
@@ -22,13 +22,13 @@ package struct RedisDirective: Sendable {
     package let isSecret: Bool
     /// The versions that have the setting.
     package let lifetime: DirectiveLifetime
-    /// Those that have the newer name.
+    /// The versions that know the newer name.
     private let renamed: DirectiveLifetime
     private let values: DirectiveValues
     private let others: [Others]
     private let setting: DirectiveSetting?
 
-    /// - Parameter setting: where the model keeps the value; nil where nothing that is simulated depends on it.
+    /// - Parameter setting: where the model keeps the value; nil if nothing that is simulated depends on it.
     init(
         _ name: String, formerly alias: String? = nil, _ values: DirectiveValues,
         follows setting: DirectiveSetting? = nil, _ lifetime: DirectiveLifetime = .always,
@@ -45,7 +45,7 @@ package struct RedisDirective: Sendable {
         return (renamed.includes(version) ? [name] : []) + (alias.map { [$0] } ?? [])
     }
 
-    /// The value as CONFIG GET prints it, of the arguments that follow the name in redis.conf.
+    /// The value as CONFIG GET prints it, given the arguments that follow the name in redis.conf.
     package func value(of arguments: [String], for version: ServerVersion) throws(ValueRefusal) -> String {
         let own = others.first { $0.versions.includes(version) }?.values ?? values
         return try own.text(of: arguments)
@@ -55,14 +55,14 @@ package struct RedisDirective: Sendable {
 
     package var isFollowed: Bool { setting != nil }
 
-    /// It says where one server has its files and its port, and nothing of how the cluster behaves.
+    /// The directive only sets a server's paths or port and does not affect cluster behaviour.
     package var isOfPlace: Bool { setting?.isOfPlace ?? false }
 
     /// The model's value, as redis.conf has it; empty for a directive that it doesn't follow.
     package func text(_ conf: RedisConf) -> String { setting?.text(conf) ?? "" }
 
     /// Takes a value as CONFIG GET prints it: numbers without units, `yes` and `no`. False, with nothing changed, for
-    /// one that the model can't follow.
+    /// one that the model does not support.
     package func take(_ conf: inout RedisConf, _ value: String) -> Bool { setting?.take(&conf, value) ?? false }
 
     /// Why `take` refuses a value that servers take.
@@ -87,7 +87,7 @@ package struct RedisDirective: Sendable {
     /// By any of its names, in lower case.
     package static func named(_ name: String) -> RedisDirective? { numbers[name].map { all[$0] } }
 
-    /// The versions whose config.c was read for the table: what it lacks they refuse. Others may know more.
+    /// The versions whose config.c was read for the table: they refuse any directive not in it. Others may know more.
     package static func isCovered(_ version: ServerVersion) -> Bool {
         let read = EngineVersion.all.filter { $0.version.product == version.product }
         return read.contains { !version.isOlder(than: $0.oldestRead) }
@@ -96,7 +96,7 @@ package struct RedisDirective: Sendable {
 }
 
 extension RedisConf {
-    /// Those that the model follows.
+    /// The directives that the model uses.
     package static let directives = RedisDirective.all.filter(\.isFollowed)
 
     /// All of them with their values.

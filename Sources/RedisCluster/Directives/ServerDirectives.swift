@@ -1,5 +1,5 @@
 extension RedisDirective {
-    /// Of the process itself, its log, and files that are read besides.
+    /// Directives for the process itself, its log and included files.
     static let ofServers: [RedisDirective] = [
         RedisDirective("always-show-logo", .flag),
         RedisDirective("bio-cpulist", formerly: "bio_cpulist", .text, renamed: .since74),

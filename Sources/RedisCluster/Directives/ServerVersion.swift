@@ -3,14 +3,14 @@ package struct ServerVersion: Sendable, Hashable {
     package enum Product: String, Sendable, CaseIterable {
         case redis, valkey
 
-        /// As people write it.
+        /// The product's display name.
         package var spoken: String { self == .redis ? "Redis" : "Valkey" }
     }
 
     package let product: Product
     package let major: Int
     package let minor: Int
-    /// Where later releases of the same minor version follow other rules: the last one before them.
+    /// The last release with these rules, if later releases of the same minor version differ.
     package let lastRelease: Int?
 
     package init(_ product: Product, _ major: Int, _ minor: Int, upTo lastRelease: Int? = nil) {
@@ -24,7 +24,7 @@ package struct ServerVersion: Sendable, Hashable {
         ServerVersion(.redis, 7, 2, upTo: 7),
     ]
 
-    /// Of a product as INFO and images name it, and a version with two numbers at least: `redis` and `7.2.4`.
+    /// Takes a product as INFO and images name it, and a version with two numbers at least: `redis` and `7.2.4`.
     package init?(product: String, version: String) {
         let numbers = version.split(separator: ".", omittingEmptySubsequences: false).prefix(3).map { Int($0) }
         guard let product = Product(rawValue: product.lowercased()), numbers.count >= 2, let major = numbers[0],
@@ -48,7 +48,7 @@ package struct ServerVersion: Sendable, Hashable {
     /// As messages name it: `redis-server 7.2`.
     package var server: String { "\(product.rawValue)-server \(number)" }
 
-    /// By its numbers alone: what those of two products say of each other is the caller's business.
+    /// Compares the numbers only; the caller decides what that means across products.
     package func isOlder(than other: ServerVersion) -> Bool {
         (major, minor, lastRelease ?? .max) < (other.major, other.minor, other.lastRelease ?? .max)
     }
