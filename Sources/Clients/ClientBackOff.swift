@@ -4,18 +4,19 @@ import Randomness
 enum BackOff: Sendable, Equatable {
     case none
     case constant(Int64)
-    /// Doubles from the first to the longest, and anything up to `jitter` besides; a timer that ticks ends it later.
+    /// Doubles from `first` up to `longest`, plus a random delay of up to `jitter`; a timer with a coarse `tick` ends
+    /// it later.
     case doubling(first: Int64, longest: Int64, jitter: Int64 = 0, tick: Int64 = 1)
-    /// Anything between the half and the whole of what doubles from the first to the longest.
+    /// Random between half and all of a bound that doubles from `first` up to `longest`.
     case upperHalf(first: Int64, longest: Int64)
-    /// Anything up to what doubles from the first, cut at the longest.
+    /// Random up to a bound that doubles from `first`, capped at `longest`.
     case anything(first: Int64, longest: Int64)
-    /// The least, and anything up to what doubles from twice the least besides, cut at the longest.
+    /// The minimum plus a random delay up to a bound that doubles from twice the minimum, capped at `longest`.
     case atLeast(Int64, longest: Int64)
-    /// Anything between the first and what grows from it by a tenth each time.
+    /// Random between `first` and a bound that grows from it by a tenth each time.
     case tenthMore(first: Int64, longest: Int64)
-    /// None after the first failure; then anything up to what is left of the command's time, divided by the square of
-    /// the attempts that are left.
+    /// None after the first failure; then random up to what is left of the command's time, divided by the square of the
+    /// attempts that are left.
     case shareOfRest
 
     /// After the `failure`th failed attempt, the first being 1, with `left` attempts and `rest` ns to go.

@@ -1,21 +1,21 @@
-/// How a client library goes about a cluster: when it learns the topology anew, how it retries, how long it waits.
+/// How a client library handles a cluster: when it refreshes the topology, how it retries, how long it waits.
 ///
 /// Times are ns. Presets have the libraries' own defaults, as their sources say; `source` names them.
 package struct ClientBehaviour: Sendable, Equatable {
     package var name: String
     package var summary: String
     package var source: String
-    /// Held against the real library; nil where that was not run.
+    /// A comparison with the real library; nil if it was not measured.
     package var measured: ClientMeasurement? { ClientMeasurement.preset(named: name) }
 
-    /// Until a connect is given up.
+    /// The timeout of a connect.
     var connectTimeout: Int64
     /// Connects in one attempt, each `connectPause` after the other failed.
     var connects = 1
     var connectPause: Int64 = 0
-    /// Until the answer to one attempt is given up, and the connection with it; nil where only the whole command is.
+    /// The timeout of one attempt's reply, which also closes the connection; nil if only the whole command has one.
     var answerTimeout: Int64?
-    /// Until the whole command is given up, with all its attempts.
+    /// The timeout of the whole command, with all its attempts.
     var commandTimeout: Int64?
     /// Attempts of one command, the first included; redirections count.
     var attempts: Int
@@ -23,20 +23,20 @@ package struct ClientBehaviour: Sendable, Equatable {
     var backOff = BackOff.none
     /// A command that is told CLUSTERDOWN or LOADING is tried again.
     var retriesRefused = true
-    /// Before that, besides the back-off.
+    /// The pause before such a retry, in addition to the back-off.
     var refusalPause: Int64 = 0
     /// A command whose connection breaks is tried again.
     var retriesLost = true
     /// It is tried at any master, whose MOVED is followed.
     var retriesAnywhere = false
     var lostConnection = LostConnection.reopened
-    /// One connection carries the commands of all: what holds one up there holds up those behind it.
+    /// All commands share one connection, so a blocked command blocks those behind it.
     var isShared = false
     /// Where it may be used, a redirection also corrects the one slot's owner.
     var learnsFromMoved = true
     var refresh = Refresh()
 
-    /// What becomes of commands for a server to which there is no connection.
+    /// How commands for a disconnected server are handled.
     enum LostConnection: Sendable, Equatable {
         /// Each connects, as a pool does.
         case reopened
@@ -48,34 +48,34 @@ package struct ClientBehaviour: Sendable, Equatable {
         case avoidedOnce(BackOff)
     }
 
-    /// When the client asks for the topology, and whom.
+    /// When the client refreshes the topology, and which servers it asks.
     struct Refresh: Sendable, Equatable {
-        /// Each time this has passed; nil is never.
+        /// The interval of periodic refreshes; nil for none.
         var period: Int64?
-        /// The period begins anew with every refresh.
+        /// The period restarts with every refresh.
         var countsFromLast = false
         var onMoved = false
         var onRefusal = false
-        /// After so many failed attempts of one command in a row.
+        /// After this many failed attempts of one command in a row.
         var afterFailures: Int?
         /// From this attempt to reconnect on; 0 is the loss itself.
         var afterReconnects: Int?
-        /// Each time a server has been lost for so long, at the next attempt to reconnect.
+        /// Each time a server has been lost for this long, at the next attempt to reconnect.
         var afterLoss: Int64?
-        /// Not sooner after one that an event triggered.
+        /// The minimum interval after an event-triggered refresh.
         var spacing: Int64 = 0
-        /// What comes too soon is done later, not left.
+        /// A refresh requested too soon is deferred rather than dropped.
         var remembers = false
-        /// Done by the next attempt of a command, which waits for it; else beside them.
+        /// Done by the next attempt of a command, which waits for it; otherwise in the background.
         var isByCommands = false
         /// All known servers are asked, and all waited for; else one after another until one answers.
         var asksAll = false
         /// Servers that just failed are asked last.
         var avoidsFailed = false
-        /// Until a server that does not take the connection, and one that does not answer, are given up.
+        /// The connect and reply timeouts of a topology query.
         var connectTimeout: Int64
         var answerTimeout: Int64
-        /// What waits for a server that the topology no longer names is given up so much later; nil is never.
+        /// The delay after which commands that wait for a server no longer in the topology are given up; nil for never.
         var endsWaitsAfter: Int64?
 
         init(connectTimeout: Int64 = 5_000_000_000, answerTimeout: Int64 = 5_000_000_000) {
@@ -84,12 +84,12 @@ package struct ClientBehaviour: Sendable, Equatable {
         }
     }
 
-    /// A connection on which nobody has answered for so long is closed: where not even the host does
-    /// (TCP_USER_TIMEOUT), and in any case.
+    /// How long a connection may go unanswered before it is closed: if not even the host answers (TCP_USER_TIMEOUT),
+    /// and in any case.
     var deafHostLimit: Int64?
     var deafServerLimit: Int64?
 
-    /// Presets of one library begin with its name; that alone is the library as it comes.
+    /// Presets of one library begin with its name; the name alone means the library's defaults.
     package var library: String {
         ClientBehaviour.libraries.first { name == $0 || name.hasPrefix("\($0)-") } ?? name
     }
@@ -106,7 +106,7 @@ package struct ClientBehaviour: Sendable, Equatable {
     package static func preset(named name: String) -> ClientBehaviour? { presets.first { $0.name == name } }
 }
 
-/// How a client comes to the servers' addresses.
+/// How a client finds the servers' addresses.
 package enum ClientAccess: String, Sendable, CaseIterable {
     /// It knows the servers' addresses, and asks those it knows for the topology.
     case addresses

@@ -2,7 +2,7 @@ import ClusterModel
 import Randomness
 import RedisCluster
 
-/// A client's connections, one to a server, as far as it knows, and those that it tries to mend.
+/// A client's connections, one to a server, as far as it knows, and those that it tries to re-establish.
 struct ClientLinks {
     /// A connection that was opened, and that has not been seen to end.
     struct Link {
@@ -11,7 +11,7 @@ struct ClientLinks {
         fileprivate let life: UInt32
         /// A command on it waits there for the end of a pause of writes, and all behind it.
         fileprivate(set) var heldUntil = Int64.min
-        /// Since when nobody answers; .max where the last one was answered.
+        /// Since when the server has not answered; .max if the last command was answered.
         fileprivate var deafSince = Int64.max
     }
 
@@ -55,7 +55,7 @@ struct ClientLinks {
 
     func isLost(_ address: Address) -> Bool { losses.contains { $0.address == address } }
 
-    /// The connection to an address, if it stands as far as the client knows.
+    /// The connection to an address, if it is open as far as the client knows.
     mutating func standing(to address: Address, _ world: ClusterSimulation, at time: Int64) -> Link? {
         guard let index = links.firstIndex(where: { $0.address == address }) else { return nil }
         let link = links[index]
@@ -97,7 +97,7 @@ struct ClientLinks {
         links[index].heldUntil = max(links[index].heldUntil, time)
     }
 
-    /// Tries to reconnect where that is due. The addresses that are reached again.
+    /// Makes the reconnect attempts that are due. Returns the addresses that are reachable again.
     mutating func mend(_ world: ClusterSimulation, at time: Int64) -> [Address] {
         guard let pauses, next <= time else { return [] }
         var mended: [Address] = []

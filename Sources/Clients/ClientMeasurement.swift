@@ -4,14 +4,14 @@
 /// library wrote a key of each shard ten times a second; 8 times a master was killed (SIGKILL), and was started again
 /// when all were back. Nothing in the presets was fitted to that.
 package struct ClientMeasurement: Sendable, Equatable {
-    /// Of the library.
+    /// The library's version.
     package let version: String
     package let trials: Int
     /// Medians, from the kill to the first success after the last failure, in ns.
     package let measured: Int64
     package let forecast: Int64
 
-    /// Nil where the library was not run like that.
+    /// Nil if the library was not measured with this preset.
     static func preset(named name: String) -> ClientMeasurement? {
         medians[name].map { median in
             func nanoseconds(_ seconds: Double) -> Int64 { Int64((seconds * 1e3).rounded()) * 1_000_000 }

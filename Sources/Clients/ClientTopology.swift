@@ -2,11 +2,11 @@ import ClusterModel
 import Randomness
 import RedisCluster
 
-/// What a client believes of who serves which slots, and how it learns that anew.
+/// A client's view of which servers serve which slots, and how it refreshes that view.
 struct ClientTopology {
     private let habits: ClientBehaviour.Refresh
     private let access: ClientAccess
-    /// Of each part of the slots; a redirection may correct one.
+    /// The owner of each slot range; a redirection may correct one.
     var owners: [Address]
     /// Servers that it knows, to ask for the topology.
     private var servers: [Address] = []
@@ -59,7 +59,7 @@ struct ClientTopology {
     /// Until when a command waits that has to learn the topology first.
     var busyUntil: Int64? { habits.isByCommands ? asking?.until : nil }
 
-    /// Something calls for a refresh; what is urgent does not wait for its turn, and asks anybody.
+    /// Requests a refresh; an urgent one ignores the minimum interval and may ask any server.
     mutating func want(at time: Int64, isUrgent: Bool = false) {
         if isUrgent {
             notBefore = min(notBefore, time)
@@ -68,7 +68,7 @@ struct ClientTopology {
         if time >= notBefore || habits.remembers { isWanted = true }
     }
 
-    /// Asks if that is due. True where there is news. `failed` are servers that just let the client down.
+    /// Refreshes if that is due; true if that brought new information. `failed` selects the servers that just failed.
     mutating func proceed(
         _ world: ClusterSimulation, at time: Int64, byCommand: Bool, failed: (Address) -> Bool
     ) -> Bool {
@@ -128,7 +128,7 @@ struct ClientTopology {
         switch world.connect(to: address, at: time) {
         case .accepted(let process):
             if let owners = world.slots(accordingTo: process, at: time) { return .topology(owners, from: process) }
-            // One that loads says so.
+            // A loading server replies with an error.
             return world.write(toPart: 0, at: process, time: time) == .silence
                 ? .silence(habits.answerTimeout) : .nothing
         case .refused: return .nothing

@@ -9,13 +9,14 @@ import RedisCluster
 struct ClientWalk {
     /// From a command's end to the next one's start; what takes longer is late.
     static let cadence: Int64 = 100_000_000
-    /// How often somebody who waits for an answer looks whether it has come: later and later, to a 256th of the wait.
+    /// The polling interval while waiting for a reply; it grows to a 256th of the wait.
     static let glance: Int64 = 10_000_000
-    /// A refusal, or a message there and back.
+    /// The duration of a refusal or a round trip.
     private static let moment: Int64 = 1_000_000
 
     private let behaviour: ClientBehaviour
-    /// How long a manual failover pauses the writes of the former master, where its end does not end the pause.
+    /// How long a manual failover pauses the writes of the former master, in versions that don't lift the pause when
+    /// the failover ends.
     private let pause: Int64?
     private var lanes: [Lane]
     private var topology: ClientTopology
@@ -40,7 +41,7 @@ struct ClientWalk {
         var cutAt = Int64.max
         /// The end of the last command that failed, or was late; -1 before.
         var lastTrouble: Int64 = -1
-        /// The end of the first that worked after that, or late itself.
+        /// The end of the first command after that which succeeded, or of the late command itself.
         var wellSince: Int64 = -1
     }
 
@@ -60,7 +61,7 @@ struct ClientWalk {
         }
     }
 
-    /// Ends of the last trouble, over all parts: 0 where there was none, nil where some part is not well `by` then.
+    /// When the last trouble ended, over all parts: 0 if there was none, nil if some part has not recovered by `end`.
     func backAt(by end: Int64) -> Int64? {
         var last: Int64 = 0
         for lane in lanes {
@@ -86,7 +87,7 @@ struct ClientWalk {
         return max(time + 1, lanes.reduce(min(topology.next, links.next)) { min($0, $1.at) })
     }
 
-    /// Slots that a resharding has cut off others are written to as before, and go their own way from now on.
+    /// Slots split off by a resharding start with their origin's state and are tracked separately from now on.
     private mutating func follow(_ pieces: [SlotPiece]) {
         for case let (origin, _)? in pieces.dropFirst(lanes.count).map(\.origin) {
             lanes.append(lanes[origin])
@@ -155,7 +156,7 @@ struct ClientWalk {
         }
     }
 
-    /// Until the connection is mended, or the command is given up.
+    /// Waits until the connection is re-established or the command times out.
     private mutating func queue(_ part: Int, at time: Int64) {
         wait(part, .queued, until: behaviour.commandTimeout.map { lanes[part].startedAt + $0 } ?? .max)
     }

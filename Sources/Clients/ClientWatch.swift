@@ -36,13 +36,13 @@ package struct ClientWatch: WorldObserver {
         return due.min()
     }
 
-    /// The first of the streams of a client, which has the same dice whoever else is watched.
+    /// The first stream number of a client, which gets the same random numbers whichever other clients are simulated.
     private static func entity(_ client: ClientBehaviour, _ access: ClientAccess) -> UInt64 {
         let name = client.name.utf8.reduce(UInt64(access == .service ? 1 : 0)) { $0 &* 31 &+ UInt64($1) }
         return name << 2
     }
 
-    /// ns after the fault; infinite where a client is not back.
+    /// ns after the fault; infinite if a client is not back.
     package func back(by horizon: Int64) -> [Double] {
         walks.map { $0.backAt(by: horizon).map(Double.init) ?? .infinity }
     }

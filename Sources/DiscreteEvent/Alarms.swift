@@ -1,12 +1,12 @@
-/// One alarm for each of a fixed number of owners, beside an `EventList`: for what every owner waits for again and
-/// again, and puts off or brings forward while it waits.
+/// One alarm for each of a fixed number of owners, beside an `EventList`: for recurring timers that are often
+/// rescheduled.
 ///
 /// Moving an alarm costs some two square roots of the number of owners in comparisons without a branch, where an event
-/// list would take one entry out and file another: less, up to hundreds of owners. The earliest alarm is always at
-/// hand; of equal ones it is that of the first owner. Nothing is allocated after `init`.
+/// list would take one entry out and file another: less, up to hundreds of owners. The earliest alarm is always
+/// available; ties go to the first owner. Nothing is allocated after `init`.
 @frozen
 public struct Alarms: ~Copyable {
-    /// By owner, ns; `.max` is silent.
+    /// By owner, ns; `.max` means unset.
     @usableFromInline let times: UnsafeMutablePointer<Int64>
     /// The owner of the earliest alarm of each group of 2^groupBits owners in a row.
     @usableFromInline let firsts: UnsafeMutablePointer<Int>
@@ -14,11 +14,11 @@ public struct Alarms: ~Copyable {
     @usableFromInline let groups: Int
     @usableFromInline let groupBits: Int
 
-    /// The earliest alarm's time, `.max` where all are silent, and whose it is.
+    /// The earliest alarm's time, `.max` if none is set, and its owner.
     public private(set) var earliest = Int64.max
     public private(set) var owner = 0
 
-    /// Silent alarms of owners 0 ..< `count`, at least one.
+    /// Creates unset alarms for owners 0 ..< `count`, at least one.
     public init(count: Int) {
         var bits = 3
         while 1 << (2 * bits) < count { bits += 1 }
@@ -35,7 +35,7 @@ public struct Alarms: ~Copyable {
         firsts.deallocate()
     }
 
-    /// When an owner's alarm rings; `.max` where it is silent.
+    /// When an owner's alarm rings; `.max` if it is unset.
     @inlinable
     public subscript(_ owner: Int) -> Int64 { @inline(__always) get { times[owner] } }
 
@@ -45,7 +45,7 @@ public struct Alarms: ~Copyable {
         let group = owner &>> groupBits
         var index = group &<< groupBits
         let end = min(index &+ 1 &<< groupBits, count)
-        // Another of the group came before and still does: nothing else changes.
+        // Another alarm of the group was earliest and still is: nothing else changes.
         if firsts[group] != owner, times[firsts[group]] < time { return }
         var (first, earliest) = (index, times[index])
         index &+= 1

@@ -4,7 +4,7 @@ public import Randomness
 ///
 /// Inversion keeps common random numbers common: two systems that draw from the same stream stay in step whatever their
 /// distributions are, and the same uniform gives the same quantile of each. A constant draws its uniform too, so
-/// replacing it by a distribution shifts nobody.
+/// replacing it by a distribution shifts no other draws.
 ///
 /// Quantile functions come from the GNU Scientific Library and are tabulated when a distribution is made; between the
 /// table's points a sample lies on the chord, at most 0.1 % above or below the exact quantile for anything smooth, and
@@ -25,7 +25,7 @@ public struct Distribution: @unchecked Sendable, Equatable, CustomStringConverti
         self.init(try QuantileTable.shared(form, offset: offset))
     }
 
-    /// Of a table that lives at least as long.
+    /// Wraps a table, which must outlive the distribution.
     init(_ table: QuantileTable) {
         self.table = .passUnretained(table)
         quantiles = UnsafePointer(table.body.values)
@@ -35,9 +35,9 @@ public struct Distribution: @unchecked Sendable, Equatable, CustomStringConverti
     /// The next duration of the stream in ns, in 0 ... `longest`.
     @inlinable @inline(__always)
     public func sample(_ stream: inout RandomStream) -> Int64 {
-        // One multiplication parts the cell's number from the place in it. Numbers are converted by placing bits, which
-        // is faster than the processor's conversions and needs no checks: 52 bits below an exponent of 0 make a number
-        // in 1 ..< 2, and adding 1.5 * 2^52 leaves a rounded integer in the lower bits.
+        // One multiplication yields both the cell's index and the position in it. Numbers are converted by placing
+        // bits, which is faster than the processor's conversions and needs no checks: 52 bits below an exponent of 0
+        // make a number in 1 ..< 2, and adding 1.5 * 2^52 leaves a rounded integer in the lower bits.
         let bits = stream.next()
         let (cell, place) = bits.multipliedFullWidth(by: cells)
         let point = quantiles + Int(truncatingIfNeeded: cell)
@@ -49,11 +49,11 @@ public struct Distribution: @unchecked Sendable, Equatable, CustomStringConverti
         return unusualSample(bits)
     }
 
-    /// A sample of more than 2^51 ns (26 days), or where the chord is no number.
+    /// A sample of more than 2^51 ns (26 days), or one whose chord is NaN.
     @usableFromInline @inline(never)
     func unusualSample(_ bits: UInt64) -> Int64 {
         let uniform = (Double(Int64(bits >> 12)) + 0.5) * 0x1p-52
-        // Whoever samples keeps the table alive: nothing needs to hold it meanwhile.
+        // The caller keeps the table alive, so it need not be retained here.
         return table._withUnsafeGuaranteedRef { Int64(($0.tilt?.quantile(uniform) ?? $0.interpolated(uniform)) + 0.5) }
     }
 
@@ -121,7 +121,7 @@ extension Distribution {
     }
 }
 
-/// Why arguments are no distribution.
+/// Why arguments do not describe a valid distribution.
 public struct DistributionError: Error, Equatable {
     public let what: String
     public let why: String

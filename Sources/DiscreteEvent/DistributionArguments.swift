@@ -1,4 +1,4 @@
-// What a user may say of a distribution, and how it is said back.
+// Validation and formatting of a distribution's parameters.
 
 extension Distribution.Form: CustomStringConvertible {
     public var description: String {

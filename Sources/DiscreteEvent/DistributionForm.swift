@@ -68,7 +68,7 @@ extension Distribution.Form {
         if case .quantiles(let points) = self { points.map(\.p) } else { [] }
     }
 
-    /// True where the quantile function is one straight line.
+    /// True if the quantile function is one straight line.
     var isStraight: Bool {
         switch self {
         case .constant, .uniform: true

@@ -1,12 +1,12 @@
 /// The future of one simulation: payloads in order of time, ties in order of scheduling.
 ///
-/// Times are integer nanoseconds. Each pending event has a place, and a key of 128 bits there:
+/// Times are integer nanoseconds. Each pending event has a place (a slot in the list) with a 128-bit key:
 ///
 ///     time (62 bits) | sequence (40 bits) | place (24 bits)
 ///
 /// so that one comparison settles time and tie together and the order is total: the same schedule calls give the same
-/// order of events, always. Who is first is found as in a tournament (`EventTournament.swift`), by comparisons that
-/// are arithmetic rather than branches, because nobody could predict these.
+/// order of events, always. The earliest event is found by a tournament tree (`EventTournament.swift`), by comparisons
+/// that are arithmetic rather than branches, because the branches would be unpredictable.
 ///
 /// Taking an event leaves its key until it is known what comes next: nearly every handler schedules something, and that
 /// first schedule then takes the same place, with one walk through the tournament instead of two.
@@ -19,14 +19,14 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     @usableFromInline var tournament: EventTournament
     /// By place.
     @usableFromInline var payloads: UnsafeMutablePointer<Payload>
-    /// Places that are free again, the last one to become so at the end.
+    /// A stack of free places.
     @usableFromInline var freePlaces: UnsafeMutablePointer<UInt32>
     @usableFromInline var freeCount = 0
     /// Places from here on were never used.
     @usableFromInline var usedPlaces = 0
     /// The next sequence number, in its place above the bits of the place; 0 is never given out.
     @usableFromInline var sequence = Self.firstSequence
-    /// True while the first event is taken and nothing has its place yet.
+    /// True while the first event is taken and its place is not reused yet.
     @usableFromInline var isFirstTaken = false
     @usableFromInline var clock: Int64 = 0
 
@@ -58,11 +58,11 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     @inlinable @inline(__always)
     public var count: Int { usedPlaces &- freeCount &- (isFirstTaken ? 1 : 0) }
 
-    /// Events that there is room for: what memory is used for.
+    /// The number of events that the allocated memory can hold.
     @inlinable
     public var capacity: Int { tournament.width }
 
-    /// Files a payload at a time in `now` ..< 2^62; traps outside.
+    /// Schedules a payload at a time in `now` ..< 2^62; traps outside.
     @inlinable @inline(__always) @discardableResult
     public mutating func schedule(_ payload: Payload, at time: Int64) -> EventToken {
         precondition(time >= clock, "an event cannot be scheduled in the past")
@@ -94,14 +94,14 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
         return nil
     }
 
-    /// After an event was taken: one that may well come next, for those who would like to prepare for it.
+    /// After an event was taken: a likely next event, for prefetching.
     @inlinable @inline(__always)
     public var upcoming: Payload? {
         let key = isFirstTaken ? tournament.likelyFirst(without: placeOfFirst) : tournament.first
         return key == EventTournament.nobody ? nil : payloads[Self.place(key)]
     }
 
-    /// Cancels a pending event; false where it was taken or cancelled before.
+    /// Cancels a pending event; false if it was taken or cancelled before.
     @inlinable
     public mutating func cancel(_ token: EventToken) -> Bool {
         let place = Int(truncatingIfNeeded: token.stamp & Self.placeMask)
@@ -135,7 +135,7 @@ extension EventList {
     @inlinable @inline(__always)
     var placeOfFirst: Int { Self.place(tournament.first) }
 
-    /// Negative where nothing is pending.
+    /// Negative if nothing is pending.
     @inlinable @inline(__always)
     var timeOfFirst: Int64 { Int64(truncatingIfNeeded: tournament.first >> 64) }
 
@@ -146,7 +146,7 @@ extension EventList {
         return payloads[placeOfFirst]
     }
 
-    /// Gives up the place of the event taken last, where no schedule took it.
+    /// Gives up the place of the event taken last, if no schedule reused it.
     @inlinable
     mutating func leaveFirst() {
         isFirstTaken = false
@@ -181,7 +181,7 @@ extension EventList {
         more.update(from: payloads, count: usedPlaces)
         payloads.deallocate()
         payloads = more
-        // None is free, or there would be no need.
+        // The free list is empty, or the list would not have to grow.
         freePlaces.deallocate()
         freePlaces = .allocate(capacity: wider.width)
     }

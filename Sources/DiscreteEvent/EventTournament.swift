@@ -1,10 +1,10 @@
 public import CProcessor
 
-/// Keys at numbered places, and above them who comes first of each pair: the least of all is at the top.
+/// A tournament tree: keys at numbered leaves, the smaller of each pair above them, and the minimum at the root.
 ///
-/// A key that changes is held against one rival on each level. Where these stand follows from the place alone, so that
-/// the processor has read them all before it knows who wins. In a heap the way down depends on each comparison before:
-/// measured, that takes twice as long, and buckets of time no less up to 65,536 keys.
+/// A changed key is compared with one sibling on each level. Their positions follow from the leaf alone, so the CPU can
+/// load them all before any comparison is resolved. In a heap each step depends on the previous comparison: measured,
+/// that takes twice as long, and time buckets no less, up to 65,536 keys.
 @frozen @usableFromInline
 struct EventTournament {
     /// The top is at 1, the winner of 2i and 2i + 1 at i, the places from `width` on.
@@ -12,18 +12,18 @@ struct EventTournament {
     /// Places, a power of two.
     @usableFromInline let width: Int
 
-    /// The key where nobody stands.
+    /// The key of an empty place.
     @inlinable @inline(__always) static var nobody: UInt128 { .max }
 
     @inlinable
     init(width: Int) {
         self.width = width
-        // Rivals share a cache line.
+        // Siblings share a cache line.
         let raw = UnsafeMutableRawPointer.allocate(byteCount: 2 * width * 16, alignment: 64)
         nodes = raw.initializeMemory(as: UInt128.self, repeating: Self.nobody, count: 2 * width)
     }
 
-    /// Twice as many places, with those who stand where they stood.
+    /// A copy with twice as many places; keys keep their places.
     @inlinable
     init(widening other: Self) {
         self.init(width: 2 * other.width)
@@ -54,7 +54,7 @@ struct EventTournament {
         }
     }
 
-    /// Who is likely to be first once a place is left: the best of those whom it met last, on its way to the top.
+    /// The likely minimum once a place is vacated: the best of its last siblings on the way to the root.
     @inlinable @inline(__always)
     func likelyFirst(without place: Int) -> UInt128 {
         var node = width &+ place

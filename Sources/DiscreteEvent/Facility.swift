@@ -1,4 +1,4 @@
-/// One server before which work waits in order of arrival.
+/// A single server with a first-in, first-out queue.
 ///
 /// Offers are made in the order of their arrivals, as a simulation meets them. Where nothing interrupts the work, its
 /// whole future is known on arrival, so that waiting costs no events.
@@ -21,6 +21,6 @@ public struct Facility: Sendable, Equatable {
         return (start, freeAt)
     }
 
-    /// Nothing is served before `time`: the server stands still, and the work offered later waits.
+    /// Nothing is served before `time`: the server is stalled, and the work offered later waits.
     public mutating func hold(until time: Int64) { freeAt = max(freeAt, time) }
 }

@@ -13,7 +13,7 @@ final class QuantileTable: @unchecked Sendable {
     /// Ladders of the lower and of the upper tail, each 2^-5 of the one before; empty for straight lines.
     let lowerTails: UnsafeBufferPointer<Ladder>
     let upperTails: UnsafeBufferPointer<Ladder>
-    /// How draws are spread over the quantiles where that is not evenly.
+    /// The tilt for importance sampling; nil if draws are uniform over the quantiles.
     let tilt: TailTilt?
 
     /// Quantiles at `cells` equal steps of probability from the near end of a tail, in immortal storage.
@@ -62,7 +62,7 @@ final class QuantileTable: @unchecked Sendable {
         }
     }
 
-    /// Nil where a quantile comes out as no number.
+    /// Nil if a quantile comes out as NaN.
     private init?(_ form: Distribution.Form, _ offset: Double) {
         self.form = form
         self.offset = offset
@@ -91,7 +91,7 @@ final class QuantileTable: @unchecked Sendable {
         return UnsafeBufferPointer(storage)
     }
 
-    /// The same quantiles, drawn otherwise. Its body is blank, so that every sample looks further.
+    /// The same quantiles with tilted draws. Its body is all NaN, so that every sample takes the slow path.
     init(tilting base: QuantileTable, _ tilt: TailTilt) {
         form = base.form
         offset = base.offset
@@ -102,7 +102,7 @@ final class QuantileTable: @unchecked Sendable {
     }
 
     deinit {
-        // Of a shared table nobody ever lets go.
+        // Shared tables are never freed.
         if tilt != nil { body.values.deallocate() }
     }
 
@@ -125,7 +125,7 @@ final class QuantileTable: @unchecked Sendable {
         return exact(p)
     }
 
-    /// Marks the outer cells of each ladder, and those with a corner, so that a sample there looks further.
+    /// Marks the outer cells of each ladder, and those with a corner, so that a sample there takes the slow path.
     private func blankWhereChordsFail() {
         // Where a distribution is made of straight lines, chords fail at its corners alone.
         let outerCells = form.corners.isEmpty ? Int(Double(Self.cells) * Self.outer) : 0

@@ -1,8 +1,7 @@
 import Glibc
 import Randomness
 
-/// Distributions whose tails come more often than they should, and how much more likely that made what was drawn: the
-/// tool of importance sampling.
+/// Importance sampling: distributions with oversampled tails, and the likelihood ratio of what was drawn from them.
 ///
 /// A tilted draw takes, with a small probability, one tail's quantile at a probability that is log-uniform in
 /// 1e-12 ... 1, so that every decade of the tail is met equally often, and otherwise draws as always. The likelihood
@@ -111,7 +110,7 @@ final class TailTilt: @unchecked Sendable {
         return below
     }
 
-    /// Of a probability that is log-uniform in `floor` ... 1.
+    /// The density of a probability that is log-uniform in `floor` ... 1.
     private static func density(_ probability: Double) -> Double {
         probability < TailMeter.floor ? 0 : -1 / (probability * logFloor)
     }

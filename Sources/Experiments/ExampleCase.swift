@@ -1,7 +1,7 @@
 package import ClusterModel
 package import SystemModel
 
-/// A replication that shows what the others are like, by its outage.
+/// A representative replication, chosen by its outage.
 package struct ExampleCase: Sendable {
     /// `median`.
     package let name: String
@@ -9,8 +9,8 @@ package struct ExampleCase: Sendable {
     /// When some slot had no master that took writes, ns after the fault.
     package let unserved: [Range<Int64>]
 
-    /// The replications whose outages are the median and the 99th percentile; of equals the first. A table does not say
-    /// when slots were unserved: what is not known is run once more.
+    /// The replications whose outages are the median and the 99th percentile; the first one in a tie. A table does not
+    /// say when slots were unserved: if that is not known, the replication is run again.
     ///
     /// - Parameters:
     ///   - table: with a row at least.
@@ -43,7 +43,7 @@ package struct ExampleCase: Sendable {
                 until: simulation.scenario?.horizon ?? 0))
     }
 
-    /// Whoever answers for them.
+    /// Merges adjacent spans, whichever server they are attributed to.
     private static func joined(_ spans: [UnservedSpan]) -> [Range<Int64>] {
         var times: [Range<Int64>] = []
         for span in spans {

@@ -22,7 +22,7 @@ package struct Forecast: Sendable {
     package let anySlotUnserved: Outage
     /// Time without writes of the slots that fared worst.
     package let worstSlotUnserved: Outage
-    /// What stood in the way where a replication did not recover, most frequent first; ties in their declared order.
+    /// Why replications did not recover, most frequent first; ties in their declared order.
     package let obstacles: [(obstacle: Outcome.Obstacle, share: Share)]
     /// In the order of `Figure.allCases`.
     private let figures: [Spread]
@@ -71,7 +71,7 @@ package struct Forecast: Sendable {
     /// Over all replications; durations are ns.
     package subscript(_ figure: Figure) -> Spread { figures[figure.rawValue] }
 
-    /// So many of all replications.
+    /// A share of all replications.
     package typealias Share = Statistics.Share
 
     /// Mean and quantiles of one quantity: Student's interval for the mean, order statistics for the quantiles.
@@ -102,7 +102,7 @@ package struct Forecast: Sendable {
     package struct Stage: Sendable {
         package let milestone: Milestone
         package let count: Int
-        /// Nil where no replication reached it.
+        /// Nil if no replication reached it.
         package let spread: Spread?
 
         init(_ milestone: Milestone, in table: OutcomeTable) {
@@ -113,8 +113,8 @@ package struct Forecast: Sendable {
         }
     }
 
-    /// Time without service in ns, over all replications. Where it had not ended at the horizon it counts as endless:
-    /// an estimate that such replications reach is infinite.
+    /// Time without service in ns, over all replications. If it had not ended at the horizon it counts as endless: an
+    /// estimate that such replications reach is infinite.
     package struct Outage: Sendable {
         /// Replications in which it had not ended at the horizon.
         package let unended: Int
@@ -122,7 +122,7 @@ package struct Forecast: Sendable {
         package let p90: Estimate
         package let p95: Estimate
         package let p99: Estimate
-        /// Over the replications in which it ended; nil where there is none.
+        /// Over the replications in which it ended; nil if there is none.
         package let mean: Estimate?
 
         init?(_ table: OutcomeTable, _ length: (OutcomeTable.Row) -> Int64) {

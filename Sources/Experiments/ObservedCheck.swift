@@ -1,9 +1,9 @@
 package import Statistics
 package import SystemModel
 
-/// An observation of a real case held against a forecast: could it be one of the forecast's?
+/// Checks whether an observation of a real incident is consistent with a forecast.
 package struct ObservedCheck: Sendable {
-    /// An observation that lies farther out than all but this share of the forecast's cases can't be.
+    /// An observation outside this central share of the forecast's cases is inconsistent with it.
     package static let centralShare = 0.98
 
     /// What the forecast says of the observation's subject.
@@ -17,8 +17,8 @@ package struct ObservedCheck: Sendable {
 
     package let fact: ObservedFact
     package let prediction: Prediction
-    /// The observed range meets the band; of an event, neither so many cases nor so few have less than 1 % of chance at
-    /// any probability of the interval.
+    /// The observed range overlaps the band. For an event: at some probability in the interval, both tail probabilities
+    /// of the observed count are at least 1 %.
     package let isPossible: Bool
 
     /// Nil for a table without a row.

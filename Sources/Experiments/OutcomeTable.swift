@@ -1,10 +1,11 @@
 package import ClusterModel
 package import Quantities
 
-/// What many replications said, one row each, without a heap object a row: ten million rows are some two gigabytes.
+/// The outcomes of many replications, one row each, without a heap object a row: ten million rows are some two
+/// gigabytes.
 ///
-/// Workers write rows of different replications at the same time; nobody reads before they are done. That is all the
-/// synchronisation there is, hence `@unchecked`.
+/// Workers write rows of different replications at the same time; reading starts only after they are done. That is all
+/// the synchronisation there is, hence `@unchecked`.
 package final class OutcomeTable: @unchecked Sendable {
     /// One replication, without its milestones and figures. Times are ns.
     package struct Row: BitwiseCopyable, Sendable {
@@ -31,16 +32,16 @@ package final class OutcomeTable: @unchecked Sendable {
     private let rows: UnsafeMutablePointer<Row>
     private let times: UnsafeMutablePointer<Int64>
     private let figures: UnsafeMutablePointer<Double>
-    /// How many shards were out of service when, of the first replications.
+    /// The number of shards out of service over time, for the first replications.
     private let shardCounts: UnsafeMutablePointer<[ShardCount]>
-    /// So many replications are asked for it.
+    /// The number of replications that keep shard counts.
     private let counted: Int
     /// Rows that are known: replications 0..<count.
     package private(set) var count = 0
 
-    /// An empty table with room for so many replications.
+    /// An empty table with room for `capacity` replications.
     ///
-    /// - Parameter counted: how many of the first ones keep how many shards were out of service when.
+    /// - Parameter counted: how many of the first replications keep their shard counts over time.
     package init(capacity: Int, counted: Int = 0) {
         self.capacity = capacity
         self.counted = min(counted, capacity)
@@ -70,7 +71,7 @@ package final class OutcomeTable: @unchecked Sendable {
         keep(outcome.milestones, outcome.figures, of: index)
     }
 
-    /// Called likewise. The simulation goes on to use its array.
+    /// Called like the other `set`. Copies the array, which the simulation reuses.
     func set(_ index: Int, _ counts: [ShardCount]) {
         if index < counted { shardCounts[index] = counts.map(\.self) }
     }
@@ -90,7 +91,7 @@ package final class OutcomeTable: @unchecked Sendable {
         }
     }
 
-    /// A row that was known before, as the next one.
+    /// Appends a previously computed row.
     ///
     /// - Parameters:
     ///   - milestones: ns, -1 where it was not reached.
@@ -110,7 +111,7 @@ package final class OutcomeTable: @unchecked Sendable {
         return rows[replication]
     }
 
-    /// Nanoseconds after the fault; nil where the milestone was not reached.
+    /// Nanoseconds after the fault; nil if the milestone was not reached.
     package func time(of milestone: Milestone, in replication: Int) -> Int64? {
         precondition(replication < count)
         let time = times[replication * OutcomeTable.width + milestone.rawValue]

@@ -4,13 +4,13 @@ import Synchronization
 
 /// Replications on several threads: the one place where threads of simulations begin and end.
 ///
-/// Every worker has means of its own, which it alone uses, and takes the next number from a counter. Workers share
-/// nothing else that is written, so that what a number gives does not depend on how many of them there are.
+/// Every worker has its own private context and takes the next number from a counter. Workers share nothing else that
+/// is written, so that what a number gives does not depend on the number of workers.
 package enum Replications {
     /// Simulations recurse deeper than the half megabyte that a thread has by default.
     private static let stackBytes = 8 << 20
 
-    /// Does `body` for every number of a range, or for the first ones, without a gap, where `shouldStop` turned true: a
+    /// Does `body` for every number of a range, or for the first ones, without a gap, if `shouldStop` turned true: a
     /// worker finishes what it has taken.
     ///
     /// - Parameters:
@@ -49,7 +49,7 @@ package enum Replications {
         return count.done.load(ordering: .acquiring)
     }
 
-    /// What `body` says of every number of a range, in their order; of the first ones where `shouldStop` turned true.
+    /// The results of `body` for every number of a range, in order; only the first ones if `shouldStop` turned true.
     /// Otherwise as `forEach`.
     package static func map<Means, Result: Sendable>(
         _ range: Range<Int>, workers: Int, shouldStop: @escaping @Sendable () -> Bool = { false },

@@ -9,7 +9,7 @@ package struct Runner: Sendable {
     private let model: SystemModel
     private let scenario: Scenario
     private let seed: UInt64
-    /// Of the replication in a table's first row.
+    /// The number of the replication in a table's first row.
     private let first: Int
     private let onEnd: OnEnd?
 
@@ -24,7 +24,7 @@ package struct Runner: Sendable {
         self.onEnd = onEnd
     }
 
-    /// Runs `count` replications from the first on, or fewer where `shouldStop` turned true: then the table holds those
+    /// Runs `count` replications from the first on, or fewer if `shouldStop` turned true: then the table holds those
     /// that came first, without a gap, because a worker finishes what it has taken.
     ///
     /// - Parameters:

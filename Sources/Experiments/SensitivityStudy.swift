@@ -2,8 +2,8 @@ import ClusterModel
 package import Statistics
 package import SystemModel
 
-/// What a change of one assumption does to a forecast: the same replications with the same dice, once as they are and
-/// once with the change.
+/// What a change of one assumption does to a forecast: the same replications with the same random numbers, once as they
+/// are and once with the change.
 package struct SensitivityStudy: Sendable {
     private let scenario: Scenario
     private let seed: UInt64
@@ -11,12 +11,12 @@ package struct SensitivityStudy: Sendable {
     private let base: [Double]
     private let basePromoted: Int
 
-    /// The answer of one change.
+    /// The effect of one change.
     package struct Effect: Sendable {
-        /// Of the mean time with some slot unserved, changed minus unchanged, ns.
+        /// The difference in mean time with some slot unserved, changed minus unchanged, ns.
         package let difference: Estimate
         package let mean: Double
-        /// Share of the replications that promote somebody.
+        /// Share of the replications with a promotion.
         package let promoted: Double
     }
 
@@ -34,7 +34,7 @@ package struct SensitivityStudy: Sendable {
     package var baseMean: Double { base.reduce(0, +) / Double(base.count) }
     package var basePromotedShare: Double { Double(basePromoted) / Double(base.count) }
 
-    /// Nil where `shouldStop` turned true before it was known.
+    /// Nil if `shouldStop` turned true before it was known.
     package func effect(
         of changed: SystemModel, workers: Int, shouldStop: @escaping @Sendable () -> Bool,
         onProgress: (Int) -> Void = { _ in }

@@ -21,10 +21,10 @@ extension OutcomeTable {
         }
     }
 
-    /// What a statistic is made of, replication by replication: its quantity, or 1 where its event came about.
+    /// What a statistic is made of, replication by replication: its quantity, or 1 if its event occurred.
     package func values(of statistic: Statistic) -> [Double] { values(of: statistic, first: count) }
 
-    /// The same of the first replications alone.
+    /// The same for the first replications only.
     func values(of statistic: Statistic, first limit: Int) -> [Double] {
         (0..<min(limit, count)).map { replication in
             let value = value(of: statistic.quantity, in: replication)
@@ -51,8 +51,8 @@ extension Statistic {
         }
     }
 
-    /// What the second system has more than the first, from replications that shared their dice. Nil where one of them
-    /// is endless, so that no difference exists.
+    /// The second system's statistic minus the first's, from replications with common random numbers. Nil if one of
+    /// them is infinite, so that no difference exists.
     package func difference(from first: [Double], to second: [Double], seed: UInt64) -> Estimate? {
         switch self {
         case .probability:

@@ -1,16 +1,16 @@
 package import ClusterModel
 
-/// A time in which some slots had no master that took writes, and whose going it was due to: that of who had served the
-/// slots that waited longest.
+/// A period in which some slots had no master that took writes, attributed to the last server of the slots that waited
+/// longest.
 ///
-/// The spans of a replication never overlap: together they are its `anySlotUnserved`, and each instant of it has one
-/// server to answer for it. A master that was not hit refuses writes only because others are missing
-/// (`cluster-require-full-coverage`), so its waiting slots are theirs to answer for.
+/// The spans of a replication never overlap: together they are its `anySlotUnserved`, and each instant is attributed to
+/// one server. A master that was not hit refuses writes only because others are missing
+/// (`cluster-require-full-coverage`), so its waiting slots are attributed to those.
 package struct UnservedSpan: Sendable, Equatable {
     /// ns after the fault.
     package let from: Int64
     package let until: Int64
-    /// Process index; -1 where nobody had served them.
+    /// Process index; -1 if no server had served them.
     package let server: Int
 
     package init(from: Int64, until: Int64, server: Int) {
@@ -23,7 +23,7 @@ package struct UnservedSpan: Sendable, Equatable {
     ///
     /// - Parameters:
     ///   - changes: of one replication, in order.
-    ///   - victims: process indices of those who went, or were hit otherwise.
+    ///   - victims: process indices of the servers that were hit.
     ///   - end: ns after the fault; what has not ended by then is cut off there.
     package static func all(_ changes: [ServingChange], victims: [Int], until end: Int64) -> [UnservedSpan] {
         let parts = (changes.map(\.part).max() ?? -1) + 1

@@ -1,7 +1,7 @@
 package import Statistics
 package import SystemModel
 
-/// An expectation held against a forecast.
+/// An expectation checked against a forecast.
 package struct Verdict: Sendable {
     package enum Answer: String, Sendable, CaseIterable {
         /// The whole 95 % interval is on the wanted side of the limit.
@@ -13,7 +13,7 @@ package struct Verdict: Sendable {
     }
 
     package let expectation: ForecastExpectation
-    /// Nil where there was no replication.
+    /// Nil if there was no replication.
     package let estimate: Estimate?
     package let answer: Answer
 
@@ -36,7 +36,7 @@ package struct Verdict: Sendable {
 }
 
 extension Verdict {
-    /// Of all of them together: one that is missed decides, then one that is undecided. Nil for none.
+    /// The combined answer: missed if any is missed, else undecided if any is undecided. Nil for no verdicts.
     package static func joint(_ verdicts: [Verdict]) -> Answer? {
         if verdicts.isEmpty { return nil }
         if verdicts.contains(where: { $0.answer == .missed }) { return .missed }

@@ -1,7 +1,7 @@
 /// A stream of uniforms: xoshiro256++ (Blackman & Vigna), 32 bytes of state, a value.
 ///
-/// One stream belongs to one (replication, purpose, entity), so that a change in one component's draws moves nobody
-/// else's: common random numbers need no bookkeeping. Copying a stream copies its future.
+/// One stream belongs to one (replication, purpose, entity), so that a change in one component's draws affects no
+/// other's: common random numbers need no bookkeeping. Copying a stream copies its future.
 @frozen
 public struct RandomStream: Sendable, Equatable {
     @usableFromInline var s0: UInt64
@@ -52,7 +52,7 @@ public struct RandomStream: Sendable, Equatable {
         Int(truncatingIfNeeded: next().multipliedFullWidth(by: UInt64(truncatingIfNeeded: bound)).high)
     }
 
-    /// So many different ones of the candidates, each as likely as the others, ascending; all where there are fewer.
+    /// Draws `wanted` distinct candidates uniformly and returns them ascending; all of them if there are fewer.
     public mutating func draw(_ wanted: Int, from candidates: [Int]) -> [Int] {
         var pool = candidates
         var drawn: [Int] = []

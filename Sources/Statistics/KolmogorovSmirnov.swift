@@ -8,7 +8,7 @@ package struct KolmogorovSmirnov: Sendable, Equatable {
     /// conservative where ties make the distributions discrete.
     package let pValue: Double
 
-    /// A sample against a distribution function; nil for an empty sample, and where a value or a probability is not a
+    /// A sample against a distribution function; nil for an empty sample, or if a value or a probability is not a
     /// number.
     package init?(_ sample: [Double], against probabilityBelow: (Double) -> Double) {
         guard !sample.isEmpty, !sample.contains(where: \.isNaN) else { return nil }
@@ -23,7 +23,7 @@ package struct KolmogorovSmirnov: Sendable, Equatable {
         pValue = Self.probability(ofAtLeast: distance, effectiveCount: n)
     }
 
-    /// Two samples; nil where one is empty, or a value is not a number.
+    /// Two samples; nil if one is empty, or a value is not a number.
     package init?(_ one: [Double], _ other: [Double]) {
         guard !one.isEmpty, !other.isEmpty, !(one + other).contains(where: \.isNaN) else { return nil }
         let (a, b) = (one.sorted(), other.sorted())
@@ -39,7 +39,7 @@ package struct KolmogorovSmirnov: Sendable, Equatable {
         pValue = Self.probability(ofAtLeast: distance, effectiveCount: n * m / (n + m))
     }
 
-    /// Kolmogorov's distribution from above, at a distance between distributions of so many observations.
+    /// The upper tail of Kolmogorov's distribution at a distance, for an effective sample size `n`.
     static func probability(ofAtLeast distance: Double, effectiveCount n: Double) -> Double {
         let root = n.squareRoot()
         let x = (root + 0.12 + 0.11 / root) * distance

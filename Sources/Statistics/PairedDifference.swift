@@ -1,11 +1,11 @@
-/// Two systems under common random numbers: what the second takes more than the first, replication by replication.
+/// Two systems under common random numbers: the second minus the first, replication by replication.
 package struct PairedDifference: Sendable, Equatable {
-    /// Of the differences, second minus first.
+    /// A summary of the differences, second minus first.
     package let differences: Summary
     /// The correlation of the pairs in -1 ... 1: what common random numbers gained. 0 where one side does not vary.
     package let correlation: Double
 
-    /// Nil where there are no pairs, the counts differ, or a value is not a number.
+    /// Nil if there are no pairs, the counts differ, or a value is not a number.
     package init?(first: [Double], second: [Double]) {
         guard first.count == second.count, let one = Summary(first), let other = Summary(second),
             let differences = Summary(zip(first, second).map { $1 - $0 })

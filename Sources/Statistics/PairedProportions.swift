@@ -1,11 +1,11 @@
-/// The same yes-or-no question put to the same cases twice: how much more often the second says yes.
+/// Paired yes-or-no outcomes: how much more often the second is yes.
 package struct PairedProportions: Sendable, Equatable {
     package let both: Int
     package let onlyFirst: Int
     package let onlySecond: Int
     package let neither: Int
 
-    /// Nil where there are no pairs or the counts differ.
+    /// Nil if there are no pairs or the counts differ.
     package init?(first: [Bool], second: [Bool]) {
         guard first.count == second.count, !first.isEmpty else { return nil }
         var counts = [0, 0, 0, 0]
@@ -38,7 +38,7 @@ package struct PairedProportions: Sendable, Equatable {
                 high: min(1, difference + joined(secondUp, firstDown))))
     }
 
-    /// Of the two answers, with Newcombe's correction for continuity; 0 where an answer never varies.
+    /// The correlation of the two outcomes, with Newcombe's continuity correction; 0 if one never varies.
     private func correlation(_ one: Int, _ other: Int) -> Double {
         let (n, first, second) = (Double(count), Double(one), Double(other))
         let scale = (first * (n - first) * second * (n - second)).squareRoot()

@@ -1,14 +1,14 @@
 import Randomness
 
-/// A quantile of two systems under common random numbers: what the second has more than the first.
+/// A quantile of two systems under common random numbers: the second minus the first.
 package enum PairedQuantiles {
     /// Resamples behind an interval: the ends then lie within about a tenth of a standard error of where infinitely
     /// many resamples would put them.
     static let resamples = 1000
 
     /// The difference of the two quantiles, second minus first, with a paired bootstrap's percentile interval: pairs
-    /// are drawn anew with replacement, and both quantiles taken from the same drawn pairs, which keeps what the
-    /// pairing gains (Efron & Tibshirani, An Introduction to the Bootstrap, 1993, chapter 13).
+    /// are resampled with replacement, and both quantiles taken from the same drawn pairs, which keeps what the pairing
+    /// gains (Efron & Tibshirani, An Introduction to the Bootstrap, 1993, chapter 13).
     ///
     /// Where the sample does not reach beyond the quantile on one side of either system (`Summary.quantileEstimate`
     /// has no end there), the bootstrap can't either, and the interval has no end on that side. Nil where there are no
@@ -24,7 +24,7 @@ package enum PairedQuantiles {
         let value = plain(to.value) - plain(from.value)
         guard !value.isNaN else { return nil }
         var differences = resampled(first, second, p, seed: seed)
-        // Two endless ones say nothing of how far apart they are.
+        // The difference of two infinite values is undefined.
         guard !differences.contains(where: \.isNaN) else {
             return Estimate(value: value, interval: Interval(low: -.infinity, high: .infinity))
         }
@@ -47,7 +47,7 @@ package enum PairedQuantiles {
         estimate.interval.high == .infinity && estimate.value.isFinite
     }
 
-    /// Interpolation between two endless values has none.
+    /// Interpolating between two infinite values gives NaN, which counts as infinite.
     private static func plain(_ value: Double) -> Double { value.isNaN ? .infinity : value }
 
     private static func resampled(_ first: [Double], _ second: [Double], _ p: Double, seed: UInt64) -> [Double] {

@@ -1,6 +1,6 @@
 import CGSL
 
-/// So many of so many.
+/// A number of successes in a number of trials.
 package struct Proportion: Sendable, Equatable {
     package let successes: Int
     package let trials: Int
@@ -14,7 +14,7 @@ package struct Proportion: Sendable, Equatable {
 
     package var value: Double { Double(successes) / Double(trials) }
 
-    /// The chances of at most and of at least so many successes in the trials, where each has that probability.
+    /// The binomial probabilities of at most and of at least this many successes, given the probability of each.
     package func tails(probability: Double) -> (atMost: Double, atLeast: Double) {
         let p = min(max(probability, 0), 1)
         func chance(atLeast k: Int) -> Double {
@@ -42,7 +42,7 @@ package struct Proportion: Sendable, Equatable {
 }
 
 extension Interval {
-    /// Wilson's score interval of a share of so many independent trials, which need not be a whole number.
+    /// Wilson's score interval of a share of `n` independent trials, where `n` need not be a whole number.
     ///
     /// - Parameter z: standard deviations to each side: 1.96 for 95 %, 3.29 for 99.9 %.
     package static func wilson(share: Double, trials n: Double, deviations z: Double) -> Interval {

@@ -1,4 +1,4 @@
-/// So many of so many, with Wilson's interval.
+/// A count out of a number of trials, with Wilson's interval.
 package struct Share: Sendable, Equatable {
     package let count: Int
     package let trials: Int

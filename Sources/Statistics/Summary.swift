@@ -1,18 +1,18 @@
 import CGSL
 
-/// What a sample says: moments, quantiles, and intervals that assume no distribution.
+/// A sample's summary: moments, quantiles, and intervals that assume no distribution.
 package struct Summary: Sendable, Equatable {
     /// Ascending, never empty, never NaN.
     package let sorted: [Double]
     package let mean: Double
-    /// Of the sample, n - 1 below; 0 for a single observation.
+    /// The sample standard deviation, with denominator n - 1; 0 for a single observation.
     package let standardDeviation: Double
 
     package var count: Int { sorted.count }
     package var minimum: Double { sorted[0] }
     package var maximum: Double { sorted[count - 1] }
 
-    /// Nil for no observations, and where one is not a number.
+    /// Nil for no observations, or if one is not a number.
     package init?(_ samples: [Double]) {
         guard !samples.isEmpty, !samples.contains(where: \.isNaN) else { return nil }
         sorted = samples.sorted()
@@ -26,7 +26,7 @@ package struct Summary: Sendable, Equatable {
 
     /// The mean with Student's interval: exact for normal observations, good for many of any kind.
     ///
-    /// - Parameter lowest: no mean is below it, whatever few observations say.
+    /// - Parameter lowest: a lower bound for the interval, which small samples might otherwise cross.
     package func meanEstimate(confidence: Double = 0.95, atLeast lowest: Double = -.infinity) -> Estimate {
         guard count > 1 else { return Estimate(value: mean, interval: Interval(low: -.infinity, high: .infinity)) }
         let t = student_quantile(0.5 + confidence / 2, Double(count - 1))
@@ -61,7 +61,7 @@ package struct Summary: Sendable, Equatable {
         let low = Self.count(in: n) { chance(atLeast: $0) >= 1 - error }
         let high = Self.count(in: n) { chance(atLeast: $0) > error } + 1
         let value = quantile(probability)
-        // Of a handful of observations the outermost may bound a quantile that interpolation puts before it.
+        // In a very small sample the outermost observation may lie on the wrong side of the interpolated quantile.
         let interval = Interval(
             low: low >= 1 ? min(sorted[low - 1], value) : -.infinity,
             high: high <= n ? max(sorted[high - 1], value) : .infinity)

@@ -4,7 +4,7 @@ package import Statistics
 
 /// What a search for a rare event found.
 package struct RareEventEstimate: Sendable {
-    /// Replications behind the estimate, and those in which the event came about.
+    /// Replications behind the estimate, and those in which the event occurred.
     package let replications: Int
     package let hits: Int
     /// Replications of all stages.
@@ -12,21 +12,21 @@ package struct RareEventEstimate: Sendable {
     /// The probability with its 95 % interval: Student's on the logarithm, so that it stays above 0; open above where
     /// the hits are too few to say.
     package let estimate: Estimate
-    /// Hits that as many equally weighty ones would be worth.
+    /// The effective sample size of the weighted hits.
     package let effectiveHits: Double
     /// Mean of all likelihood ratios: 1, give or take its interval, or something is wrong with the weights.
     package let meanWeight: Estimate
-    /// Upper bound (95 %) of what could have come about without an extreme delay and was not seen: three over the
-    /// number of replications, times the largest likelihood ratio met.
+    /// Upper bound (95 %) of the probability of unobserved events that need no extreme delay: three over the number of
+    /// replications, times the largest likelihood ratio met.
     package let unseen: Double
-    /// Delays of which events take more extreme draws than other replications, the most first.
+    /// The delays that have more extreme draws in hits than in other replications, largest excess first.
     package let causes: [Cause]
 
     package struct Cause: Sendable, Equatable {
         package let delay: String
         /// Long, rather than short.
         package let isLong: Bool
-        /// Extreme draws of an event, less those that it would have anyway.
+        /// The mean number of extreme draws in a hit, minus the number expected anyway.
         package let draws: Double
     }
 
@@ -56,10 +56,10 @@ package struct RareEventEstimate: Sendable {
         causes = RareEventEstimate.causes(observations, weights, total, sampler, proposal)
     }
 
-    /// The spread is taken as if the weightiest case had come once more: the weightiest of all are the last to be met,
-    /// and a sample that lacks them looks more certain than it is.
+    /// The spread is computed as if the heaviest case had occurred once more: the heaviest cases are the last to be
+    /// sampled, and a sample without them looks more certain than it is.
     private static func interval(_ all: Summary, _ weights: [Double], hits: Int) -> Estimate {
-        // Weights of an event that is not rare may come to more than a probability can be.
+        // For an event that is not rare the weighted mean may exceed 1.
         let value = min(1, all.mean)
         guard hits > 1, let wider = Summary(weights + [all.maximum])?.meanEstimate() else {
             return Estimate(value: value, interval: Interval(low: 0, high: .infinity))

@@ -2,8 +2,8 @@ package import DiscreteEvent
 import Glibc
 import Statistics
 
-/// One thread's means to run a replication under a tilt: a world whose delays the meter made, and a score of what
-/// happened. The higher the score the nearer to the event.
+/// One thread's context for tilted replications: a simulation whose delays come from the meter, and a scoring function.
+/// The higher the score the nearer to the event.
 package struct WeightedTrial {
     package let meter: TailMeter
     package let score: (Int) -> Double
@@ -36,8 +36,8 @@ package struct TailProposal: Codable, Sendable, Equatable {
 /// their likelihood ratios, says how many extreme draws of each delay it takes. The replications that give the
 /// estimate are run afterwards, under a tilt that no longer changes, so that the search does not bias it.
 ///
-/// The method makes events frequent that long or short delays bring about. What comes about otherwise it finds no
-/// sooner than ordinary replications do; `RareEventEstimate.unseen` bounds that part.
+/// The method finds events caused by long or short delays. Events with other causes appear no sooner than in ordinary
+/// replications; `RareEventEstimate.unseen` bounds that part.
 package struct RareEventSampler: Sendable {
     /// Names of the delays.
     package let delays: [String]
@@ -58,13 +58,13 @@ package struct RareEventSampler: Sendable {
         self.shouldStop = shouldStop
     }
 
-    /// Replications of all stages at most.
+    /// The maximum number of replications over all stages.
     package static func most(exploration: Int, maximum: Int) -> Int { pilot + mostRounds * exploration + maximum }
 
     /// Replications that count how often each delay is drawn.
     private static let pilot = 50
     private static let mostRounds = 8
-    /// Tail draws of a replication on purpose: at the beginning, at most, and in any case, over all delays together.
+    /// Forced tail draws per replication, over all delays: initially, at most and at least.
     private static let (firstDraws, mostDraws, leastDraws) = (2.0, 5.0, 0.4)
     /// Largest share of tail draws of one delay.
     private static let mostShare = 0.8
@@ -76,7 +76,7 @@ package struct RareEventSampler: Sendable {
         var upper: Int
     }
 
-    /// What one replication came to.
+    /// The result of one replication.
     struct Observation: Sendable {
         var score: Double
         var logWeight: Double
@@ -121,7 +121,7 @@ package struct RareEventSampler: Sendable {
         return RareSearch(proposal: proposal, searched: next)
     }
 
-    /// - Parameter observe: has replications of the estimate, by their numbers in it.
+    /// - Parameter observe: returns the estimate's replications for a range of their numbers.
     func estimate(
         after search: RareSearch, exploration: Int, maximum: Int, precision: Double,
         observe: (Range<Int>) -> [Observation]
@@ -136,7 +136,7 @@ package struct RareEventSampler: Sendable {
             guard counted.count < maximum, let known = found(counted), known.relativeHalfWidth > precision else {
                 break
             }
-            // Half as many again, and never none: of one replication the half is none.
+            // Grow by half, but by at least one.
             target = min(maximum, counted.count + max(1, counted.count / 2))
         }
         return found(counted)
@@ -173,7 +173,8 @@ package struct RareEventSampler: Sendable {
         let ranked = observations.map(\.score).sorted()
         guard let worst = ranked.first else { return (proposal, true) }
         let tenth = min(threshold, ranked[ranked.count - 1 - (ranked.count - 1) / 10])
-        // Where most are alike, as with a yes or no, all that are better teach; where all are alike, none does.
+        // If most scores are equal, as with a yes or no, all better ones form the elite; if all are equal, there is
+        // none.
         guard let level = tenth > worst ? tenth : ranked.first(where: { $0 > worst }) else {
             return (proposal, worst >= threshold)
         }
@@ -192,7 +193,7 @@ package struct RareEventSampler: Sendable {
             let draws = mean { $0.tallies[delay].draws }
             guard draws > 0 else { continue }
             let natural = draws * proposal.tilts[delay].extreme
-            // What chance alone makes of the natural number of extreme draws is no lesson.
+            // An excess of extreme draws within random noise is ignored.
             let noise = 2 * (natural / effective).squareRoot()
             func share(_ extremes: Double) -> Double {
                 min(max(least, extremes - natural - noise) / draws, RareEventSampler.mostShare / 2)
@@ -219,7 +220,7 @@ package struct RareEventSampler: Sendable {
 
     // MARK: Running
 
-    /// Observations of the replications in their order, whatever the number of workers; the first ones where
+    /// Observations of the replications in their order, whatever the number of workers; only the first ones if
     /// `shouldStop` turned true.
     func run(
         _ range: Range<Int>, _ proposal: TailProposal, _ workers: Int, onProgress: (Int) -> Void

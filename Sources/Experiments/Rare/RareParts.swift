@@ -1,6 +1,6 @@
 import Foundation
 
-/// What the search for a tilt came to. From here on replications give the estimate, and several machines can share
+/// The result of the search for a tilt. From here on replications give the estimate, and several machines can share
 /// them: each has made the same search.
 struct RareSearch: Codable, Equatable, Sendable {
     var proposal: TailProposal
@@ -13,9 +13,9 @@ struct RarePartHeader: PartHeading {
     static let currentFormat = "rehearse.rarePart/v1"
 
     var format = RarePartHeader.currentFormat
-    /// Of everything that the results depend on.
+    /// The digest of everything that the results depend on.
     var digest: String
-    /// Of the estimate, at most.
+    /// The maximum number of replications for the estimate.
     var replications: Int
     var part: Int
     var parts: Int
@@ -50,16 +50,16 @@ private struct ObservationLine: Codable {
 }
 
 extension RareEventSampler {
-    /// Replications between two moments at which what is known is written down.
+    /// The number of replications between two writes to the file.
     private static let chunk = 200
 
-    /// Does one part of the estimate's replications, and keeps them in a file as they come; one that holds some of them
-    /// is continued.
+    /// Does one part of the estimate's replications, and keeps them in a file as they come; a partly written file is
+    /// resumed.
     ///
     /// - Parameters:
-    ///   - digest: of the inputs.
-    ///   - command: asks the whole.
-    ///   - onProgress: called with the number of finished replications, of so many.
+    ///   - digest: the digest of the inputs.
+    ///   - command: the command line for the whole estimate.
+    ///   - onProgress: called with the number of finished replications and their total.
     /// - Returns: whether the part is complete.
     package func run(
         _ part: SweepPart, into path: String, digest: String, command: [String], exploration: Int, maximum: Int,
@@ -108,7 +108,7 @@ extension RareEventSampler {
 
 /// What several machines have simulated of a rare event.
 package struct RareParts: Sendable {
-    /// Asks the whole.
+    /// The command line for the whole estimate.
     package let command: [String]
     package let digest: String
     let search: RareSearch

@@ -70,14 +70,14 @@ extension RareEventSampler {
 
 /// How near a replication came to an event.
 struct EventScore: Sendable {
-    /// From here on the event has come about.
+    /// The score at which the event has occurred.
     static let threshold = 1.0
 
     private let event: ReplicationEvent
 
     init(_ event: ReplicationEvent) { self.event = event }
 
-    /// 1 where the event came about. Otherwise below 1, and the higher the nearer the value is to the limit.
+    /// 1 if the event occurred. Otherwise below 1, and the higher the nearer the value is to the limit.
     func score(of value: Double) -> Double {
         if event.holds(for: value) { return 1 }
         guard case .compares(let comparison, let limit) = event.condition, limit.value.isFinite else { return 0 }

@@ -2,14 +2,14 @@ import Foundation
 
 /// A file of JSON lines that grows while results come, and from which a stopped process continues.
 ///
-/// Lines are appended whole. What the system has of them survives a kill -9, and a line whose writer was killed in it
-/// is taken away before the next one is written. One process writes the file at a time.
+/// Lines are appended whole. Lines that reached the kernel survive a kill -9, and a partly written line is removed
+/// before the next one is written. One process writes the file at a time.
 final class LineFile {
     let path: String
     private let descriptor: Int32
     private let encoder = JSONEncoder()
 
-    /// Opens the file, and makes it where there is none.
+    /// Opens the file, creating it if necessary.
     init(path: String) throws(JournalError) {
         self.path = path
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
@@ -94,7 +94,7 @@ package struct JournalError: Error, Sendable, Equatable, CustomStringConvertible
     package let why: String
     /// The system refused to write, rather than the file being the wrong one.
     package let isOutput: Bool
-    /// What to do where files are joined; nil where one is continued.
+    /// The advice for an error while joining files; nil when resuming one.
     private let toJoin: String?
 
     init(_ path: String, line: Int = 1, why: String, isOutput: Bool = false, toJoin: String? = nil) {

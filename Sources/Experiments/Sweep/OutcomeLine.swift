@@ -4,7 +4,7 @@ import Quantities
 /// A replication as a line of a journal: exact, so that a table read back equals the one written. Times are ns.
 struct OutcomeLine: Codable {
     let facts: Facts
-    /// By figure, each under its name beside the facts; `OutcomeTable.unknown` where the journal's version had none.
+    /// By figure, each under its name beside the facts; `OutcomeTable.unknown` if the journal's version had none.
     let figures: [Double]
 
     struct Facts: Codable {
@@ -50,7 +50,7 @@ struct OutcomeLine: Codable {
 
     func knows(_ figure: Figure) -> Bool { figures[figure.rawValue] != OutcomeTable.unknown }
 
-    /// Nil where the line speaks of an obstacle or of milestones that there are not.
+    /// Nil if the line has an unknown obstacle or the wrong number of milestones.
     var row: OutcomeTable.Row? {
         guard let index = Outcome.Obstacle.allCases.firstIndex(where: { String(describing: $0) == facts.obstacle }),
             facts.milestones.count == Milestone.allCases.count
@@ -63,7 +63,7 @@ struct OutcomeLine: Codable {
     }
 }
 
-/// Nothing more follows of an alternative.
+/// Marks the end of an alternative's lines.
 struct AlternativeEndLine: Codable {
     var alternative: Int
     /// How many lines of it there are.
@@ -75,9 +75,9 @@ struct JournalHeader: Codable, Equatable {
     static let format = "rehearse.journal/v2"
 
     var format = JournalHeader.format
-    /// Of everything that the results depend on.
+    /// The digest of everything that the results depend on.
     var digest: String
-    /// For whoever reads the file; what is varied in each, by index.
+    /// For human readers: what is varied in each alternative, by index.
     var alternatives: [String]
     var timeUnit = "ns"
 }

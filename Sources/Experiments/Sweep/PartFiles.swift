@@ -7,9 +7,9 @@ protocol PartHeading: Codable, Equatable, Sendable {
     /// From 1.
     var part: Int { get set }
     var parts: Int { get }
-    /// What asks the whole, as a command line without the program's name.
+    /// The command line for the whole job, without the program's name.
     var command: [String] { get }
-    /// Of the whole question, or of each of its alternatives: all parts together.
+    /// The number of replications over all parts, for the whole job or for each of its alternatives.
     var replications: Int { get }
     /// Replications of a part, a line each.
     func size(of part: SweepPart) -> Int
@@ -21,7 +21,7 @@ struct PartFiles<Header: PartHeading> {
     /// By number, from 1.
     private let parts: [Int: Part]
 
-    /// Parts of which a file can be one.
+    /// The maximum number of parts.
     private static var most: Int { 1_000_000 }
     private static var mostReplications: Int { 1_000_000_000 }
 
@@ -99,7 +99,7 @@ struct PartFiles<Header: PartHeading> {
     }
 }
 
-/// Files of parts as they were read, each once: some are pipes.
+/// The contents of the part files, each read only once because some may be pipes.
 package struct PartPile {
     package enum Kind { case sweep, rareEvent }
 

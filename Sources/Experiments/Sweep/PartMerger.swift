@@ -2,7 +2,7 @@ import Foundation
 
 /// Joins the parts of a sweep to the journal that one machine would have written, byte for byte.
 package struct PartMerger {
-    /// Asks the whole sweep.
+    /// The command line for the whole sweep.
     package var command: [String] { files.header.command }
     private let files: PartFiles<PartHeader>
 

@@ -8,7 +8,7 @@ package struct ReplicationPlan: Sendable, Equatable {
     /// Nil runs `minimum` of them, which then is `maximum` too.
     package let goal: PrecisionGoal?
 
-    /// So many replications, at least 1.
+    /// A fixed number of replications, at least 1.
     package init(replications: Int) {
         minimum = replications
         maximum = replications
@@ -26,12 +26,12 @@ package struct ReplicationPlan: Sendable, Equatable {
     /// interval that is looked at after every replication would stop when chance makes it narrow.
     func next(after count: Int) -> Int { count < minimum ? minimum : min(maximum, count + max(1, count / 2)) }
 
-    /// What a precision came to.
+    /// The precision achieved.
     package struct Reached: Sendable, Equatable {
         package let goal: PrecisionGoal
         /// Half of the interval, to its wider side, in the statistic's unit; infinite where the interval has no end.
         package let halfWidth: Double
-        /// The same as a share of the value; nil where that is 0 or endless.
+        /// The same as a share of the value; nil if that is 0 or endless.
         package let relative: Double?
         package let isReached: Bool
 
@@ -61,7 +61,7 @@ extension Runner {
     /// Runs what a plan asks for, on top of what `table` (of at least `plan.maximum` rows) holds already. The number of
     /// replications depends on their outcomes alone, not on the workers or on where a run was interrupted.
     ///
-    /// - Returns: whether the plan is carried out; false where `shouldStop` turned true before.
+    /// - Returns: whether the plan is carried out; false if `shouldStop` turned true before.
     package func run(
         _ plan: ReplicationPlan, into table: OutcomeTable, workers: Int,
         shouldStop: @escaping @Sendable () -> Bool = { false }, onProgress: (Int) -> Void = { _ in }

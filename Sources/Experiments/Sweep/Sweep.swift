@@ -19,8 +19,9 @@ package struct Alternative: Sendable {
     }
 }
 
-/// Runs alternatives one after the other, each on all cores, with the same dice: replication n of every alternative has
-/// the same seed and the same streams, so that what differs between them is the alternative and not the luck.
+/// Runs alternatives one after the other, each on all cores, with common random numbers: replication n of every
+/// alternative has the same seed and the same streams, so that what differs between them is the alternative and not the
+/// luck.
 package struct Sweep: Sendable {
     package let alternatives: [Alternative]
     package let statistics: [Statistic]
@@ -45,7 +46,7 @@ package struct Sweep: Sendable {
     /// Rows that are written to a journal together.
     static let chunk = 50
 
-    /// What one alternative said. Only what is reported is kept of its replications.
+    /// The results of one alternative. Only what is reported is kept of its replications.
     struct Samples {
         var replications: Int
         /// By statistic.
@@ -55,7 +56,7 @@ package struct Sweep: Sendable {
         var isComplete: Bool
     }
 
-    /// What the answer is made of.
+    /// The figures that the result needs.
     private var asked: Set<Figure> {
         let expected = alternatives.flatMap(expectations).map(\.statistic)
         let precise = [plan.goal].compactMap { $0?.statistic }
@@ -102,17 +103,17 @@ package struct SweepResult: Sendable {
     package struct Row: Sendable {
         package let alternative: Alternative
         package let replications: Int
-        /// False where it was interrupted.
+        /// False if it was interrupted.
         package let isComplete: Bool
         /// By statistic.
         package let estimates: [Estimate]
-        /// Beside the baseline, by statistic; nil for the baseline itself, and where both are endless.
+        /// Differences from the baseline, by statistic; nil for the baseline itself, and where both are endless.
         package let differences: [Difference?]
         package let verdicts: [Verdict]
         package let reached: ReplicationPlan.Reached?
     }
 
-    /// How much more than the baseline, over the replications that both have.
+    /// The difference from the baseline, over the replications that both have.
     package struct Difference: Sendable, Equatable {
         package let estimate: Estimate
         /// Replication by replication the same.
@@ -125,10 +126,10 @@ package struct SweepResult: Sendable {
     }
 
     package let statistics: [Statistic]
-    /// Of the alternatives that were run, in their order.
+    /// The results of the alternatives that were run, in their order.
     package let findings: [Row]
     package let baseline: Int
-    /// False where it was interrupted.
+    /// False if it was interrupted.
     package let isComplete: Bool
 
     init(_ sweep: Sweep, _ samples: [Sweep.Samples]) {

@@ -11,7 +11,7 @@ package final class SweepJournal {
     private var known: [[OutcomeLine]]
     private var ended: [Bool]
 
-    /// Opens the journal of a sweep, and makes it where there is none.
+    /// Opens the journal of a sweep, creating it if necessary.
     ///
     /// - Parameter digest: of the inputs; a file made of others is refused.
     package init(path: String, digest: String, alternatives: [String]) throws(JournalError) {
@@ -34,7 +34,7 @@ package final class SweepJournal {
 
     /// Puts the rows of an alternative that the file holds into an empty table.
     ///
-    /// - Parameter asked: what the answer is made of; older versions may not have counted all of it.
+    /// - Parameter asked: the figures needed; older versions may not have recorded them all.
     func restore(_ alternative: Int, into table: OutcomeTable, asked: Set<Figure>) throws(JournalError) {
         let rows = known[alternative]
         let lacking = Figure.allCases.filter { figure in
@@ -73,7 +73,7 @@ package final class SweepJournal {
 
     // MARK: Reading
 
-    /// Where reading stands: the next line is this one.
+    /// The read position: the next line expected.
     private struct Progress {
         var alternative = 0
         var replication = 0

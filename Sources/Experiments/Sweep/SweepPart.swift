@@ -1,6 +1,6 @@
 import Foundation
 
-/// One of several equal shares of a sweep, for machines of which each does one: so many replications in the order of
+/// One of several equal shares of a sweep, one per machine: an equal number of replications in the order of
 /// alternatives, whatever they cost.
 package struct SweepPart: Sendable, Equatable, CustomStringConvertible {
     /// From 1.
@@ -38,10 +38,10 @@ struct PartHeader: PartHeading {
     static let currentFormat = "rehearse.part/v1"
 
     var format = PartHeader.currentFormat
-    /// Of everything that the results depend on.
+    /// The digest of everything that the results depend on.
     var digest: String
     var alternatives: [String]
-    /// Of each alternative.
+    /// Per alternative.
     var replications: Int
     var part: Int
     var parts: Int
@@ -52,12 +52,12 @@ struct PartHeader: PartHeading {
 }
 
 extension Sweep {
-    /// Does one part, and keeps its replications in a file as they come; one that holds some of them is continued.
+    /// Does one part, and keeps its replications in a file as they come; a partly written file is resumed.
     ///
     /// - Parameters:
-    ///   - digest: of the inputs.
-    ///   - command: asks the whole sweep.
-    ///   - onProgress: called with the number of finished replications, of so many.
+    ///   - digest: the digest of the inputs.
+    ///   - command: the command line for the whole sweep.
+    ///   - onProgress: called with the number of finished replications and their total.
     /// - Returns: whether the part is complete.
     package func run(
         _ part: SweepPart, into path: String, digest: String, command: [String], workers: Int,
