@@ -3,8 +3,8 @@ import RedisClient
 import RedisCluster
 import SystemModel
 
-/// Everything that is measured to know the formulas' errors: about five minutes on an idle machine, and one for each
-/// further server, whose memory alone is measured.
+/// All measurements that determine the formulas' errors. They take about five minutes on an idle machine, plus one for
+/// each further server, on which only memory is measured.
 package struct FormulaCampaign: Sendable {
     private let measurements: FormulaMeasurements
     /// Called with each case as it is measured.
@@ -15,7 +15,7 @@ package struct FormulaCampaign: Sendable {
         self.onCase = onCase
     }
 
-    /// What versions differ in.
+    /// Measures memory, which is what differs between versions.
     package func runMemory() async throws -> [MeasuredCase] {
         try await measurements.withServer { server in
             let cases = try await memory(server)
@@ -69,7 +69,7 @@ package struct FormulaCampaign: Sendable {
 }
 
 extension [MeasuredCase] {
-    /// As the file has them that keeps them: a constant of its own for each server, which compiles fast.
+    /// Source code for the generated file: one constant per server, which compiles fast.
     package var source: String {
         let lines = map { "        (\($0.measurement.source), \(($0.value * 1000).rounded() / 1000))," }
         return """
@@ -79,7 +79,7 @@ extension [MeasuredCase] {
             """
     }
 
-    /// Its line in the list of all.
+    /// This server's line in the generated list of all servers.
     package var entry: String {
         guard let server = first?.server else { return "" }
         return "        MeasuredVersion(\"\(server.name)\", quantum: \(Int(server.quantum))).did(\(name)),"

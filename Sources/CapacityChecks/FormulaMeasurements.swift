@@ -7,7 +7,7 @@ package import SystemModel
 
 /// Measures on real servers what the formulas of sizing predict.
 package struct FormulaMeasurements: Sendable {
-    /// Where Debian has it.
+    /// The path on Debian.
     package static let usualBinary = "/usr/bin/redis-server"
 
     /// A redis-server: a path, or a name along PATH.
@@ -19,9 +19,9 @@ package struct FormulaMeasurements: Sendable {
 
     private static let keySize = 12
 
-    /// With one of 256 tags, so that as many are in a slot as in a shard of millions.
+    /// A key with one of 256 hash tags, so each slot is as full as in a shard with millions of keys.
     private static func key(_ number: Int) -> String {
-        // Neighbours have tags that have nothing to do with each other.
+        // Consecutive numbers get unrelated tags.
         let mixed = (UInt64(number) &+ 1) &* 0x9E37_79B9_7F4A_7C15
         let tag = String(((mixed ^ (mixed >> 29)) &* 0xBF58_476D_1CE4_E5B9) >> 56, radix: 16)
         let digits = String(number)
@@ -51,7 +51,7 @@ package struct FormulaMeasurements: Sendable {
             try await load(server, keys) { Self.write(kind, elements: elements, size: size, key: Self.key($0)) }
             if expiring { try await load(server, keys) { [["EXPIRE", Self.key($0), "100000"]] } }
         }
-        // A command's first call makes its histogram of latencies, which no key is to be charged with.
+        // A command's first call allocates its latency histogram, which must not be charged to the keys.
         try await server.ask("FLUSHALL", "SYNC")
         try await fill(0..<1)
         try await server.ask("FLUSHALL", "SYNC")
@@ -73,7 +73,7 @@ package struct FormulaMeasurements: Sendable {
             return "f" + String(repeating: "0", count: Int(Measurement.fieldSize) - 1 - digits.count) + digits
         }
         let all = 0..<elements
-        // Tables of values move on to their next size while they are used: reading brings that to its end.
+        // Value tables rehash incrementally as they are used, so reading them completes the rehash.
         return switch kind {
         case .string: [["SET", key, text(size)]]
         case .hash: [["HSET", key] + all.flatMap { [field($0), element($0)] }, ["HMGET", key] + all.map(field)]
@@ -87,7 +87,7 @@ package struct FormulaMeasurements: Sendable {
         }
     }
 
-    /// `used_memory` once it stands still: tables are rehashed and buffers shrunk in the background.
+    /// `used_memory` once it is stable: tables are rehashed and buffers shrunk in the background.
     private func settledMemory(of server: MeasuredServer) async throws -> Double {
         var last = -1.0
         for _ in 0..<100 {
@@ -164,7 +164,7 @@ package struct FormulaMeasurements: Sendable {
     ) async throws -> MeasuredCase {
         try await server.ask("FLUSHALL", "SYNC")
         try await load(server, 0..<keys) { [["SET", Self.key($0), Self.text(size)]] }
-        // The child waits that long at each key, us: an aid for tests of redis-server's own.
+        // The child waits this long at each key, us. The directive exists for redis-server's own tests.
         try await server.ask("CONFIG", "SET", "rdb-key-save-delay", "\(max(1, Int(seconds * 1e6) / keys))")
         try await server.ask("BGSAVE")
         var dice = SystemRandomNumberGenerator()
@@ -179,9 +179,8 @@ package struct FormulaMeasurements: Sendable {
             try await server.info().number("rdb_last_cow_size") ?? 0, on: try await version(of: server))
     }
 
-    /// fsyncs a second at some writes a second, at random or at even distances. Each is made to last a fifth of a
-    /// second, so that none is missed by looking for one under way every hundredth. Needs the library SlowStorage
-    /// beside the program.
+    /// Measures fsyncs per second at a write rate, with random or evenly spaced writes. Each fsync is slowed to 200 ms,
+    /// so polling every 10 ms misses none. Needs the SlowStorage library next to the program.
     package func commits(writes: Int, atRandom: Bool, seconds: Int) async throws -> MeasuredCase {
         try await withServer(.writingAOF, sync: 200_000_000) { server in
             try await commits(of: server, writes: writes, atRandom: atRandom, seconds: seconds)
@@ -210,7 +209,7 @@ package struct FormulaMeasurements: Sendable {
         }
         let elapsed = (ContinuousClock.now - start) / .seconds(1)
         await connection.close()
-        // At random the writes are never as many as on average: what came counts.
+        // Random writes never match the mean rate exactly, so the actual rate is used.
         let rate = atRandom ? (Double(written) / elapsed * 1000).rounded() / 1000 : Double(writes)
         return MeasuredCase(
             .commits(writes: rate, atRandom: atRandom), Double(begun) / elapsed, on: try await version(of: server))
@@ -218,7 +217,7 @@ package struct FormulaMeasurements: Sendable {
 
     // MARK: The bus
 
-    /// Messages a second that a node of a cluster at rest sends.
+    /// Messages per second that a node of a cluster at rest sends.
     package func bus(nodes: Int, nodeTimeout: Int, seconds: Double) async throws -> MeasuredCase {
         var conf = RedisConf()
         conf.nodeTimeout = Int64(nodeTimeout)
@@ -242,7 +241,7 @@ package struct FormulaMeasurements: Sendable {
         return sum
     }
 
-    /// Looks so many times, 50 ms apart. By the clock a busy machine would give up before it had looked often.
+    /// Polls up to `looks` times, 50 ms apart. With a deadline, a busy machine would give up after too few polls.
     private func until(looks: Int = 1200, _ condition: () async throws -> Bool) async throws {
         for _ in 0..<looks {
             if try await condition() { return }
@@ -253,7 +252,7 @@ package struct FormulaMeasurements: Sendable {
 }
 
 extension RedisConf {
-    /// A server that writes an AOF, and makes it stable once a second.
+    /// A server that writes an AOF, and syncs it once a second.
     package static let writingAOF: RedisConf = {
         var conf = RedisConf()
         conf.appendOnly = true

@@ -16,7 +16,7 @@ package struct MeasuredServer: Sendable {
         try await RedisConnection.connect(to: address, options: ConnectionOptions(replyTimeout: .seconds(60)))
     }
 
-    /// One request on a connection of its own, which does not stay to be measured.
+    /// Sends one request on a temporary connection, which is closed so that it is not measured.
     @discardableResult
     package func ask(_ words: String...) async throws(RedisError) -> RESPValue {
         let connection = try await connect()
@@ -36,7 +36,7 @@ package struct MeasuredServer: Sendable {
 }
 
 extension FormulaMeasurements {
-    /// A lab's cluster of masters that share the slots. It is there for as long as `measure` takes, however that ends.
+    /// A lab's cluster of masters that share the slots. It is removed when `measure` returns or throws.
     ///
     /// - Parameter sync: how long each fsync takes, ns; 0 leaves it to the disk.
     package func withServers<Result>(
@@ -56,7 +56,7 @@ extension FormulaMeasurements {
         do {
             try await cluster.start()
             try await cluster.create()
-            // It would be measured too.
+            // The lab's own connections would distort the measurement.
             await cluster.disconnect()
             let servers = zip(await cluster.addresses, await cluster.homes).map(MeasuredServer.init)
             let result = try await measure(servers)

@@ -1,13 +1,13 @@
-/// What the simulation shall be asked next: one question at a time, within a share of a core.
+/// Schedules the questions for the simulation: one at a time, within a share of a core.
 package struct Agenda: Sendable {
     package enum Question: Sendable, Equatable {
-        /// How the recording of this path went, beside the forecast.
+        /// Compare the recording at this path with the forecast.
         case verdict(String)
         /// What would be fatal now.
         case forecast
     }
 
-    /// Of one core, on average.
+    /// The average share of one core to use.
     private let share: Double
     private var verdicts: [String] = []
     /// The cluster as it is, and as it was when the last forecast was begun.
@@ -16,16 +16,16 @@ package struct Agenda: Sendable {
     private var currentSince: Int64 = 0
     private var forecastAt: Int64 = 0
     private var running: Question?
-    /// No forecast before, and no verdict, µs.
+    /// The earliest times for the next forecast and the next verdict, µs.
     private var forecastFreeAt: Int64 = 0
     private var verdictFreeAt: Int64 = 0
     private var incidentAt: Int64 = .min / 2
 
-    /// Roles settle first, µs.
+    /// The wait for roles to settle, µs.
     private static let settling: Int64 = 20_000_000
-    /// Demand grows also where nothing else changes, µs.
+    /// The age at which a forecast is repeated, µs: demand grows even if nothing else changes.
     private static let stale: Int64 = 86_400_000_000
-    /// After a failure, µs.
+    /// The pause after a failure, µs.
     private static let pause: Int64 = 600_000_000
 
     /// - Parameter known: what an earlier forecast was about, which still holds.
@@ -36,14 +36,14 @@ package struct Agenda: Sendable {
 
     package mutating func add(recording path: String) { verdicts.append(path) }
 
-    /// - Parameter cluster: the same text as long as nothing changes that a model has.
+    /// - Parameter cluster: a text that stays the same as long as nothing in the model changes.
     package mutating func see(_ cluster: String, at now: Int64) {
         guard cluster != current else { return }
         current = cluster
         currentSince = now
     }
 
-    /// The next one, which runs until `end`.
+    /// The next question. It counts as running until `end` is called.
     package mutating func next(at now: Int64, isCalm: Bool) -> Question? {
         if !isCalm { incidentAt = now }
         guard running == nil else { return nil }
@@ -63,10 +63,10 @@ package struct Agenda: Sendable {
     package mutating func end(at now: Int64, cost: Int64, hasFailed: Bool) {
         if hasFailed, running == .forecast { known = nil }
         running = nil
-        // A sum that no clock ever reaches would be the last question.
+        // Cap the pause: with an unreachable deadline no question would ever run again.
         let rest = min(Double(cost) / share, 86_400_000_000)
         forecastFreeAt = now + max(Int64(rest) - cost, hasFailed ? Agenda.pause : 0)
-        // Somebody waits for what became of an incident: half a core then.
+        // Users wait for an incident's verdict, so verdicts may use half a core.
         verdictFreeAt = now + cost
     }
 }

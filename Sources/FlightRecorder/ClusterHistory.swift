@@ -1,7 +1,7 @@
 package import Recording
 package import RedisCluster
 
-/// What became of a cluster's shards: for how long they took no writes, and who took over from whom.
+/// The history of a cluster's shards: write downtime and failovers.
 package struct ClusterHistory: Sendable {
     /// A time in which some of a shard's slots took no writes, µs.
     package struct Outage: Sendable, Equatable {
@@ -18,24 +18,24 @@ package struct ClusterHistory: Sendable {
         package var shard: Int
         package var from: NodeName
         package var to: NodeName
-        /// Nobody had counted the old master as lost.
+        /// A manual failover: the old master was not considered lost.
         package var isOrdered: Bool
     }
 
     package private(set) var standing = ClusterStanding()
     package private(set) var now: Int64 = 0
-    /// Of shards that took no writes once, µs: of outages that have ended.
+    /// The total length of ended outages by shard, µs, for shards that have been writable.
     private var ended: [Int: Int64] = [:]
     private var open: [Int: Int64] = [:]
-    /// Shards that took writes once.
+    /// Shards that have been writable at some time.
     private var served = Set<Int>()
-    /// Since this was made, or last taken away.
+    /// Outages since creation or the last `forgetWhatEnded`.
     package private(set) var outages: [Outage] = []
     package private(set) var failovers: [Failover] = []
     package private(set) var elections = 0
     package private(set) var orders = 0
 
-    /// One after another they fall silent when the recorder is cut off: until it shows, µs.
+    /// When the recorder is cut off, nodes fall silent one by one. This is the time until that is evident, µs.
     private static let blindness: Int64 = 3_000_000
     /// A shorter outage can't be told from a connection that was lost and made again, µs.
     static let shortest: Int64 = 250_000
@@ -48,7 +48,7 @@ package struct ClusterHistory: Sendable {
         standing.add(entry)
         guard entry.isTelling else { return }
         if standing.isBlind {
-            // What it took for outages was its own.
+            // These apparent outages were the recorder's own loss of contact.
             open = open.filter { now - $0.value > ClusterHistory.blindness }
         } else {
             count(at: ClusterHistory.moment(of: entry))
@@ -56,7 +56,7 @@ package struct ClusterHistory: Sendable {
         compare(before)
     }
 
-    /// Of a silence it is when it began that counts, not when it was long enough to be one.
+    /// A silence counts from its start, not from when it was detected.
     private static func moment(of entry: Recording.Entry) -> Int64 {
         if case .silence(let silence) = entry { silence.interval.before } else { entry.time }
     }
@@ -67,7 +67,7 @@ package struct ClusterHistory: Sendable {
                 if open[shard.number] == nil { open[shard.number] = moment }
                 continue
             }
-            // Until everybody was asked once, a shard only seems to be without its master.
+            // Until every node has been polled once, a shard may only seem to have no master.
             let isKnown = !served.insert(shard.number).inserted
             if let from = open.removeValue(forKey: shard.number),
                 moment - from >= (isKnown ? ClusterHistory.shortest : ClusterHistory.blindness)
@@ -100,12 +100,12 @@ package struct ClusterHistory: Sendable {
         }
     }
 
-    /// Those that have not ended, too.
+    /// All outages, including ongoing ones.
     package var allOutages: [Outage] {
         outages + open.sorted { $0.key < $1.key }.map { Outage(shard: $0.key, from: $0.value, to: nil) }
     }
 
-    /// What is told is not kept.
+    /// Drops what has ended and was reported.
     package mutating func forgetWhatEnded() {
         outages.removeAll()
         failovers.removeAll()
@@ -113,7 +113,7 @@ package struct ClusterHistory: Sendable {
 }
 
 extension Recording.Entry {
-    /// It may say something of who takes writes.
+    /// Whether the entry can affect which servers take writes.
     fileprivate var isTelling: Bool {
         switch self {
         case .view, .change, .silence: true

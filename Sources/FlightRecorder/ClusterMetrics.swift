@@ -12,17 +12,17 @@ package struct RecorderFacts: Sendable {
     package var forecast: FatalNow?
     package var cpuSeconds: Double?
     package var residentBytes: Double?
-    /// Since 1970.
+    /// Seconds since 1970.
     package var startSeconds: Double?
-    /// Of the pods, where they are asked for.
+    /// The pods' namespace, if pods are queried.
     package var namespace: String?
-    /// Series of each server, also of more than a hundred.
+    /// Export per-server series even for more than a hundred servers.
     package var wantsServers = false
 
     package init() {}
 }
 
-/// What the simulation says of the cluster as it stands.
+/// The simulation's forecast for the cluster's current state.
 package struct FatalNow: Sendable, Equatable {
     package struct Loss: Sendable, Equatable {
         package var name: String
@@ -55,7 +55,7 @@ package struct FatalNow: Sendable, Equatable {
     package var exhaustion: [Exhaustion] = []
     /// In a sentence.
     package var headline = ""
-    /// What would cure it, the first thing first.
+    /// The remedies, in order of priority.
     package var cures: [String] = []
 
     package init(madeAt: Double) { self.madeAt = madeAt }
@@ -69,7 +69,7 @@ package struct FatalNow: Sendable, Equatable {
 
 /// The table that both texts are made from.
 package enum ClusterMetrics {
-    /// From here on the series of single servers are left out unless asked for.
+    /// The cluster size from which per-server series are omitted unless requested.
     private static let many = 100
 
     package static func all(_ history: ClusterHistory, at now: Int64, _ facts: RecorderFacts) -> [Metric] {
@@ -84,7 +84,7 @@ package enum ClusterMetrics {
 
     private static func servers(_ standing: ClusterStanding, _ facts: RecorderFacts) -> [Metric] {
         let views = Metric(
-            "rehearse_cluster_views", "Different opinions of servers on who owns the slots; 1 is well.",
+            "rehearse_cluster_views", "Distinct views of slot ownership among the servers; 1 is healthy.",
             standing.views > 0 ? [Metric.Sample([], Double(standing.views))] : [])
         guard facts.wantsServers || standing.servers.count < many else { return [views] }
         let masters = Set(standing.shards.map(\.master))
@@ -98,7 +98,7 @@ package enum ClusterMetrics {
                 "rehearse_server_up", "Whether the server answers the recorder.",
                 unique.map { Metric.Sample($0.labels, standing.servers[$0.id]?.answers == true ? 1 : 0) }),
             Metric(
-                "rehearse_server_master", "Whether most servers take it for the master of some slots.",
+                "rehearse_server_master", "Whether most servers see it as the master of some slots.",
                 unique.map { Metric.Sample($0.labels, masters.contains($0.id) ? 1 : 0) }),
             views,
         ]
@@ -132,7 +132,7 @@ package enum ClusterMetrics {
                     Metric.Sample(label($0.shard), Double($0.microseconds) / 1e6)
                 }),
             Metric(
-                "rehearse_failovers", kind: .counter, "Replicas that became masters, elected or by order.",
+                "rehearse_failovers", kind: .counter, "Replicas that became masters, by election or manual failover.",
                 [("election", history.elections), ("ordered", history.orders)].map {
                     Metric.Sample([Metric.Label("reason", $0.0)], Double($0.1))
                 }),
@@ -177,7 +177,7 @@ package enum ClusterMetrics {
                     Metric.Sample([Metric.Label("verdict", $0)], Double(facts.incidents[$0] ?? 0))
                 }),
             Metric(
-                "rehearse_recordings_bytes", unit: "bytes", "Size of all that is kept.",
+                "rehearse_recordings_bytes", unit: "bytes", "Size of all stored recordings.",
                 [Metric.Sample([], Double(facts.recordingsBytes))]),
             Metric(
                 "rehearse_recording_errors", kind: .counter, "Writes of recordings that failed.",
@@ -192,7 +192,7 @@ package enum ClusterMetrics {
                 "process_cpu_seconds", kind: .counter, unit: "seconds", "User and system time of the recorder.",
                 sample(facts.cpuSeconds)),
             Metric(
-                "process_resident_memory_bytes", unit: "bytes", "Memory that the recorder has.",
+                "process_resident_memory_bytes", unit: "bytes", "Resident memory of the recorder.",
                 sample(facts.residentBytes)),
             Metric(
                 "process_start_time_seconds", unit: "seconds", "When the recorder began, since 1970.",

@@ -1,31 +1,31 @@
 package import Recording
 package import RedisCluster
 
-/// How a cluster stands, from everything that its servers said last: a recording's entries go in, one after the other.
+/// The cluster's current state, built by feeding in a recording's entries in order.
 package struct ClusterStanding: Sendable {
     /// One server, by its own answers and those of others.
     package struct Server: Sendable {
         package internal(set) var found: ObservedServer?
         package internal(set) var view: ClusterView?
-        /// Of CLUSTER INFO, ROLE and INFO, as told last.
+        /// The latest fields of CLUSTER INFO, ROLE and INFO.
         package internal(set) var fields: [String: String] = [:]
-        /// Why it does not answer; nil where it does, or was never asked.
+        /// Why it does not answer; nil if it does, or was never asked.
         package internal(set) var silence: ObservedSilence.Kind?
-        /// It is there and turns the recorder away: what it said last still counts.
+        /// The server is up but rejects the recorder. Its last report still counts.
         var isBarred = false
         /// When it last answered again, µs.
         var returned = Int64.min / 2
         var opinion: SlotOpinion?
-        /// Of the opinion, by which equal ones are counted.
+        /// The hash of `opinion`, used to count equal ones.
         var opinionHash = 0
 
         package var answers: Bool { silence == nil && view != nil }
-        /// As far as is known.
+        /// Whether the server is up, as far as is known.
         var isThere: Bool { answers || isBarred }
         var ownLine: ClusterView.Node? { view?.myself.flatMap { view?[$0] } }
     }
 
-    /// Slots that move together, and who has them.
+    /// Slots that move together, and their owner.
     package struct Shard: Sendable, Equatable {
         /// From 1, in the order of their lowest slots.
         package var number: Int
@@ -39,12 +39,12 @@ package struct ClusterStanding: Sendable {
     package private(set) var servers: [NodeName: Server] = [:]
     /// As most servers see it.
     package private(set) var shards: [Shard] = []
-    /// Different opinions on who owns the slots; 1 is well, 0 unknown.
+    /// The number of distinct views of slot ownership; 1 is healthy, 0 unknown.
     package private(set) var views = 0
 
     package init() {}
 
-    /// Nobody answers, and nobody's port is closed: it is the recorder that is cut off, and nothing is known.
+    /// No server answers and no port is closed: the recorder itself is cut off, so the state is unknown.
     package var isBlind: Bool {
         !servers.values.contains(where: \.answers) && !servers.values.contains { $0.silence == .refused }
     }
@@ -85,7 +85,7 @@ package struct ClusterStanding: Sendable {
         servers[observer] = server
     }
 
-    /// Whoever no server that answers has a line of has left.
+    /// Removes nodes that no answering server lists any more.
     private mutating func forget() {
         var known = Set<NodeName>()
         for (id, server) in servers where server.answers {
@@ -104,7 +104,7 @@ package struct ClusterStanding: Sendable {
             votes[server.opinionHash, default: (0, opinion)].count += 1
         }
         views = votes.count
-        // Nobody's opinion leaves the last one standing: its shards take no writes. Of equally many the newer counts.
+        // Without any view, the last one is kept and its shards take no writes. On a tie the newer view wins.
         let most = votes.values.max { ($0.count, $0.opinion.epoch) < ($1.count, $1.opinion.epoch) }
         let claims = most?.opinion.claims ?? shards.map { SlotOpinion.Claim(owner: $0.master, slots: $0.slots) }
         let writable = writableSlots
@@ -116,13 +116,13 @@ package struct ClusterStanding: Sendable {
         }
     }
 
-    /// A master that has never let the recorder in, and that nobody suspects.
+    /// A master that the recorder has never reached and that no node suspects.
     private func isWellByHearsay(_ master: NodeName) -> Bool {
         guard servers[master] == nil else { return false }
         return !servers.values.contains { $0.answers && $0.view?[master]?.flags.has(.failing) ?? true }
     }
 
-    /// Those whose master answers, knows that it is theirs, and is not told to refuse.
+    /// Slots whose master answers, claims them, and is not in a state that refuses writes.
     private var writableSlots: SlotMap {
         var map = SlotMap()
         for server in servers.values where server.isThere && server.fields["cluster_state"] != "fail" {
@@ -137,7 +137,7 @@ package struct ClusterStanding: Sendable {
         }
     }
 
-    // MARK: Words
+    // MARK: Display names
 
     /// The pod's name, or the address, or the id's beginning.
     package func name(of id: NodeName) -> String {

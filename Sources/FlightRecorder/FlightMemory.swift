@@ -4,7 +4,7 @@ import RedisCluster
 /// The last minutes, in parts that each begin with the whole view of every server: a recording may begin with any.
 package struct FlightMemory: Sendable {
     struct Part: Sendable {
-        /// When the first question of it was sent.
+        /// When the part's first poll was sent.
         var start: Int64
         /// What every server says at the beginning.
         var whole: [Recording.Entry]
@@ -13,9 +13,9 @@ package struct FlightMemory: Sendable {
         var weight: Int
     }
 
-    /// µs.
+    /// The maximum age, µs.
     let longest: Int64
-    /// Bytes, estimated.
+    /// The maximum size in bytes, estimated.
     let heaviest: Int
     private(set) var parts: [Part] = []
     package private(set) var weight = 0
@@ -25,7 +25,7 @@ package struct FlightMemory: Sendable {
         self.heaviest = heaviest
     }
 
-    /// A new part.
+    /// Starts a new part.
     package mutating func begin(_ whole: [Recording.Entry]) {
         let sorted = whole.enumerated().sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }
             .map(\.element)
@@ -43,7 +43,7 @@ package struct FlightMemory: Sendable {
         weight += entry.weight
     }
 
-    /// The oldest go first; the one that grows stays.
+    /// Drops the oldest parts first, but never the current one.
     private mutating func trim() {
         let now = parts.last?.start ?? 0
         while parts.count > 1, now - parts[1].start > longest || weight > heaviest {
@@ -55,13 +55,13 @@ package struct FlightMemory: Sendable {
     func since(_ time: Int64, lead: Int64) -> (start: Int64, entries: [Recording.Entry])? {
         let ripe = parts.lastIndex { $0.start <= time - lead }
         guard let first = ripe ?? parts.indices.first else { return nil }
-        // What later parts begin with, the news before them say already.
+        // The full views of later parts are redundant: the preceding changes already contain them.
         return (parts[first].start, parts[first].whole + parts[first...].flatMap(\.news))
     }
 }
 
 extension Recording.Entry {
-    /// When the question was sent that it rests on.
+    /// When the poll behind this entry was sent.
     var earliest: Int64 {
         switch self {
         case .server, .note: time

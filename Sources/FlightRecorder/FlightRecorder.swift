@@ -1,25 +1,25 @@
 package import Recording
 import RedisCluster
 
-/// Decides what of a cluster's life is kept: from before something happened to after the cluster has come to rest.
+/// Decides what to record: from before an incident until the cluster is quiet again.
 ///
-/// A value without I/O. What a recorder saw goes in, with its times; what shall be written comes out.
+/// A value without I/O. Timestamped observations go in, and the writes to perform come out.
 package struct FlightRecorder: Sendable {
     package enum Write: Sendable, Equatable {
-        /// A recording that starts at `start`, µs on the recorder's clock, with what was kept in mind.
+        /// Starts a recording at `start`, µs on the recorder's clock, with the buffered entries.
         case begin(start: Int64, sign: String, [Recording.Entry])
         case append([Recording.Entry])
         case end
     }
 
     package struct Limits: Sendable {
-        /// Of what is kept in mind.
+        /// The limits of the in-memory buffer.
         package var memory = (longest: Int64(600_000_000), heaviest: 64 << 20)
-        /// How much older than the first sign a recording's beginning is, at least, µs: pings tell their phases.
+        /// The minimum lead of a recording before the first sign, µs. It reveals the ping phases.
         package var lead: Int64 = 30_000_000
-        /// Nothing happens for this long after the last change, µs: as far as a replay looks.
+        /// The quiet time after the last change that ends an incident, µs. It is as far as a replay looks.
         package var calm: Int64 = 120_000_000
-        /// A recording of a cluster that does not recover ends all the same, µs.
+        /// The maximum length of a recording if the cluster does not recover, µs.
         package var longest: Int64 = 6 * 3_600_000_000
 
         package init() {}
@@ -36,7 +36,7 @@ package struct FlightRecorder: Sendable {
     package private(set) var history = ClusterHistory()
     package private(set) var memory: FlightMemory
     private var incident: Incident?
-    /// A connection that ended: its server's end, or its own.
+    /// A closed connection. It is not yet known whether the server died or only the connection.
     private var doubt: (server: NodeName, words: String, time: Int64)?
     private var hasBegun = false
 
@@ -47,7 +47,7 @@ package struct FlightRecorder: Sendable {
 
     package var isRecording: Bool { incident != nil }
 
-    /// What every server says now, again and again: a recording may begin here.
+    /// Takes a periodic full view of every server. A recording can start here.
     package mutating func takeWhole(_ entries: [Recording.Entry]) {
         memory.begin(entries)
         hasBegun = true
@@ -56,7 +56,7 @@ package struct FlightRecorder: Sendable {
     package mutating func take(_ entries: [Recording.Entry]) -> [Write] {
         var sign: (words: String, time: Int64)?
         for entry in entries {
-            // Until everybody was seen once, everything is new.
+            // Until every node has been seen once, all entries look new.
             if hasBegun, sign == nil, incident == nil { sign = self.sign(entry) }
             let earlier = entry.observer.flatMap { history.standing.servers[$0]?.view }
             if entry.isStir(since: earlier) { incident?.lastChange = entry.time }
@@ -84,7 +84,7 @@ package struct FlightRecorder: Sendable {
         return nil
     }
 
-    /// Somebody wants to have what is in mind, or an incident that was cut short goes on.
+    /// Saves the buffer on request, or resumes an interrupted incident.
     package mutating func save(_ words: String) -> [Write] {
         incident == nil ? [begin(words, at: history.now)] : []
     }
@@ -108,7 +108,7 @@ package struct FlightRecorder: Sendable {
         return finish()
     }
 
-    /// The recording that grows, if any, is complete.
+    /// Completes the current recording, if any.
     package mutating func finish() -> [Write] {
         guard incident != nil else { return [] }
         incident = nil
@@ -117,7 +117,7 @@ package struct FlightRecorder: Sendable {
 }
 
 extension Recording.Entry {
-    /// With times from `start` on: nothing was asked before.
+    /// The entry with times relative to `start`; no poll is dated earlier.
     fileprivate func counted(from start: Int64) -> Recording.Entry {
         switch shifted(by: -start) {
         case .view(var view):

@@ -12,9 +12,9 @@ package struct KeyGrowth: Sendable, Equatable {
     }
 
     private static let day: Int64 = 86_400
-    /// As models count: days.
+    /// Days per month, as in the models.
     private static let month = 30.44
-    /// What was longer ago says little of now: days.
+    /// The days of history to keep: older data says little about current growth.
     private static let longest: Int64 = 30
 
     package private(set) var days: [Day] = []
@@ -40,7 +40,7 @@ package struct KeyGrowth: Sendable, Equatable {
         days.append(new)
     }
 
-    /// Keys a month, since the oldest day; nil within the first one, and where there are not more.
+    /// Keys added per month since the oldest day; nil within the first day, or if the count has not grown.
     package func perMonth(at time: Int64, keys: Double) -> Double? {
         guard let first = days.first, time - first.time >= KeyGrowth.day, keys > first.keys else { return nil }
         return (keys - first.keys) / (Double(time - first.time) / Double(KeyGrowth.day)) * KeyGrowth.month

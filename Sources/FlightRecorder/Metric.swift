@@ -1,4 +1,4 @@
-/// A metric with its samples, as Prometheus and those who read its text know them.
+/// A Prometheus metric with its samples.
 package struct Metric: Sendable, Equatable {
     package enum Kind: String, Sendable { case gauge, counter, info }
 
@@ -38,7 +38,7 @@ package struct Metric: Sendable, Equatable {
     }
 }
 
-/// The two texts that Prometheus reads.
+/// The two text formats that Prometheus reads.
 package enum MetricText: Sendable {
     /// OpenMetrics 1.0.
     case openMetrics

@@ -2,8 +2,8 @@ import Recording
 import RedisCluster
 
 extension ClusterStanding {
-    /// What a model is made of, as far as it is seen: who there is, who follows whom, where, and with which
-    /// configuration. A forecast holds as long as this text stays the same.
+    /// The observed inputs of a model: members, replication, placement and configuration. A forecast holds as long as
+    /// this text stays the same.
     package var modelText: String {
         servers.keys.sorted().map { id in
             let server = servers[id]

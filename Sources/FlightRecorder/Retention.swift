@@ -1,4 +1,4 @@
-/// What of earlier incidents is removed: the oldest first, by age and by size, whichever is reached first.
+/// Selects the incidents to delete: oldest first, by age or total size, whichever limit is reached first.
 package struct Retention: Sendable {
     /// One incident's files together.
     package struct Kept: Sendable, Equatable {

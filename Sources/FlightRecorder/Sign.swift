@@ -3,10 +3,10 @@ import RedisCluster
 
 /// The first sign of an incident: what a healthy cluster does not do.
 enum Sign {
-    /// For so long a server that was away learns what has become of the others, µs. That is no news.
+    /// A returning server catches up on the cluster for this long, µs. Those changes are not a new incident.
     private static let returning: Int64 = 30_000_000
 
-    /// In words, or nil where the entry is none.
+    /// Describes the sign, or returns nil if the entry is not one.
     ///
     /// - Parameter standing: as it was before.
     static func of(_ entry: Recording.Entry, _ standing: ClusterStanding) -> String? {
@@ -15,7 +15,7 @@ enum Sign {
         let isSilence = if case .silence = entry { true } else { false }
         guard isSilence || entry.time - known.returned > returning else { return nil }
         switch entry {
-        // A login that is refused is the recorder's trouble.
+        // A refused login is the recorder's problem, not the cluster's.
         case .silence(let silence) where silence.isRefusal: return nil
         case .silence(let silence): return known.answers ? words(silence.kind).map { "\(name) \($0)" } : nil
         case .change(let change):

@@ -1,6 +1,6 @@
 import RedisCluster
 
-/// Who owns which slots, as one server says.
+/// Slot ownership according to one server.
 struct SlotOpinion: Sendable {
     struct Claim: Sendable, Hashable {
         var owner: NodeName
@@ -19,7 +19,7 @@ struct SlotOpinion: Sendable {
     }
 }
 
-/// Slots as bits, to see what is covered by whom.
+/// A bitmap of slots, for checking coverage.
 struct SlotMap {
     static let count = 16_384
     private var isSet = [Bool](repeating: false, count: SlotMap.count)

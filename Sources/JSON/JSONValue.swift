@@ -15,7 +15,7 @@ package struct JSONFault: Error, Equatable {
 }
 
 extension JSONValue {
-    /// Deeper than any recording or result, and shallow enough for any stack.
+    /// The maximum nesting: deeper than any recording or result, and shallow enough for any stack.
     static let deepest = 32
 
     package init(parsing bytes: ArraySlice<UInt8>) throws(JSONFault) {
@@ -121,15 +121,15 @@ private struct JSONParser {
             switch byte {
             case UInt8(ascii: "\""): return String(decoding: text, as: UTF8.self)
             case UInt8(ascii: "\\"): text.append(contentsOf: String(try escape()).utf8)
-            case 0..<0x20: throw fault("a control character within a text")
+            case 0..<0x20: throw fault("a control character within a string")
             default: text.append(byte)
             }
         }
-        throw fault("the JSON ends within a text")
+        throw fault("the JSON ends within a string")
     }
 
     private mutating func escape() throws(JSONFault) -> Unicode.Scalar {
-        guard let byte = next else { throw fault("the JSON ends within a text") }
+        guard let byte = next else { throw fault("the JSON ends within a string") }
         position += 1
         switch byte {
         case UInt8(ascii: "\""), UInt8(ascii: "\\"), UInt8(ascii: "/"): return Unicode.Scalar(byte)
@@ -139,7 +139,7 @@ private struct JSONParser {
         case UInt8(ascii: "r"): return "\r"
         case UInt8(ascii: "t"): return "\t"
         case UInt8(ascii: "u"): return try unicode()
-        default: throw fault("an unknown escape within a text")
+        default: throw fault("an unknown escape within a string")
         }
     }
 
@@ -147,12 +147,12 @@ private struct JSONParser {
     private mutating func unicode() throws(JSONFault) -> Unicode.Scalar {
         let first = try codeUnit()
         if let scalar = Unicode.Scalar(first) { return scalar }
-        guard first < 0xDC00, bytes[position...].starts(with: "\\u".utf8) else { throw fault("half a character") }
+        guard first < 0xDC00, bytes[position...].starts(with: "\\u".utf8) else { throw fault("an unpaired surrogate") }
         position += 2
         let second = try codeUnit()
         guard (0xDC00...0xDFFF).contains(second),
             let scalar = Unicode.Scalar(0x10000 + (first - 0xD800) << 10 + (second - 0xDC00))
-        else { throw fault("half a character") }
+        else { throw fault("an unpaired surrogate") }
         return scalar
     }
 

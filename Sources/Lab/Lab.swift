@@ -14,16 +14,16 @@ package struct Lab: Sendable {
     package let options: LabOptions
     private let storage: SlowStorageSettings?
 
-    /// What the one who waits is told.
+    /// Progress reported to the caller.
     package enum Progress: Sendable {
         case finished(TrialLine)
         case failed(trial: Int, why: String, isTriedAgain: Bool)
     }
 
-    /// A trial whose cluster does not become well is tried again this often.
+    /// The number of attempts for a trial whose cluster does not become healthy.
     private static let attempts = 3
 
-    /// Throws LabError where the scenario or the model is none for a lab.
+    /// Throws LabError if the scenario or the model can't run in a lab.
     package init(
         _ binary: ServerBinary, _ model: SystemModel, _ scenario: Scenario, _ options: LabOptions
     ) throws(LabError) {
@@ -40,7 +40,7 @@ package struct Lab: Sendable {
         self.options = options
     }
 
-    /// Holds all trials; how many could be held. Cancelling the task ends what is under way, and cleans up.
+    /// Runs all trials and returns how many completed. Cancelling the task stops running trials and cleans up.
     package func run(onProgress: @escaping @Sendable (Progress) -> Void) async throws -> Int {
         let writer = try TrialWriter(directory: options.output, scenario: scenario.name)
         let counter = Counter()
@@ -66,7 +66,7 @@ package struct Lab: Sendable {
         func take() -> Int { next.add(1, ordering: .relaxed).oldValue }
     }
 
-    /// One trial, with new attempts where the cluster is to blame. Throws where its results can't be written.
+    /// Runs one trial, retrying if the cluster is at fault. Throws if its results can't be written.
     private func hold(
         _ number: Int, _ writer: TrialWriter, _ onProgress: @Sendable (Progress) -> Void
     ) async throws -> Bool {
@@ -153,7 +153,7 @@ package struct Lab: Sendable {
         }
     }
 
-    /// What a recording shows of the cluster that is still well, ns; some part of the node timeout comes on top.
+    /// How long the healthy cluster is recorded before the fault, ns, plus a random part of the node timeout.
     private static let recordedBefore: Int64 = 1_000_000_000
 
     private func line(_ number: Int, _ recording: String, _ outcome: TrialOutcome) -> TrialLine {

@@ -5,7 +5,7 @@ package struct LabError: Error, Equatable, CustomStringConvertible {
     package var what: String
     package var why: String
     package var instead: String
-    /// The results can't be written; the cluster is not to blame, nor who asked.
+    /// The results can't be written; neither the cluster nor the input is at fault.
     package private(set) var isOutput = false
     /// The user's own program is to blame: another trial would end like this one.
     private(set) var isApplication = false
@@ -26,7 +26,7 @@ extension LabError {
     }
 
     static func ofApplication(_ why: String, instead: String) -> LabError {
-        var error = LabError("the application is not at work", why, instead: instead)
+        var error = LabError("the application is not using the cluster", why, instead: instead)
         error.isApplication = true
         return error
     }
@@ -34,7 +34,7 @@ extension LabError {
     static let applicationOnTwoHosts = LabError(
         "an application and two hosts", "it would need a host of its own", instead: "leave --hosts out")
 
-    /// A file or directory of the results.
+    /// An error for a results file or directory that can't be written.
     static func unwritable(_ path: String, _ reason: String) -> LabError {
         var error = LabError("\(path) can't be written", reason, instead: "make room there, or name another directory")
         error.isOutput = true

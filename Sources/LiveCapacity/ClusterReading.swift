@@ -6,23 +6,23 @@ package import RedisCluster
 /// What a live cluster's servers said. Reading it changes nothing there.
 package struct ClusterReading: Sendable {
     package var servers: [ServerReading]
-    /// What could not be had, in words.
+    /// Describes what could not be read.
     package var problems: [String]
 
     package init(servers: [ServerReading], problems: [String]) {
         (self.servers, self.problems) = (servers, problems)
     }
 
-    /// What is missing where not all masters with slots have answered.
+    /// Describes what is missing if some masters with slots did not answer.
     package func shortfall(of view: ClusterView) -> String? {
         let all = view.nodes.count { $0.flags.has(.master) && !$0.slots.isEmpty }
         guard masters.count < all else { return nil }
-        return "only \(masters.count) of \(all) masters answered: keys, reads and writes are theirs alone"
+        return "only \(masters.count) of \(all) masters answered: keys, reads and writes cover only these"
     }
 
     package var masters: [ServerReading] { servers.filter(\.isMaster) }
 
-    /// Of the first server.
+    /// The version of the first server.
     var version: ServerVersion? {
         servers.first.flatMap { ServerVersion(product: $0.after.program.name, version: $0.after.program.version) }
     }
@@ -51,7 +51,7 @@ package struct ClusterReading: Sendable {
         return reading
     }
 
-    /// The same of nodes that are known, and of other directives.
+    /// The same for already known nodes, with the given directives.
     package static func read(
         of contact: ClusterContact, directives: [String], options: ConnectionOptions, watch: Duration, sample: Int
     ) async throws -> ClusterReading {
@@ -91,7 +91,7 @@ package struct ClusterReading: Sendable {
                 }
                 server.ownsSlots = owners?.contains(entry.address)
                 if server.isMaster { try await look(into: &server, entry.questions, sample) }
-                // All are built alike.
+                // All servers are assumed to be the same build.
                 if servers.isEmpty { server.hasBundledAllocator = try await entry.questions.hasBundledAllocator() }
                 servers.append(server)
             } catch {
@@ -102,7 +102,7 @@ package struct ClusterReading: Sendable {
         guard !servers.isEmpty else { throw Failure.noAnswer(problems) }
     }
 
-    /// At a master's keys.
+    /// Samples a master's keys.
     private mutating func look(
         into server: inout ServerReading, _ questions: ServerQuestions, _ sample: Int
     ) async throws(RedisError) {
@@ -127,8 +127,8 @@ package struct ClusterReading: Sendable {
         var start: ContinuousClock.Instant
     }
 
-    /// The addresses of all nodes that are not gone, and what they say of the cluster. A server without a cluster
-    /// is its own only one, and sees none.
+    /// The addresses of all current nodes, and their view of the cluster. A standalone server gives only its own
+    /// address, and no view.
     private mutating func nodes(
         _ seeds: [ServerAddress], _ options: ConnectionOptions
     ) async throws -> (addresses: [ServerAddress], contact: ClusterContact?) {

@@ -23,7 +23,7 @@ extension InfoReply {
         var expires: Double
     }
 
-    /// Those that hold keys, in their order. In a cluster it is the first alone, but on Valkey since 9
+    /// The databases that hold keys, in order. A cluster has only the first, except on Valkey 9 and later
     /// (`cluster-databases`).
     var databases: [Database] {
         names.compactMap { name -> Database? in

@@ -7,13 +7,13 @@ struct DemandDraft {
     private var told: [Environment.Provenance] = []
     private let source: String
 
-    /// - Parameter source: what is written beside a number that names no other.
+    /// - Parameter source: the default source, for numbers that name no other.
     init(_ base: Demand, source: String) {
         demand = base
         self.source = source
     }
 
-    /// Of the keys, as known by now.
+    /// The share of keys that expire, as known so far.
     var expiring: Double { demand.expiring }
 
     /// Whether the user has set one of these, or something below them.

@@ -22,7 +22,7 @@ package struct LiveDemand: Sendable {
         return engine + ServerQuestions.directives.compactMap { name in setting(name).map { "\(name)=\($0)" } }
     }
 
-    /// Directives in which the servers differ, and what is taken for all of them.
+    /// Describes the directives in which the servers differ, and the value used for all.
     package var disagreements: [String] {
         ServerQuestions.directives.compactMap { name in
             let values = Set(reading.servers.compactMap { $0.configuration[name] })
@@ -31,14 +31,14 @@ package struct LiveDemand: Sendable {
         }
     }
 
-    /// The first server's value; of memory the least, which is full first.
+    /// The first server's value; for memory the smallest, which fills first.
     private func setting(_ name: String) -> String? {
         let values = reading.servers.compactMap { $0.configuration[name] }
         guard name == "maxmemory" else { return values.first }
         return values.filter { $0 != "0" }.min { (Double($0) ?? 0) < (Double($1) ?? 0) } ?? values.first
     }
 
-    /// The demand with everything replaced that the servers told and the user has not set; growth, expectations and
+    /// The demand with everything replaced that the servers reported and the user has not set; growth, expectations and
     /// machines stay.
     package func replacing(_ base: Demand) -> Demand {
         var draft = DemandDraft(base, source: source)
@@ -60,14 +60,14 @@ package struct LiveDemand: Sendable {
         guard total > 0 else { return }
         let expiring = databases.joined().reduce(0) { $0 + $1.expires } / total
         draft.tell("expiring", \.expiring, min(1, expiring), .share)
-        // PINGs and other commands without keys are nobody's load, and no load says where the keys are.
+        // Commands without keys, such as PING, do not count as load. Load does not show where the keys are.
         let calls = masters.map { $0.calls(of: CommandNames.reads.union(CommandNames.writes)).calls }
         draft.tell("hottestShard", \.hottestShard, Self.busiest(keys))
         if calls.reduce(0, +) >= 1000, !draft.isSet("hottestShard") {
             draft.tell("hottestLoad", \.hottestLoad, Self.busiest(calls))
         }
         let bytes = masters.reduce(0) { $0 + keyspaceBytes($1.after) } - slotTables(databases.flatMap { $0 })
-        // What was measured holds for keys as they are; where the user wants others the formulas say what they take.
+        // The measurement holds for the current keys. If the user describes other keys, the formulas are used.
         let isAsWanted = !draft.isSet("keySize", "values", "expiring", "server.bundledAllocator")
         if bytes >= Self.leastKeyspace * Double(masters.count), isAsWanted {
             draft.tell("server.bytesPerKey", \.server.bytesPerKey, bytes / total)
@@ -80,11 +80,11 @@ package struct LiveDemand: Sendable {
         return sum > 0 ? max(1, (values.max() ?? 0) / sum * Double(values.count)) : 1
     }
 
-    /// Bytes of keys in a server from which on they say how many each takes: what else a server comes to hold after its
-    /// start (histograms of commands, scripts, tables of its own) was some 0.2 MB on 7.0.15, and counts as keys.
+    /// The minimum keyspace bytes per server for measuring bytes per key. Other memory that a server allocates after
+    /// its start (command histograms, scripts, internal tables) was about 0.2 MB on 7.0.15, and counts as keys.
     private static let leastKeyspace = 5e6
 
-    /// What is neither there at the start nor buffers or scripts.
+    /// Used memory minus startup memory, buffers and scripts.
     private func keyspaceBytes(_ info: InfoReply) -> Double {
         let others = [
             "used_memory_startup", "mem_clients_normal", "mem_clients_slaves", "mem_replication_backlog",
@@ -94,8 +94,8 @@ package struct LiveDemand: Sendable {
         return (info.number("used_memory") ?? 0) - others.reduce(0) { $0 + (info.number($1) ?? 0) }
     }
 
-    /// What all masters together keep for slots: however few keys there are, more of them need no more of it. Each
-    /// database has tables of its own.
+    /// The per-slot overhead of all masters together, which does not grow with more keys. Each database has its own
+    /// tables.
     private func slotTables(_ databases: [InfoReply.Database]) -> Double {
         guard reading.masters.first?.after["cluster_enabled"] == "1", let version = reading.version else { return 0 }
         let tables = SlotTables(StorageLayout(version), .bundled)
@@ -114,7 +114,7 @@ package struct LiveDemand: Sendable {
         func perSecond(_ names: Set<String>) -> Double {
             masters.reduce(0) { $0 + ($1.seconds > 0 ? $1.calls(of: names).calls / $1.seconds : 0) }
         }
-        // Replicas' writes are their masters'.
+        // Writes on replicas only repeat their masters' writes.
         let replicas = reading.servers.filter { !$0.isMaster }
         let ofReplicas = replicas.reduce(0) {
             $0 + ($1.seconds > 0 ? $1.calls(of: CommandNames.reads).calls / $1.seconds : 0)
@@ -146,7 +146,7 @@ package struct LiveDemand: Sendable {
         draft.tell("server.requestTime", \.server.requestTime, max(0, busy / calls - command), .seconds)
     }
 
-    /// What clients send and get for each read: all but what belongs to writes, whatever else they ask counted in.
+    /// Client bytes in and out per read: all traffic that does not belong to writes, including other commands.
     private func readBytes(_ draft: inout DemandDraft, reads: Double, writes: Double, each written: Double) {
         let traffic = reading.servers.compactMap(\.traffic)
         guard reads * (reading.servers.first?.seconds ?? 0) >= 1000, traffic.count == reading.servers.count,
@@ -161,7 +161,7 @@ package struct LiveDemand: Sendable {
 
     // MARK: Servers
 
-    /// Resident bytes of code, stacks and libraries, which no key has to do with (7.0.15).
+    /// Resident bytes of code, stacks and libraries, independent of the keys (7.0.15).
     private static let program = 5.8e6
 
     private func readServers(_ draft: inout DemandDraft) {
@@ -230,7 +230,7 @@ package struct LiveDemand: Sendable {
             value.fieldSize = ByteSizes(constant: 1)
             let counts = same.compactMap(\.elements)
             if kind == .string || counts.count < same.count {
-                // Where nobody says how many elements there are, the whole counts as one.
+                // If the element count is unknown, the whole value counts as one element.
                 value.size = sizes(same.compactMap { kind == .string ? $0.length : $0.bytes }) ?? value.size
                 return value
             }
@@ -245,7 +245,7 @@ package struct LiveDemand: Sendable {
         return values
     }
 
-    /// No key takes more bytes, whatever a server says.
+    /// Upper bound for a key's bytes, whatever a server reports.
     private static let largestKey = 1e15
 
     private func sizes(_ values: [Double]) -> ByteSizes? {

@@ -1,14 +1,14 @@
 import Capacity
 import SystemModel
 
-/// What a sample of keys says of a snapshot of all.
+/// Estimates the snapshot size from a sample of keys.
 struct SampledSnapshot {
     private let keys: [ServerReading.SampledKey]
 
     init(_ keys: [ServerReading.SampledKey]) { self.keys = keys }
 
-    /// Bytes for each key; nil where most values have not been looked at. Larger ones are taken to be as well
-    /// compressed as those of their type that were.
+    /// Bytes per key; nil if most values were not inspected. Larger values are assumed to compress like the inspected
+    /// ones of their type.
     func perKey(expiring: Double) -> Double? {
         let looked = keys.filter { $0.saved != nil }
         guard looked.count >= 10, looked.count * 2 >= keys.count else { return nil }
@@ -25,13 +25,13 @@ struct SampledSnapshot {
     }
 }
 
-/// How long the elements of sampled values are: what their memory leaves for each, by the server's own layout.
+/// Estimates the element size of sampled values from their memory use and the server's layout.
 struct SampledElements {
     private let memory: ValueMemory
 
     init(_ layout: StorageLayout) { memory = ValueMemory(allocator: .bundled, layout: layout) }
 
-    /// Of a value that is no string: the longest elements with which it takes no more than it does.
+    /// For a non-string value, the largest element size that fits its measured memory.
     func size(in key: ServerReading.SampledKey, _ kind: Demand.ValueClass.Kind) -> Double {
         var value = Demand.ValueClass()
         value.kind = kind

@@ -8,33 +8,33 @@ package struct ServerReading: Sendable {
     package var after: InfoReply
     /// Seconds between the two.
     package var seconds: Double
-    /// By name; empty where the user may not ask.
+    /// By name; empty if the user lacks permission.
     package var configuration: [String: String]
     package var keys: [SampledKey]
-    /// Whether its allocator is the one that is built with Redis; nil where it was not asked, or the user may not.
+    /// Whether it uses the allocator bundled with Redis; nil if not asked or not permitted.
     package var hasBundledAllocator: Bool?
 
     package struct SampledKey: Sendable, Equatable {
         /// Bytes of its name.
         package var nameLength: Double
         package var type: String
-        /// Of MEMORY USAGE, the name and its entry counted in.
+        /// From MEMORY USAGE, including the name and its entry.
         package var bytes: Double
-        /// Of a string.
+        /// The length of a string value.
         package var length: Double?
-        /// Fields, members, items; nil of strings, and where the user may not ask.
+        /// The number of fields, members or items; nil for strings, or without permission.
         package var elements: Double?
-        /// Bytes of the value in a snapshot; nil of large ones, and where the user may not ask.
+        /// Bytes of the value in a snapshot; nil for large values, or without permission.
         package var saved: Double?
     }
 
-    /// Whether the cluster has it as an owner of slots; nil where there is none.
+    /// Whether the cluster lists it as a slot owner; nil without a cluster.
     package var ownsSlots: Bool?
 
     package var isMaster: Bool { after["role"] == "master" && ownsSlots != false }
 
-    /// Bytes a second that clients sent and got, without replication (networking.c): before 7.0 nobody counts that
-    /// apart, and its offset tells it.
+    /// Client bytes per second in and out, excluding replication (networking.c). Before 7.0 replication has no separate
+    /// counter, so the offset is used.
     package var traffic: (received: Double, sent: Double)? {
         guard let received = rate("total_net_input_bytes"), let sent = rate("total_net_output_bytes") else {
             return nil
@@ -45,7 +45,7 @@ package struct ServerReading: Sendable {
             received: rate("total_net_repl_input_bytes") ?? (isMaster ? 0 : stream),
             sent: rate("total_net_repl_output_bytes") ?? copied
         )
-        // The first of this reading's own two answers.
+        // Exclude the first of this reading's own two replies.
         let own = Double(before.length) / seconds
         return (max(0, received - ofReplication.received), max(0, sent - ofReplication.sent - own))
     }
@@ -58,7 +58,7 @@ package struct ServerReading: Sendable {
         return (last - first) / seconds
     }
 
-    /// Calls and us of commands between the two looks, of those in a set.
+    /// The calls and us of the given commands between the two readings.
     package func calls(of names: Set<String>) -> (calls: Double, microseconds: Double) {
         let (first, last) = (before.commands, after.commands)
         // Sorted: sums of floating point numbers depend on their order.
@@ -71,7 +71,7 @@ package struct ServerReading: Sendable {
 
 /// The questions to one server. Only reads.
 struct ServerQuestions {
-    /// Keys asked about in one piece: a server is busy with it for less than a millisecond.
+    /// Keys per pipeline: a server needs less than a millisecond for one batch.
     private static let batch = 20
 
     static let directives = [
@@ -86,7 +86,7 @@ struct ServerQuestions {
         InfoReply(try await connection.send(["INFO", "everything"]).text ?? "")
     }
 
-    /// What the user may not ask is left out.
+    /// Directives that the user may not read are omitted.
     func configuration(_ directives: [String]) async throws(RedisError) -> [String: String] {
         var found: [String: String] = [:]
         let replies = try await connection.pipeline(directives.map { ["CONFIG", "GET", $0] })
@@ -97,21 +97,21 @@ struct ServerQuestions {
     }
 
     /// Whether its allocator has the size classes of the jemalloc that is built with Redis, which is configured with a
-    /// quantum of 8 bytes (deps/Makefile). Its version does not tell it from a distribution's. nil where the user may
-    /// not ask. A server is busy with it for some milliseconds.
+    /// quantum of 8 bytes (deps/Makefile). Its version does not tell it from a distribution's. nil if the user may not
+    /// ask. A server is busy with it for some milliseconds.
     func hasBundledAllocator() async throws(RedisError) -> Bool? {
         let reply = try await connection.pipeline([["MEMORY", "MALLOC-STATS"]])[0]
         return reply.text?.split(whereSeparator: \.isNewline).contains("Quantum size: 8")
     }
 
-    /// Up to `count` random keys, of each database as many as its share of all.
+    /// Up to `count` random keys, split among the databases in proportion to their size.
     func sample(
         _ count: Int, of databases: [InfoReply.Database]
     ) async throws(RedisError) -> (keys: [ServerReading.SampledKey], refusal: String?) {
         let total = databases.reduce(0) { $0 + $1.keys }
         var keys: [ServerReading.SampledKey] = []
         for database in databases where database.keys > 0 {
-            // A connection begins with the first one.
+            // A new connection starts in database 0.
             if database.number > 0 {
                 let reply = try await connection.pipeline([["SELECT", "\(database.number)"]])[0]
                 if let failure = reply.failure { return (keys, "SELECT \(database.number): \(failure.message)") }
@@ -123,7 +123,7 @@ struct ServerQuestions {
         return (keys, nil)
     }
 
-    /// Up to `count` random keys. Ones that vanish meanwhile, and names that are no text, are passed over.
+    /// Up to `count` random keys. Skips keys that vanish meanwhile, and names that are not text.
     private func sample(_ count: Int) async throws(RedisError) -> (keys: [ServerReading.SampledKey], refusal: String?) {
         var keys: [ServerReading.SampledKey] = []
         var (left, savable) = (count, Self.mostSaved)
@@ -139,7 +139,7 @@ struct ServerQuestions {
             var found: [(name: String, key: ServerReading.SampledKey)] = []
             for (index, name) in names.enumerated() {
                 let answer = Array(answers[(index * 3)..<(index * 3 + 3)])
-                // Without one of them the rest says little, and must not pass for what was seen.
+                // If one command is refused, the sample is incomplete and must not be reported as measured.
                 for (question, reply) in zip(["TYPE", "MEMORY USAGE", "STRLEN"], answer) {
                     guard let failure = reply.failure, failure.code != "WRONGTYPE" else { continue }
                     return ([], "\(question): \(failure.message); sizes of keys and values are guessed")
@@ -155,15 +155,15 @@ struct ServerQuestions {
         return (keys, nil)
     }
 
-    /// Values that are looked at as a snapshot has them: no larger ones, and no more of a server than so many bytes.
-    /// They are counted and thrown away.
+    /// Limits for dumping values to find their snapshot size: per value and per server, in bytes. Dumps are measured
+    /// and discarded.
     private static let largestSaved = 16_384.0
     private static let mostSaved = 1_000_000.0
 
     /// What the command that counts a type's elements is called.
     private static let counts = ["hash": "HLEN", "list": "LLEN", "set": "SCARD", "zset": "ZCARD"]
 
-    /// How many elements values have, and how long they are in a snapshot. What the user may not ask stays open.
+    /// Reads the values' element counts and snapshot sizes. Anything that the user may not read stays nil.
     private func look(
         into found: [(name: String, key: ServerReading.SampledKey)], _ savable: inout Double
     ) async throws(RedisError) -> [ServerReading.SampledKey] {
@@ -189,7 +189,7 @@ struct ServerQuestions {
                 // Version and checksum follow the value (cluster.c, createDumpPayload).
                 keys[question.index].saved = Double(bytes.count - 10)
             } else if reply.failure != nil {
-                // Servers note down what they refuse: it isn't asked again.
+                // Servers log refused commands, so do not try again.
                 savable = 0
             }
         }

@@ -2,11 +2,12 @@ import Recording
 import RedisClient
 import RedisCluster
 
-/// Who is asked, and what of the answers is worth keeping: a cluster followed by the views of its own nodes.
+/// Decides which addresses to poll and which answers to record, following the cluster through its nodes' own views.
 ///
-/// A value without I/O: answers and failures go in with their times (µs after the start), entries and places to ask
-/// come out. A place is an address; which node lives there its answers tell. A node is asked where it answers. One that
-/// does not is looked for where it was last and wherever others say it is, so that it is followed to a new address.
+/// A value without I/O: answers and failures go in with their times (µs after the start), and entries and places to
+/// poll come out. A place is an address; its answers show which node is there. A node is polled where it answers. A
+/// silent node is looked for at its last address and at any address that others report, so it is followed when it
+/// moves.
 struct ClusterFollower {
     typealias PlaceID = Int
 
@@ -18,11 +19,11 @@ struct ClusterFollower {
     struct Output: Equatable {
         var entries: [Recording.Entry] = []
         var actions: [Request] = []
-        /// The view or role of the one who answered has changed: its other facts may have as well.
+        /// The answering node's view or role has changed, so its other facts may have changed too.
         var isNews = false
         /// Something happens to the cluster.
         var isStir = false
-        /// What was not understood.
+        /// Describes a reply that could not be understood.
         var problem: String?
     }
 
@@ -30,7 +31,7 @@ struct ClusterFollower {
     struct AskedAddress {
         var address: ServerAddress
         var isSeed: Bool
-        /// Who answered there last.
+        /// The node that last answered at this address.
         var id: NodeName?
         var answers = false
         var identity: ServerIdentity?
@@ -45,10 +46,10 @@ struct ClusterFollower {
     /// When something was last recorded.
     private var lastEntry: Int64 = 0
 
-    /// A sign of life where nothing changes: it tells how long nothing did.
+    /// The interval of heartbeat entries, which show how long nothing changed.
     static let heartbeat: Int64 = 1_000_000
 
-    /// A server that lives has answered by then, however busy its machine: µs.
+    /// A live server answers within this time, even on a busy machine, µs.
     static let ampleAnswer: Int64 = 100_000
 
     init(interval: Int64) { self.interval = interval }
@@ -144,7 +145,7 @@ struct ClusterFollower {
                 stop(place, &output)
                 return false
             }
-            // The same id, another process: it was faster than the news of the first one's end.
+            // A new process with the same id answered before the old one's death was detected.
             stop(other, &output)
         }
         if let before = places[place]?.id, before != id, nodes[before]?.place == place { nodes[before]?.place = nil }
@@ -154,7 +155,7 @@ struct ClusterFollower {
         return true
     }
 
-    /// Of everybody who answers, from the last answer.
+    /// A heartbeat for every answering node, based on its last answer.
     func signsOfLife() -> [Recording.Entry] {
         nodes.keys.sorted().compactMap { id in
             guard isAnswering(id), let poll = nodes[id]?.lastPoll else { return nil }
@@ -162,7 +163,7 @@ struct ClusterFollower {
         }
     }
 
-    /// Where nobody says who there is, what a loading server remembers of the others tells where to ask.
+    /// If no node answers, a loading server's saved view gives the addresses to poll.
     private mutating func askOthers(in bytes: [UInt8], _ output: inout Output) {
         guard !nodes.keys.contains(where: isAnswering),
             let view = try? ClusterView(parsing: String(decoding: bytes, as: UTF8.self))
@@ -181,7 +182,7 @@ struct ClusterFollower {
         var output = Output()
         guard let found = places[place] else { return output }
         places[place]?.answers = false
-        // Whoever comes back may be another one.
+        // The server that comes back may be a different one.
         places[place]?.identity = nil
         places[place]?.configuration = nil
         if let id = found.id, nodes[id]?.place == place {
@@ -207,7 +208,7 @@ struct ClusterFollower {
             return output
         }
         places[place]?.answers = false
-        // What was asked first and not answered was asked too late.
+        // The silence had begun by the time that the first unanswered poll should have been answered.
         let lost = min(time, asked + max(interval, ClusterFollower.ampleAnswer))
         fallSilent(place, .timeout, ObservedInterval(after: asked, before: lost), &output)
         follow(&output)
@@ -222,7 +223,7 @@ struct ClusterFollower {
         guard let id = places[place]?.id, var node = nodes[id], node.place == place else { return }
         if node.silenceKind != kind || isRefusal && node.silence?.isRefusal == false {
             var after = node.silence == nil ? node.lastPoll?.after ?? attempt.after : node.lastFailure
-            // A connection that ends says so at once, however long ago the last question was.
+            // A closed connection is detected at once, however long ago the last poll was.
             if kind == .refused, node.silence == nil {
                 after = max(after, attempt.before - max(interval, ClusterFollower.ampleAnswer))
             }
@@ -237,7 +238,7 @@ struct ClusterFollower {
 
     // MARK: Pods
 
-    /// What kubectl says now.
+    /// Takes the latest pod list from kubectl.
     mutating func show(_ pods: [PodObservation], at time: Int64) -> Output {
         var output = Output()
         self.pods = pods
@@ -273,7 +274,7 @@ struct ClusterFollower {
         record(server, of: id, time, &output)
     }
 
-    /// If there is anything new about it.
+    /// Records the server if anything about it has changed.
     private mutating func record(_ server: ObservedServer, of id: NodeName, _ time: Int64, _ output: inout Output) {
         var server = server
         server.at = nodes[id]?.server?.at ?? time
@@ -301,7 +302,7 @@ struct ClusterFollower {
                 if wanted.insert(address).inserted { start(address, isSeed: false, &output) }
             }
         }
-        // Without anybody to say who belongs to the cluster, everybody is looked for where they were.
+        // If no node reports the membership, keep polling all last known addresses.
         guard !known.isEmpty else { return }
         for place in places.keys.sorted() {
             guard let found = places[place], !found.answers, !wanted.contains(found.address) else { continue }
@@ -313,7 +314,7 @@ struct ClusterFollower {
         }
     }
 
-    /// Whether nobody has ever answered at a place where the user, or some node that answers, has one that is well.
+    /// Whether a place has never answered, although it is a seed or an answering node reports a healthy node there.
     func isMissing(_ place: PlaceID) -> Bool {
         guard let found = places[place], found.id == nil else { return false }
         if found.isSeed { return true }
@@ -333,7 +334,7 @@ struct ClusterFollower {
     private mutating func start(_ address: ServerAddress, isSeed: Bool, _ output: inout Output) {
         if let (place, known) = places.first(where: { $0.value.address == address }) {
             guard let name = address.announcedName, name != known.address.announcedName else { return }
-            // A node that joins is known before its name is, without which its certificate may not be accepted.
+            // A joining node is known before its host name, which may be needed to accept its certificate.
             guard known.id == nil, !known.isSeed else {
                 places[place]?.address.announcedName = name
                 return
@@ -359,7 +360,7 @@ struct ClusterFollower {
 }
 
 extension ServerAddress {
-    /// Where the cluster says that a node is; nil where it does not know.
+    /// Where the cluster says that a node is; nil if it does not know.
     init?(of line: ClusterView.Node) {
         guard !line.address.ip.isEmpty, line.address.port > 0 else { return nil }
         self.init(host: line.address.ip, port: line.address.port, announcedName: line.address.hostname)

@@ -2,32 +2,31 @@ import RESP
 import RedisClient
 import RedisCluster
 
-/// What the nodes of a live cluster answer when they are asked who there is: first those that the user names, then
-/// those that these know.
+/// Collects the membership views of a live cluster: first from the seeds, then from the nodes that they know.
 struct ClusterInquiry {
-    /// One node's word.
+    /// One node's reply.
     struct Answer {
         var address: ServerAddress
         var view: ClusterView
-        /// It has just started, and knows of nothing that happened meanwhile.
+        /// The node has just started, so its view is stale.
         var isLoading: Bool
-        /// The current one; 0 where it was not asked.
+        /// The current epoch; 0 if it was not requested.
         var epoch: UInt64
-        /// What HELLO said, for users who may not ask INFO.
+        /// The HELLO reply, for users without permission for INFO.
         var greeting: Greeting
     }
 
     /// In the order of the user's nodes, then of the others' ids.
     private(set) var answers: [Answer] = []
-    /// Why those that the user names tell nothing, by their number.
+    /// The errors of the seeds that failed, by index.
     private(set) var failures: [(seed: Int, error: any Error)] = []
     private let options: ConnectionOptions
     private let asksEpoch: Bool
-    /// By id, and by address: nobody is asked twice.
+    /// Tracked by id and by address, so no node is asked twice.
     private var known: Set<NodeName> = []
     private var asked: Set<ServerAddress> = []
 
-    /// Of a large cluster so many tell who is right: ids are random, and the first of them a fair choice.
+    /// In a large cluster this many views are enough. Ids are random, so the first ones are a fair sample.
     private static let mostWitnesses = 50
 
     /// - Parameter asksEpoch: needs the right to CLUSTER INFO.
@@ -40,13 +39,13 @@ struct ClusterInquiry {
             case .failure(let error): failures.append((number, error))
             }
         }
-        // Whoever is cut off may know places where others live by now.
+        // A cut-off node may list addresses that other nodes use by now.
         while answers.count < Self.mostWitnesses {
             let next = others { _ in true }.prefix(Self.mostWitnesses - answers.count)
             if next.isEmpty { break }
             for case .success(let answer) in await ask(Array(next)) { take(answer) }
         }
-        // Of a replica that has just become one others have not heard yet.
+        // The others may not know yet that such a master has just become a replica.
         let doubtful = others { $0.flags.has(.master) && $0.slots.isEmpty }
         for case .success(let answer) in await ask(doubtful) { take(answer) }
     }
@@ -56,7 +55,7 @@ struct ClusterInquiry {
         answers.append(answer)
     }
 
-    /// Those whom somebody knows and nobody has asked yet. Who has failed would be waited for in vain.
+    /// Known nodes that have not been asked yet. Failed nodes are skipped, since they would only time out.
     private func others(
         _ areWanted: (ClusterView.Node) -> Bool
     ) -> [(id: NodeName?, address: ServerAddress)] {
@@ -108,7 +107,7 @@ struct ClusterInquiry {
         if let error = RedisError(replies[0]) { throw error }
         var view = try ClusterView(parsing: replies[0].text ?? "")
         for (index, node) in view.nodes.enumerated() where node.address.ip.isEmpty && node.flags.has(.myself) {
-            // A server that has met nobody does not know its own address.
+            // A server that has met no other node does not know its own address.
             guard address.isLiteral else { continue }
             view.nodes[index].address.ip = address.host
         }

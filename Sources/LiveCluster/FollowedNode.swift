@@ -11,7 +11,7 @@ struct FollowedNode {
     var reply: [UInt8] = []
     /// The last CLUSTER NODES that it answered: when it was sent, and answered.
     var lastPoll: ObservedInterval?
-    /// Why and since when (at the latest) it does not answer; nil if it does.
+    /// Why and since when (at the latest) it has been silent; nil if it answers.
     var silence: (kind: ObservedSilence.Kind, isRefusal: Bool, before: Int64)?
     /// When the last question was sent that it did not answer.
     var lastFailure: Int64 = 0
@@ -31,7 +31,7 @@ struct FollowedNode {
         return ObservedInterval(after: min(after, received), before: received)
     }
 
-    /// The fields that differ from what was recorded; nil if there are none worth a line.
+    /// The fields that differ from what was recorded; nil if there are none worth recording.
     mutating func changed(
         _ fields: [ObservedServer.Setting], from source: StatusSource, _ interval: ObservedInterval, _ id: NodeName
     ) -> ObservedStatus? {

@@ -33,9 +33,9 @@ package final class KubernetesPods: Sendable {
                 do {
                     pods(try ask())
                 } catch {
-                    // One that was stopped has failed of course.
+                    // A kubectl that we stopped fails as expected.
                     guard !isStopped else { return }
-                    problem("kubectl: \((error as? Kubectl.Failure)?.words ?? "its answer is no list of pods")")
+                    problem("kubectl: \((error as? Kubectl.Failure)?.words ?? "its output is not a list of pods")")
                 }
             }
         }

@@ -6,9 +6,9 @@ package import RedisCluster
 package enum LiveClusterError: Error, Equatable, CustomStringConvertible {
     /// What each of the given addresses said.
     case noAnswer([String])
-    /// It was stopped before anybody had answered.
+    /// Recording was stopped before any node answered.
     case stopped
-    /// A server answers, but does not tell of a cluster: its words.
+    /// A server answers but reports no cluster. Carries its reply.
     case noCluster(ServerAddress, String)
 
     package var description: String {
@@ -19,19 +19,19 @@ package enum LiveClusterError: Error, Equatable, CustomStringConvertible {
         }
     }
 
-    /// A server that expects TLS hangs up on whoever begins without.
+    /// A server that expects TLS closes plain connections.
     private static func advice(on reasons: [String]) -> String {
         reasons.contains { $0.hasSuffix("\(RedisError.reset)") } ? "; if it speaks TLS, --tls is needed" : ""
     }
 }
 
-/// Who is told while a recording grows. Called on the recorder's own queue, which must not be kept waiting.
+/// Callbacks for a running recording. They run on the recorder's queue and must not block it.
 package struct LiveObserver: Sendable {
     /// What was recorded, as it was seen: redaction concerns the file only.
     package var entries: @Sendable ([Recording.Entry]) -> Void
-    /// What hinders the recording, each once.
+    /// Reports each problem with the recording once.
     package var problem: @Sendable (String) -> Void
-    /// What everybody says now, whenever `tellWhole` asks for it.
+    /// Receives the current view of every node when `tellWhole` is called.
     package var whole: @Sendable ([Recording.Entry]) -> Void
 
     package init(
@@ -45,10 +45,10 @@ package struct LiveObserver: Sendable {
     }
 }
 
-/// What a recording came to.
+/// The summary of a finished recording.
 package struct RecordingSummary: Sendable, Equatable {
     package var nodes: Set<NodeName> = []
-    /// Addresses at which nobody ever answered, though the cluster has a node there that is well.
+    /// Addresses that never answered, although the cluster lists a healthy node there.
     package var missing = 0
     /// Replies to CLUSTER NODES.
     package var polls = 0
@@ -71,7 +71,7 @@ package struct RecordingSummary: Sendable, Equatable {
 
 /// Records a live cluster until it is stopped. Everything happens on one queue.
 package final class LiveRecorder: Sendable {
-    /// Of CLOCK_MONOTONIC, in ns: what times in the recording count from.
+    /// The origin of the recording's times, on CLOCK_MONOTONIC in ns.
     package let origin: UInt64
     private let core: Bound<RecorderCore>
     private let end: Promise
@@ -102,9 +102,9 @@ package final class LiveRecorder: Sendable {
     ///
     /// - Parameters:
     ///   - seeds: one or more nodes; all others are found through them.
-    ///   - destination: the file; without one, only the observer is told.
+    ///   - destination: the file; without one, only the observer gets the entries.
     ///   - origin: what times count from.
-    /// - Throws: LiveClusterError where no seed answers, RecordingError where the file can't be written.
+    /// - Throws: LiveClusterError if no seed answers, RecordingError if the file can't be written.
     package static func start(
         seeds: [ServerAddress], options: RecordingOptions = RecordingOptions(),
         connection: ConnectionOptions = ConnectionOptions(), to destination: Destination? = nil,
@@ -139,8 +139,9 @@ package final class LiveRecorder: Sendable {
     /// Records what was done to the cluster.
     ///
     /// - Parameters:
-    ///   - action: where a machine did it, the step's name (`kill`, `freeze`, ...), and `targets` whom it hit.
-    ///   - instant: when, of CLOCK_MONOTONIC in ns; now if not given.
+    ///   - action: for an automated action, the step's name (`kill`, `freeze`, ...), and `targets` the nodes that it
+    ///     hit.
+    ///   - instant: when, on CLOCK_MONOTONIC in ns; now if not given.
     package func note(
         _ text: String, action: String? = nil, targets: [NodeName] = [], mode: String? = nil, at instant: UInt64? = nil
     ) async throws {
@@ -156,19 +157,19 @@ package final class LiveRecorder: Sendable {
         core.queue.execute { core.value.show(pods) }
     }
 
-    /// Tells the observer of a problem, if it is a new one.
+    /// Reports a problem to the observer, unless it was reported before.
     package func report(_ problem: String) {
         let core = core
         core.queue.execute { core.value.report(problem) }
     }
 
-    /// Tells the observer what everybody says now: another recording could begin with it.
+    /// Sends every node's current view to the observer. A new recording can start from these entries.
     package func tellWhole() {
         let core = core
         core.queue.execute { core.value.tellWhole() }
     }
 
-    /// New connections are made like this, as after a password was changed.
+    /// Sets the options for new connections, for example after a password change.
     package func connect(with options: ConnectionOptions) {
         let core = core
         core.queue.execute { core.value.connect(with: options) }

@@ -63,7 +63,7 @@ package struct LiveTable {
         if events.count > LiveTable.eventCount { events.removeFirst() }
     }
 
-    // MARK: Words
+    // MARK: Display names
 
     /// The pod's name, or the address, or the id's beginning.
     private func name(_ id: NodeName) -> String {
@@ -130,7 +130,7 @@ package struct LiveTable {
 
     private func row(_ id: NodeName) -> [String] {
         let own = silences[id] == nil ? views[id]?[id] : nil
-        // Whoever does not answer is what the others take it for.
+        // A silent node is shown as the others see it.
         let seen = own ?? order.lazy.compactMap { silences[$0] == nil ? views[$0]?[id] : nil }.first ?? views[id]?[id]
         let role =
             seen.map { line in
@@ -143,7 +143,7 @@ package struct LiveTable {
         ]
     }
 
-    /// How many of those who answer suspect or condemn it.
+    /// How many answering nodes mark it as fail? or fail.
     private func opinion(of id: NodeName) -> String {
         let observers = order.filter { $0 != id && silences[$0] == nil && views[$0] != nil }
         let lines = observers.compactMap { views[$0]?[id] }

@@ -2,8 +2,8 @@ import RESP
 import Recording
 import RedisClient
 
-/// Asks one address, on its own connection: at fixed instants that do not drift, without waiting for anybody else. On
-/// its queue only.
+/// Polls one address on its own connection, at fixed instants that do not drift, independently of other pollers. Use
+/// only on its queue.
 final class NodePoller {
     private let place: ClusterFollower.PlaceID
     private unowned let core: RecorderCore
@@ -17,11 +17,12 @@ final class NodePoller {
     private var stateDue = Instant.distantPast
     private var statusDue = Instant.distantPast
     private var configurationDue = Instant.distantPast
-    /// Of its ticks, as a share of the interval.
+    /// The phase of its ticks, as a share of the interval.
     private let phase: Double
     private var reconnectDelay: Duration
     private var isStopped = false
-    /// Since it started. Valkey since 8 answers CLUSTER NODES all the same, and from before its end.
+    /// The server has been loading since its start. Valkey 8 and later still answers CLUSTER NODES, with its view from
+    /// before the restart.
     private var isLoading = false
 
     init(place: ClusterFollower.PlaceID, core: RecorderCore) {
@@ -93,7 +94,7 @@ final class NodePoller {
             guard let current = bound.value.connection, current === connection else { return }
             bound.value.failed(.reset, asked: .now)
         }
-        // Who it is comes first; the rest is asked once it has said so.
+        // The identity is requested first, and everything else after its reply.
         let now = Instant.now
         statusDue = now + core.statusInterval
         ask([.info])
@@ -111,7 +112,7 @@ final class NodePoller {
         core.failed(place, failure, error, asked: asked)
         guard !isStopped else { return }
         let bound = Bound(self, to: queue)
-        // A server that turns us away keeps a log of it.
+        // A server logs every rejected attempt, so retry slowly.
         let delay =
             if case .unusable = failure { NodePoller.unwelcomeDelay } else { max(core.interval, reconnectDelay) }
         queue.execute(at: .now + delay) { bound.value.connect() }
@@ -152,7 +153,7 @@ final class NodePoller {
         ask(questions)
     }
 
-    /// The next question is far off: a server that is late is a first sign.
+    /// The next poll is far off, so a late answer is treated as an early sign of trouble.
     private func expectAnswer(to question: Instant) {
         let bound = Bound(self, to: queue)
         queue.execute(at: question + NodePoller.lateAfter) {
@@ -237,7 +238,7 @@ final class NodePoller {
     }
 }
 
-/// What is asked again and again; the words are made once.
+/// The repeated commands, which are encoded only once.
 private enum Question {
     case nodes, clusterInfo, info, role
 

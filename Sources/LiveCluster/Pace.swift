@@ -1,11 +1,11 @@
 import RedisClient
 
-/// How often servers are asked: rarely while nothing happens, if that is wanted, and briskly as soon as something does.
+/// The polling rate: optionally slow while the cluster is quiet, and fast as soon as something happens.
 struct Pace {
     let brisk: Duration
-    /// nil is always brisk.
+    /// The interval at rest; nil always polls at the fast rate.
     let rest: Duration?
-    /// How long nothing happens before it is rest.
+    /// How long the cluster must be quiet before polling slows down.
     let calm: Duration
     private(set) var isAtRest = false
     private var stirred: Instant
@@ -19,14 +19,14 @@ struct Pace {
 
     var interval: Duration { isAtRest ? rest ?? brisk : brisk }
 
-    /// Something happens. Whether that changes the pace.
+    /// Notes activity. Returns whether the pace changed.
     mutating func stir(at now: Instant) -> Bool {
         stirred = now
         defer { isAtRest = false }
         return isAtRest
     }
 
-    /// Time goes by. Whether that changes the pace.
+    /// Checks the elapsed time. Returns whether the pace changed.
     mutating func look(at now: Instant) -> Bool {
         guard rest != nil, !isAtRest, now - stirred >= calm else { return false }
         isAtRest = true

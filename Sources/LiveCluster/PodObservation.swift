@@ -5,7 +5,7 @@ package struct PodObservation: Sendable, Equatable {
     package var worker: String?
     /// `Pending`, `Running`, `Succeeded`, `Failed`, `Unknown`; `Terminating` once it is being deleted.
     package var phase: String
-    /// None while it has none.
+    /// Empty until the pod has an address.
     package var addresses: [String]
 
     package init(name: String, worker: String?, phase: String, addresses: [String]) {

@@ -7,7 +7,7 @@ enum PollAnswer {
     case configuration([ObservedServer.Setting])
     /// CLUSTER NODES.
     case nodes([UInt8])
-    /// Of CLUSTER INFO, INFO or ROLE, those that are recorded.
+    /// The recorded fields of CLUSTER INFO, INFO or ROLE.
     case status(StatusSource, [ObservedServer.Setting])
     /// It loads its data. Redis answers nothing else meanwhile; Valkey since 8 has CLUSTER NODES too, as it was when
     /// the server ended: it has no links yet.
@@ -34,8 +34,8 @@ enum PollFailure {
     /// Its address refused, or the connection ended.
     case refused
     case timeout
-    /// The network knows no way there.
+    /// No route to the address.
     case unreachable
-    /// It answers, but not what was asked, or not to us. Its words.
+    /// The server rejected us or sent an unexpected reply. Carries its message.
     case unusable(String)
 }

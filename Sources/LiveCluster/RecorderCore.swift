@@ -1,7 +1,7 @@
 import Recording
 import RedisClient
 
-/// Joins the follower, its pollers and the file. On its queue only.
+/// Joins the follower, its pollers and the file. Use only on its queue.
 final class RecorderCore {
     let queue: EventQueue
     private(set) var connectionOptions: ConnectionOptions
@@ -21,9 +21,9 @@ final class RecorderCore {
     private var reported: Set<String> = []
     /// The latest trouble of each seed, by place.
     private var seedFailures: [ClusterFollower.PlaceID: RedisError] = [:]
-    /// Why nobody has answered at a place yet, and since when.
+    /// Why a place has not answered yet, and since when.
     private var missing: [ClusterFollower.PlaceID: (since: Instant, error: RedisError)] = [:]
-    /// Those of them that were told of.
+    /// The missing places that were already reported.
     private var toldOf: Set<ClusterFollower.PlaceID> = []
     /// Places whose certificate was not accepted.
     private var distrusted: Set<ClusterFollower.PlaceID> = []
@@ -60,23 +60,23 @@ final class RecorderCore {
 
     var isAtRest: Bool { pace.isAtRest }
 
-    /// Something happens, or a server is late: from now on everybody is asked briskly.
+    /// Switches all pollers to the fast rate, after activity or a late answer.
     func stir() { if pace.stir(at: .now) { keepPace() } }
 
     private func keepPace() { for place in pollers.keys.sorted() { pollers[place]?.keepPace() } }
 
-    /// New connections are made like this.
+    /// Sets the options for new connections.
     func connect(with options: ConnectionOptions) {
         connectionOptions.tls = options.tls
         connectionOptions.credentials = options.credentials
     }
 
-    /// What everybody says now goes to the observer.
+    /// Sends every node's current view to the observer.
     func tellWhole() { observer.whole(follower.wholeViews(at: time(.now))) }
 
     func begin(_ seeds: [ServerAddress]) { handle(follower.begin(seeds: seeds), from: nil) }
 
-    /// From now on entries are written, what came before first. Throws RecordingError.
+    /// Starts writing entries, beginning with the pending ones. Throws RecordingError.
     func open(_ destination: LiveRecorder.Destination?, _ header: Recording.Header) throws(RecordingError) {
         if let destination {
             writer = try RecordingWriter(path: destination.path, mode: destination.mode, header: header)
@@ -86,7 +86,7 @@ final class RecorderCore {
         try writer?.append(entries)
     }
 
-    /// The end of all; a sign of life of each node says until when nothing else happened.
+    /// Ends the recording. A final heartbeat for each node shows until when nothing else happened.
     func close() -> RecordingSummary {
         guard !isClosed else { return summary }
         record(follower.signsOfLife())
@@ -118,9 +118,9 @@ final class RecorderCore {
                 contact = nil
             }
         }
-        // Others may answer at once.
+        // Wait a second before reporting: other nodes may answer right away.
         if case .loading = answer, contact != nil, .now - origin > .seconds(1), let address = address(of: place) {
-            report("\(address) loads its data; the recording begins once a node answers that does not")
+            report("\(address) is loading its data; recording starts once a node that is not loading answers")
         }
         handle(output, from: place)
         return output.isNews
@@ -128,8 +128,8 @@ final class RecorderCore {
 
     func failed(_ place: ClusterFollower.PlaceID, _ failure: PollFailure, _ error: RedisError, asked: Instant) {
         let address = address(of: place)
-        // Before the first contact it is one of the reasons why there is none. The name of a node that joins may yet
-        // come, and with it a certificate that is accepted.
+        // Before the first contact, the failure is reported as a reason why there is none. A TLS failure may be
+        // temporary: a joining node's name may still arrive and make its certificate acceptable.
         let mayPass = if case .tls = error { distrusted.insert(place).inserted } else { false }
         if contact == nil, !mayPass, case .unusable(let words) = failure, let address {
             report("\(address): \(words)")
@@ -153,7 +153,7 @@ final class RecorderCore {
     /// Nodes that join are announced before they can be reached.
     private static let patience = Duration.seconds(2)
 
-    /// That what a node sees is not recorded, because it never answered.
+    /// Reports that a node's view is not recorded because it never answered.
     private func tellOfMissing(_ place: ClusterFollower.PlaceID) {
         guard toldOf.insert(place).inserted else { return }
         guard follower.isMissing(place), let error = missing[place]?.error, let address = address(of: place) else {
@@ -169,7 +169,7 @@ final class RecorderCore {
         handle(follower.overdue(place, asked: time(asked), at: time(.now)), from: place)
     }
 
-    /// With what the server there announces by now.
+    /// The address, with the name that its server currently announces.
     func address(of place: ClusterFollower.PlaceID) -> ServerAddress? { follower.places[place]?.address }
 
     func show(_ pods: [PodObservation]) { handle(follower.show(pods, at: time(.now)), from: nil) }
@@ -179,10 +179,10 @@ final class RecorderCore {
         observer.problem(problem)
     }
 
-    /// Kept apart by their words; more than these are not worth the memory.
+    /// Problems are deduplicated by their text; this bounds the memory for that.
     private static let mostProblems = 1000
 
-    /// - Parameter instant: of CLOCK_MONOTONIC in ns; now if not given.
+    /// - Parameter instant: on CLOCK_MONOTONIC in ns; now if not given.
     func note(_ note: Note, at instant: UInt64?) {
         var note = note
         note.at = time(instant.map { Instant(nanoseconds: Int64($0)) } ?? .now)

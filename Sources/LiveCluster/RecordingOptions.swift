@@ -2,7 +2,7 @@
 package struct RecordingOptions: Sendable {
     /// Between two polls of one node's CLUSTER NODES and CLUSTER INFO; 5 ms at least.
     package var interval: Duration
-    /// The same while nothing happens to the cluster; nil is the interval at all times.
+    /// The interval while the cluster is quiet; nil always uses `interval`.
     package var restInterval: Duration?
     /// Nothing has happened for this long when the cluster is at rest.
     package var calmAfter = Duration.seconds(120)
@@ -35,7 +35,7 @@ package struct RecordingOptions: Sendable {
     package static let shortestInterval = Duration.milliseconds(5)
     package static let longestInterval = Duration.seconds(60)
 
-    /// A lost server is looked for at the interval first, then twice as rarely each time, down to this.
+    /// Reconnection starts at the polling interval, and the delay doubles each time up to this value.
     static let slowestReconnect = Duration.milliseconds(200)
 }
 

@@ -1,7 +1,7 @@
 import RESP
 import Recording
 
-/// ROLE: what replication, not the cluster, takes the server for.
+/// Parses ROLE: the server's role according to replication, not the cluster.
 enum RoleReply {
     /// `role` (`master`, `slave`); of a replica `replication_state` (`connect`, `connecting`, `sync`, `connected`) and
     /// `replication_offset`; of a master `replicas_in_sync`.

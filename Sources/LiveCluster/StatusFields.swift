@@ -15,18 +15,18 @@ enum StatusFields {
         "aof_delayed_fsync", "latest_fork_usec", "master_repl_offset", "slave_repl_offset",
     ]
 
-    /// They change all the time: recorded with other changes, and now and then.
+    /// Fields that change constantly. They are recorded along with other changes, and periodically.
     static let restless: Set = ["master_repl_offset", "slave_repl_offset", "replication_offset"]
     /// µs between two recordings of restless fields alone.
     static let restlessInterval: Int64 = 10_000_000
 
-    /// What the simulation asks for. Directives that a server does not know, or may not tell, are left out.
+    /// The directives that the simulation needs. Those that a server does not know or refuses to report are omitted.
     static let directives = RedisConf.directives.filter { !$0.isOfPlace }.map(\.name)
 }
 
 extension InfoReply {
-    /// Whether the server has started and loads its own data: then it has no links yet, and does not know whom it
-    /// follows. A replica that loads a copy of its master's has both.
+    /// Whether the server has started and loads its own data: then it has no links yet, and does not know its master. A
+    /// replica that loads a copy of its master's has both.
     package var isStarting: Bool { self["loading"] == "1" && self["role"] == "master" }
 
     /// Those of the fields that are there, in their order.

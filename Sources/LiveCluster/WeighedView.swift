@@ -1,19 +1,19 @@
 import RedisCluster
 
-/// What several nodes say of one cluster, weighed.
+/// One cluster view, reconciled from the views of several nodes.
 ///
-/// A node that is cut off, or has just come back, tells what was: the master that has been replaced, old epochs. So the
-/// view counts of the one who is in touch with most masters. Of itself each node knows first, and a slot belongs to
-/// whoever claims it with the latest epoch, as the cluster itself has it (clusterUpdateSlotsConfigEpochs).
+/// A node that is cut off or has just restarted has a stale view, with replaced masters and old epochs. So the base is
+/// the view of the node that is in touch with the most masters. Each node is the authority on itself, and a slot goes
+/// to the claim with the latest epoch, as in the cluster itself (clusterUpdateSlotsConfigEpochs).
 struct WeighedView {
-    /// The number of the one whose view counts; of several alike the first.
+    /// The index of the base view; the first one on a tie.
     let best: Int
     private(set) var view: ClusterView
-    /// Who answers, and is not in touch with the others: these count it as failed, do not know it, or have replaced it
-    /// unheard. By number.
+    /// Indices of nodes that answer but are out of touch: the others mark them as failed, do not know them, or have
+    /// replaced them without their knowledge.
     private(set) var outsiders: [Int] = []
 
-    /// - Parameter views: one at least, each of another node.
+    /// - Parameter views: at least one, each from a different node.
     init(_ views: [ClusterView]) {
         let weights = views.indices.map { Weight(of: $0, in: views) }
         best = weights.indices.reduce(0) { weights[$0] < weights[$1] ? $1 : $0 }
@@ -56,7 +56,7 @@ struct WeighedView {
         }
     }
 
-    /// Leaves each slot to the one with the latest epoch who claims it.
+    /// Gives each slot to the claimant with the latest epoch.
     private mutating func settleSlots() {
         var owners = [Int?](repeating: nil, count: SlotLayout.slotCount)
         let masters = view.nodes.indices.filter { view.nodes[$0].flags.has(.master) }
@@ -81,7 +81,7 @@ extension ClusterView {
 }
 
 extension ClusterView.Node {
-    /// Takes over what a node says of itself, unless it is older. True if that is something else.
+    /// Adopts a node's own report of its role, unless that is older. Returns true if this changed anything.
     fileprivate mutating func takeRole(of own: ClusterView.Node) -> Bool {
         let roles: NodeFlags = [.master, .replica]
         let role = own.flags.intersection(roles)

@@ -2,7 +2,8 @@ import Recording
 import RedisCluster
 
 extension ClusterFollower {
-    /// What everybody who answers says now, as at a recording's beginning: one that begins later can begin with this.
+    /// The current view of every answering node, as at the start of a recording. A later recording can start from these
+    /// entries.
     func wholeViews(at now: Int64) -> [Recording.Entry] {
         nodes.keys.sorted().flatMap { id -> [Recording.Entry] in
             guard let node = nodes[id], node.silence == nil, let poll = node.lastPoll,

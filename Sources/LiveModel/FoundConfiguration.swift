@@ -7,9 +7,9 @@ import SystemModel
 /// them, nor asked for.
 struct FoundConfiguration {
     private(set) var lines: [String] = []
-    /// What can't be taken as it is.
+    /// Describes values that can't be used as they are.
     private(set) var remarks: [String] = []
-    /// Who told it.
+    /// The source of the values.
     let source: String
     private let engine: Engine
 
@@ -20,7 +20,7 @@ struct FoundConfiguration {
     /// To be asked for one by one; servers know some of them by their older names only.
     static let names = directives.flatMap { [$0.name] + [$0.alias].compactMap { $0 } }
 
-    /// What INFO tells where CONFIG GET is refused, by directive.
+    /// The INFO field to use for each directive if CONFIG GET is refused.
     private static let toldByInfo = [
         "appendonly": "aof_enabled", "hz": "configured_hz", "maxmemory": "maxmemory",
         "maxmemory-policy": "maxmemory_policy", "repl-backlog-size": "repl_backlog_size",
@@ -45,7 +45,7 @@ struct FoundConfiguration {
         }
         if telling.isEmpty {
             remarks.append(
-                "CONFIG GET is refused: cluster-node-timeout and whatever else INFO does not tell is taken to be the "
+                "CONFIG GET is refused: cluster-node-timeout and all else that INFO omits is assumed to be the "
                     + "default of \(engine.rawValue); put what differs into redis.conf")
         }
     }
@@ -66,7 +66,7 @@ struct FoundConfiguration {
             return
         }
         guard !words.isEmpty else { return lines.append("\(name) \"\"") }
-        // All versions take one of these a line.
+        // All versions accept one group of this size per line.
         let size = ["save": 2, "client-output-buffer-limit": 4][name] ?? words.count
         for start in stride(from: 0, to: words.count, by: size) {
             lines.append(([name] + words[start..<min(start + size, words.count)]).joined(separator: " "))

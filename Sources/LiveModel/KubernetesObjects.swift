@@ -13,11 +13,11 @@ package struct KubernetesObjects: Sendable {
 
     /// A List, as `kubectl get -o json` prints it.
     package let text: String
-    /// Of all pods.
+    /// The addresses of all pods.
     package let addresses: Set<String>
     /// By the pods' addresses.
     let workers: [String: String]
-    /// Something makes the pods anew; else they are processes that nobody restarts.
+    /// Whether a controller recreates the pods. If not, they are modelled as processes that never restart.
     let haveController: Bool
     /// What kubectl may not list.
     package let problems: [String]
@@ -25,13 +25,13 @@ package struct KubernetesObjects: Sendable {
     private static let ofNamespace =
         "pods,persistentvolumeclaims,services,configmaps,statefulsets.apps,deployments.apps,replicasets.apps,"
         + "poddisruptionbudgets.policy"
-    /// Fewer people may see these, and models can do without.
+    /// Cluster-scoped kinds. Fewer users may list them, and models work without them.
     private static let ofCluster = ["nodes", "namespaces", "persistentvolumes", "storageclasses.storage.k8s.io"]
 
     /// - Parameters:
     ///   - selector: of the servers' pods.
     ///   - namespace: theirs; nil is kubectl's own.
-    /// - Throws: LiveClusterError with kubectl's words where it has no answer, or no such pod.
+    /// - Throws: LiveClusterError with kubectl's message if it fails or finds no such pod.
     package static func read(
         selector: String, namespace: String?, kubectl: String = "kubectl"
     ) throws(LiveClusterError) -> KubernetesObjects {
@@ -41,7 +41,7 @@ package struct KubernetesObjects: Sendable {
                 [kubectl, "get", kinds, "--output", "json", "--request-timeout", "30s"] + others)
             let object = try? JSONSerialization.jsonObject(with: answer) as? [String: Any]
             guard let items = object?["items"] as? [[String: Any]] else {
-                throw Kubectl.Failure(words: "its answer is no list of objects")
+                throw Kubectl.Failure(words: "its output is not a list of objects")
             }
             return items
         }
@@ -58,7 +58,8 @@ package struct KubernetesObjects: Sendable {
                 }
             }
             do throws(Kubectl.Failure) { items = try list(ofNamespace, place) } catch {
-                // One kind that may not be seen hides the others: ConfigMaps, for instance, as they may hold passwords.
+                // One forbidden kind fails the whole request, for instance ConfigMaps, which may hold passwords. So
+                // list each kind separately.
                 for kind in ofNamespace.split(separator: ",") { add(String(kind), place) }
             }
             for kind in ofCluster { add(kind, []) }
@@ -98,7 +99,7 @@ package struct KubernetesObjects: Sendable {
         return [status?["podIP"] as? String].compactMap(\.self) + others.compactMap { $0["ip"] as? String }
     }
 
-    /// Volumes of other namespaces, and ConfigMaps that nothing names, are nobody's business here.
+    /// Excludes volumes of other namespaces, and unreferenced ConfigMaps.
     private static func belongs(_ object: [String: Any], to home: String?, among items: [[String: Any]]) -> Bool {
         switch object["kind"] as? String {
         case "PersistentVolume":

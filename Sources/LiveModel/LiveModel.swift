@@ -11,7 +11,7 @@ package import SystemModel
 package struct ImportOptions: Sendable {
     /// Between the two looks at each server; round trips are measured meanwhile.
     package var watch: Duration = .seconds(5)
-    /// Connections to each node, whose handshakes tell the round trip.
+    /// The number of connections to each node, whose handshakes measure the round trip.
     package var probes = 100
     /// Random keys of each master.
     package var sample = 200
@@ -31,13 +31,14 @@ package struct LiveModel: Sendable {
     package private(set) var files: [File] = []
     /// Settings of the environment that were measured, with their sources.
     package private(set) var measured: [Environment.Provenance] = []
-    /// What could not be had, and what was made of the rest.
+    /// Describes what could not be read, and what was assumed.
     package private(set) var remarks: [String] = []
 
     /// - Parameters:
-    ///   - objects: those of Kubernetes, where the nodes are pods.
+    ///   - objects: the Kubernetes objects, if the nodes are pods.
     ///   - name: what the model is called.
-    /// - Throws: LiveClusterError where nobody tells who there is, ModelError where that is no cluster to begin with.
+    /// - Throws: LiveClusterError if no node lists the members, ModelError if the cluster is not a valid starting
+    ///   state.
     package static func read(
         _ seeds: [ServerAddress], as name: String, objects: KubernetesObjects? = nil, options: ImportOptions,
         connection: ConnectionOptions
@@ -69,7 +70,7 @@ package struct LiveModel: Sendable {
         return model
     }
 
-    /// All that was said.
+    /// Everything that the servers reported.
     struct Asked {
         var contact: ClusterContact
         var servers: [ServerReading]
@@ -116,8 +117,8 @@ package struct LiveModel: Sendable {
         writeUnsynced(asked.servers)
     }
 
-    /// Replicas that have lost their masters: what INFO says of them, from which a model's reader tells that nobody
-    /// promotes them.
+    /// Writes the INFO fields of replicas that lost their master. The model reader concludes from them that these can't
+    /// be promoted.
     private mutating func writeUnsynced(_ servers: [ServerReading]) {
         let fields = [
             "redis_version", "tcp_port", "role", "master_host", "master_port", "master_link_status",
@@ -134,7 +135,7 @@ package struct LiveModel: Sendable {
         }
     }
 
-    /// Whose rules apply, and a sentence on what the servers are.
+    /// The engine whose rules apply, and a sentence that describes the servers.
     private mutating func engine(of asked: Asked) -> (Engine, sentence: String) {
         let told = asked.servers.map { ServerIdentity($0.after) }.map { "\($0.product) \($0.version)" }
         let greeting = asked.contact.greeting
@@ -142,8 +143,8 @@ package struct LiveModel: Sendable {
         guard let words = told.first ?? (greeted.isEmpty ? nil : greeted),
             let version = Self.version(words)
         else {
-            remarks.append("nobody tells the servers' version: the rules of \(Engine.redis70.rawValue) are taken")
-            return (.redis70, "Nobody told its servers' version.")
+            remarks.append("no server reports its version: the rules of \(Engine.redis70.rawValue) apply")
+            return (.redis70, "Its servers did not report their version.")
         }
         let engine = Engine.nearest(to: version)
         if Engine(version) == nil {
@@ -164,23 +165,23 @@ package struct LiveModel: Sendable {
     /// The workers of pods that no StatefulSet or Deployment has made.
     private mutating func hosts(_ objects: KubernetesObjects, _ contact: ClusterContact) -> [NodeName: String] {
         remarks.append(
-            "kubectl lists no StatefulSet and no Deployment: the pods are taken for processes that nobody starts again")
+            "kubectl lists no StatefulSet and no Deployment: the pods are modelled as processes that never restart")
         var hosts: [NodeName: String] = [:]
         for member in contact.members {
             hosts[member.id] = objects.workers[member.ip]
             guard hosts[member.id] == nil else { continue }
-            remarks.append("\(member.address) is none of the pods that kubectl lists: its address is its host")
+            remarks.append("\(member.address) is not among the pods that kubectl lists: its address is its host")
         }
         return hosts
     }
 
-    /// The pods, with who they are in the cluster.
+    /// Writes the pods and their identities in the cluster.
     private mutating func write(_ objects: KubernetesObjects, _ contact: ClusterContact) {
         files.append(File(name: KubernetesObjects.fileName, text: objects.text))
         files.append(File(name: KubernetesObjects.listingName, text: contact.view.text))
         remarks += objects.problems
         for member in contact.members where !objects.addresses.contains(member.ip) {
-            remarks.append("\(member.address) is none of the pods that kubectl lists")
+            remarks.append("\(member.address) is not among the pods that kubectl lists")
         }
     }
 
@@ -197,7 +198,7 @@ package struct LiveModel: Sendable {
             File(name: "redis.conf", text: (heading + configuration.lines).joined(separator: "\n") + "\n"))
     }
 
-    /// What the masters hold and are asked, as demand.yaml, and their writes a second.
+    /// The masters' data and load as demand.yaml, and their writes per second.
     private func demand(_ asked: Asked, _ name: String) -> (text: String, writes: Double)? {
         guard asked.servers.contains(where: \.isMaster), let base = try? DemandReader.read(overrides: []) else {
             return nil

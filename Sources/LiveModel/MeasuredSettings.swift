@@ -5,11 +5,11 @@ import ModelFile
 import RedisClient
 import SystemModel
 
-/// The settings of an environment that a live cluster tells, each with its source.
+/// The environment settings measured on a live cluster, each with its source.
 struct MeasuredSettings {
     private(set) var environment = Environment()
 
-    /// Forks of a younger server are those of its first hours.
+    /// With less uptime, the fork count reflects only the server's first hours.
     private static let leastUptime = 86_400.0
     private static let month = 30 * 86_400.0
 
@@ -43,7 +43,7 @@ struct MeasuredSettings {
             "INFO: total_forks over uptime_in_seconds")
     }
 
-    /// - Parameter writes: of all masters together, in a second.
+    /// - Parameter writes: writes per second of all masters together.
     mutating func addLoad(_ writes: Double, masters: Int, seconds: Double) {
         add(
             "load", \.load, writes / Double(max(1, masters)),
@@ -58,7 +58,7 @@ struct MeasuredSettings {
         environment.provenance.append(.init(path: path, value: QuantityUnit.plain.text(rounded), source: source))
     }
 
-    /// - Parameter samples: durations in ns; nothing follows from none.
+    /// - Parameter samples: durations in ns; if empty, nothing is set.
     private mutating func add(
         _ path: String, _ setting: WritableKeyPath<Environment, Distribution>, _ samples: [Double], _ source: String
     ) {
@@ -67,7 +67,7 @@ struct MeasuredSettings {
         environment.provenance.append(.init(path: path, value: distribution.description, source: source))
     }
 
-    /// Straight lines between the quantiles that so many samples tell.
+    /// Interpolates linearly between the quantiles that the sample size supports.
     static func distribution(of samples: [Double]) -> Distribution? {
         let sorted = samples.sorted().map(rounded)
         guard let first = sorted.first, let last = sorted.last else { return nil }

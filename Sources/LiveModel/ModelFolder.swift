@@ -4,7 +4,7 @@ import Foundation
 package struct ModelFolder: Sendable {
     package struct Failure: Error, CustomStringConvertible {
         package var description: String
-        /// It is in the way, rather than that it can't be written.
+        /// The path is occupied, as opposed to not writable.
         package var isOccupied = false
     }
 
@@ -13,14 +13,14 @@ package struct ModelFolder: Sendable {
         ["environment.yaml", "redis.conf", "demand.yaml", KubernetesObjects.fileName, KubernetesObjects.listingName]
         + unsynced
 
-    /// What INFO says of replicas without their masters, one each.
+    /// The files for the INFO of replicas without a master, one per replica.
     static let unsynced = (1...50).map { "unsynced-\($0).txt" }
 
     private let path: String
     private let replaces: Bool
 
     /// - Parameter replaces: files of an earlier import may be replaced.
-    /// - Throws: Failure where there is something that must not be overwritten.
+    /// - Throws: Failure if there is something that must not be overwritten.
     package init(_ path: String, replaces: Bool) throws(Failure) {
         self.path = path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path
         self.replaces = replaces
@@ -68,7 +68,7 @@ package struct ModelFolder: Sendable {
             throw Failure(description: "\(path): can't be written: \(error.localizedDescription)")
         }
         if present.isEmpty { return try move(staged, to: path) }
-        // Whatever else the user has there stays.
+        // The user's other files are kept.
         if files.contains(where: { $0.name.hasPrefix(KubernetesObjects.folder + "/") }) {
             try? manager.createDirectory(
                 atPath: "\(path)/\(KubernetesObjects.folder)", withIntermediateDirectories: true)
@@ -77,7 +77,7 @@ package struct ModelFolder: Sendable {
         for name in Self.names where !files.contains(where: { $0.name == name }) {
             try? manager.removeItem(atPath: "\(path)/\(name)")
         }
-        // A folder for manifests makes a model of Kubernetes of the rest; rmdir(2) takes it if it is empty.
+        // A manifests folder would make this a Kubernetes model. rmdir(2) removes it only if it is empty.
         rmdir("\(path)/\(KubernetesObjects.folder)")
     }
 

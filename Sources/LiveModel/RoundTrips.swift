@@ -2,14 +2,14 @@ import Glibc
 import LiveCluster
 import RedisClient
 
-/// How long packets take to nodes and back, from where this runs: those of TCP handshakes, which the systems answer. An
-/// answer to PING would wait for whatever the server does.
+/// Round-trip times from this machine to the nodes, measured by TCP handshakes, which the kernel answers. A PING would
+/// also wait for the server's other work.
 struct RoundTrips: Sendable {
-    /// In ns: of nodes on this machine, and of those on others.
+    /// In ns: to nodes on this machine, and to nodes on others.
     var withinHost: [Double] = []
     var betweenHosts: [Double] = []
 
-    /// Together the nodes are asked no more often in a second: else the asking itself would be measured.
+    /// The maximum probe rate over all nodes. Faster probing would distort the measurement.
     private static let mostPerSecond = 500.0
 
     /// Spread over a time, so that a busy moment does not count for all.
@@ -18,7 +18,7 @@ struct RoundTrips: Sendable {
     ) async -> RoundTrips {
         let own = ownAddresses()
         func isHere(_ ip: String) -> Bool { isLoopback(ip) || own.contains(ip) }
-        // A way to a pod that leads through this machine is a tunnel.
+        // A pod that is reached through loopback is behind a tunnel.
         let direct = members.filter { isHere($0.ip) || !isLoopback($0.address.host) }
         let bearable = time / .seconds(1) * mostPerSecond / Double(max(1, direct.count))
         let count = min(probes, max(1, Int(bearable)))
@@ -37,7 +37,7 @@ struct RoundTrips: Sendable {
         }
     }
 
-    /// Of this machine's interfaces, as text.
+    /// The addresses of this machine's interfaces, as text.
     private static func ownAddresses() -> Set<String> {
         var list: UnsafeMutablePointer<ifaddrs>?
         guard getifaddrs(&list) == 0 else { return [] }
@@ -62,7 +62,7 @@ struct RoundTrips: Sendable {
         host.hasPrefix("127.") || host == "::1" || host == "localhost"
     }
 
-    /// As many as it answers.
+    /// One sample for each handshake that the node answers.
     private static func probe(
         _ address: ServerAddress, _ count: Int, every interval: Duration, _ options: ConnectionOptions
     ) async -> [Double] {

@@ -1,7 +1,6 @@
 import RedisCluster
 
-/// An object of Kubernetes without passwords, and without what only the API server needs. That there is a password
-/// stays.
+/// Strips passwords and API server bookkeeping from a Kubernetes object. It stays visible that a password is set.
 enum SecretFree {
     static let replacement = "replaced-by-rehearse"
 
@@ -46,7 +45,7 @@ enum SecretFree {
         return directives.contains((word.hasPrefix("--") ? String(word.dropFirst(2)) : word).lowercased())
     }
 
-    /// Variables are named, not told.
+    /// Whether the word is a literal value rather than a variable reference.
     private static func isTold(_ word: String) -> Bool { !word.isEmpty && !word.contains { "$%".contains($0) } }
 
     private static func callsClient(_ text: String) -> Bool {

@@ -2,13 +2,13 @@ import LiveCluster
 import RESP
 import RedisClient
 
-/// What LATENCY LATEST tells of the AOF. It keeps slow events only, and only where `latency-monitor-threshold` is set:
-/// no distribution follows from it, but whoever puts in a number for `disk.sync` wants to know.
+/// AOF events from LATENCY LATEST. It keeps only slow events, and only if `latency-monitor-threshold` is set. That
+/// gives no distribution, but helps to choose a value for `disk.sync`.
 struct SlowWrites: Sendable, Equatable {
     /// The longest of each event on any node, in ms, by name.
     private(set) var longest: [String: Int64] = [:]
 
-    /// `aof-fsync-always took 34 ms at most`; nil where none was slow.
+    /// `aof-fsync-always took 34 ms at most`; nil if none was slow.
     var text: String? {
         guard !longest.isEmpty else { return nil }
         return longest.sorted { $0.key < $1.key }.map { "\($0.key) took \($0.value) ms at most" }.joined(

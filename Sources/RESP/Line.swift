@@ -9,7 +9,7 @@ struct Line {
     var isEmpty: Bool { text.isEmpty }
     /// `?`: the length is not known yet.
     var isStreamed: Bool { text.elementsEqual([UInt8(ascii: "?")]) }
-    /// RESP2's length of what is not there.
+    /// RESP2's length for a null value.
     var isNull: Bool { text.elementsEqual([UInt8(ascii: "-"), UInt8(ascii: "1")]) }
 
     /// Digits only.
@@ -39,7 +39,7 @@ struct Line {
         return text.elementsEqual([UInt8(ascii: "f")]) ? false : nil
     }
 
-    /// `inf`, `nan`, or digits with a sign, a fraction and an exponent where there are such.
+    /// `inf`, `nan`, or digits with a sign, a fraction and an exponent, each optional.
     var double: Double? {
         switch String(decoding: text, as: UTF8.self) {
         case "inf", "+inf": return .infinity

@@ -1,5 +1,5 @@
-/// The aggregates that were opened and not finished, outermost first. A list instead of recursion: depth is the peer's
-/// to choose.
+/// The aggregates that were opened and not finished, outermost first. A list instead of recursion: the peer controls
+/// the depth.
 struct Nesting: Sendable {
     enum Kind: Sendable, Equatable {
         case array, set, push, map
@@ -13,14 +13,14 @@ struct Nesting: Sendable {
 
     private struct Level: Sendable {
         var kind: Kind
-        /// Elements to come, keys and values each counted; nil where an end will be sent.
+        /// Elements to come, keys and values each counted; nil if an end will be sent.
         var missing: Int?
         var elements: [RESPValue] = []
         var bytes: [UInt8] = []
     }
 
     private var levels: [Level] = []
-    /// Of the value in work: announced ones at once, streamed ones as they come.
+    /// The element count of the current value: announced elements count at once, streamed ones as they arrive.
     private var elements = 0
     private let limits: RESPLimits
 
@@ -28,12 +28,12 @@ struct Nesting: Sendable {
 
     var isEmpty: Bool { levels.isEmpty }
     var isInString: Bool { levels.last?.kind == .string }
-    /// Of the streamed string's pieces so far.
+    /// Bytes of the streamed string so far.
     var stringBytes: Int { levels.last?.bytes.count ?? 0 }
 
     /// Begins an aggregate of `count` elements (or pairs), nil if it is streamed.
     ///
-    /// - Returns: the value at once, where it has no elements.
+    /// - Returns: the value at once, if it has no elements.
     @discardableResult
     mutating func open(_ kind: Kind, count: Int?, at offset: Int) throws(RESPError) -> RESPValue? {
         guard levels.count < limits.depth else { throw RESPError(.tooDeep(limit: limits.depth), at: offset) }
@@ -85,7 +85,7 @@ struct Nesting: Sendable {
         return value
     }
 
-    /// Takes the innermost level away. An attribute turns into the wait for its value instead.
+    /// Pops the innermost level. An attribute is replaced by a level that waits for its value.
     private mutating func closeTop() -> RESPValue? {
         let level = levels.removeLast()
         switch level.kind {

@@ -3,8 +3,8 @@
 ///     decoder.feed(bytes)
 ///     while let value = try decoder.next() { ... }
 ///
-/// The same bytes give the same values and the same error, however they are cut. Time is linear in the bytes. Who asks
-/// for every value after each `feed` never holds more than `limits.valueBytes` and what was fed last.
+/// The same bytes give the same values and the same error, however they are cut. Time is linear in the bytes. A caller
+/// that takes every value after each `feed` never holds more than `limits.valueBytes` and what was fed last.
 ///
 /// Source: the RESP2 page of the Redis documentation and the RESP3 specification, with streamed strings, arrays, sets
 /// and maps; redis-server up to 7.4 and Valkey up to 9 send no streamed types.
@@ -16,7 +16,7 @@ package struct RESPDecoder: Sendable {
     /// The bulk string whose header was read.
     private var bulk: Bulk?
     private var nesting: Nesting
-    /// Where the value in work began.
+    /// The offset at which the current value began.
     private var start = 0
     private var failure: RESPError?
 
@@ -32,7 +32,7 @@ package struct RESPDecoder: Sendable {
         enum Kind: Sendable { case string, error, verbatim, chunk }
     }
 
-    /// Offset of the first byte that is not part of a value returned, or of its line in work.
+    /// Offset of the first byte that is not part of a value returned, or of its current line.
     package var offset: Int { buffer.offset }
 
     /// Whether the bytes so far end with a whole value.
@@ -103,7 +103,7 @@ package struct RESPDecoder: Sendable {
         RESPError(fault, at: buffer.offset + distance)
     }
 
-    /// A value without elements, or nil where the line only opens, continues or closes one.
+    /// A value without elements, or nil if the line only opens, continues or closes one.
     private mutating func interpret(_ length: Int) throws(RESPError) -> RESPValue? {
         let type = buffer[0]
         let text = Line(buffer.bytes(1..<length))
@@ -155,7 +155,7 @@ package struct RESPDecoder: Sendable {
         return nil
     }
 
-    /// - Returns: the value, where it has no elements.
+    /// - Returns: the value, if it has no elements.
     private mutating func openAggregate(_ type: UInt8, _ text: Line) throws(RESPError) -> RESPValue? {
         let kind: Nesting.Kind
         switch type {

@@ -1,8 +1,8 @@
 /// What is wrong with a peer's bytes, and where.
 package struct RESPError: Error, Equatable, Sendable, CustomStringConvertible {
     package var fault: Fault
-    /// Of the first byte that can't be right (or, for a limit, of the line that exceeds it), counted from the first
-    /// byte ever fed.
+    /// The offset of the first invalid byte (or, for a limit, of the line that exceeds it), counted from the first byte
+    /// ever fed.
     package var offset: Int
 
     package init(_ fault: Fault, at offset: Int) {
@@ -15,7 +15,7 @@ package struct RESPError: Error, Equatable, Sendable, CustomStringConvertible {
         case unknownType(UInt8)
         /// A line feed, or a carriage return without its line feed, inside a line.
         case brokenLine
-        /// A length or a count that is no decimal number from 0, or -1 where that is allowed.
+        /// A length or count that is neither a non-negative decimal number nor a permitted -1.
         case badLength
         case badInteger
         case badDouble
@@ -43,11 +43,11 @@ package struct RESPError: Error, Equatable, Sendable, CustomStringConvertible {
             switch self {
             case .unknownType(let byte): "no type begins with \(RESPError.readable(byte))"
             case .brokenLine: "a line that does not end with CR LF"
-            case .badLength: "a length that is no number"
-            case .badInteger: "an integer that is no number of 64 bits"
-            case .badDouble: "a double that is no number"
+            case .badLength: "a length that is not a number"
+            case .badInteger: "an integer that is not a 64-bit number"
+            case .badDouble: "a double that is not a number"
             case .badBoolean: "a boolean that is neither t nor f"
-            case .badBigNumber: "a big number that is no number"
+            case .badBigNumber: "a big number that is not a number"
             case .badNull: "a null that is not empty"
             case .badVerbatim: "a verbatim string without its format"
             case .missingTerminator: "a bulk string that does not end with CR LF where it should"

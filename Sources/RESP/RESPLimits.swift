@@ -1,4 +1,5 @@
-/// What a peer may make us hold. Nothing is ever reserved by a length that a peer only claims.
+/// Limits on the memory that a peer can make us use. Nothing is ever reserved based on a length that a peer only
+/// claims.
 package struct RESPLimits: Sendable, Equatable {
     /// Aggregates within aggregates, 1 to 512: values are compared, printed and released by recursion.
     package let depth: Int

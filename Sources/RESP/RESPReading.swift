@@ -1,4 +1,4 @@
-/// Replies as the one who asked expects them: the same answer, whether it came as RESP2 or RESP3.
+/// Accessors that give the same result whether a reply came as RESP2 or RESP3.
 extension RESPValue {
     /// The value without the attributes that precede it.
     package var plain: RESPValue {
@@ -14,7 +14,7 @@ extension RESPValue {
         }
     }
 
-    /// Any string; bytes that are no UTF-8 become U+FFFD.
+    /// Any string; bytes that are not UTF-8 become U+FFFD.
     package var text: String? { bytes.map { String(decoding: $0, as: UTF8.self) } }
 
     /// An integer, or a string that is one.
@@ -44,7 +44,7 @@ extension RESPValue {
     /// The value of the last pair with that key.
     package subscript(_ key: String) -> RESPValue? { pairs?.last { $0.key.text == key }?.value }
 
-    /// The code (`ERR`, `NOPERM`, `MOVED`) and the message of an error reply; the code is empty where there is none.
+    /// The code (`ERR`, `NOPERM`, `MOVED`) and the message of an error reply; the code is empty if there is none.
     package var failure: (code: String, message: String)? {
         guard case .error(let bytes) = plain else { return nil }
         let text = String(decoding: bytes, as: UTF8.self)

@@ -4,7 +4,7 @@
 struct ReceiveBuffer: Sendable {
     private var storage: [UInt8] = []
     private var head = 0
-    /// Of the first byte held, counted from the first ever appended.
+    /// The offset of the first byte held, counted from the first ever appended.
     private(set) var offset = 0
 
     /// Above this a drained buffer's memory is given back.

@@ -13,7 +13,7 @@ extension Recording.Entry {
         }
     }
 
-    /// Whose reply it comes from, or who did not reply; nil for notes.
+    /// The node that replied or failed to reply; nil for notes.
     package var observer: NodeName? {
         switch self {
         case .server(let server): server.id

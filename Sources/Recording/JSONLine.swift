@@ -1,10 +1,10 @@
-/// Builds one line of JSON (RFC 8259): an object whose members stand in the order in which they were put in.
+/// Builds one line of JSON (RFC 8259): an object whose members keep their insertion order.
 package struct JSONLine {
     package private(set) var text = "{"
 
     package init() {}
 
-    /// The object is complete.
+    /// Closes the object.
     package mutating func close() { text += "}" }
 
     package mutating func put(_ name: String, _ value: Int64) {
@@ -45,7 +45,7 @@ package struct JSONLine {
         text += "]"
     }
 
-    /// An object of texts.
+    /// Adds an object of strings.
     package mutating func put(_ name: String, _ settings: [ObservedServer.Setting]) {
         open(name)
         text += "{"

@@ -1,6 +1,6 @@
 package import RedisCluster
 
-/// A change in one observer's view, and between which two of its replies it came about.
+/// A change in one observer's view, and between which two of its replies it happened.
 package struct ObservedTransition: Sendable, Equatable {
     package var interval: ObservedInterval
     package var transition: Transition
@@ -12,10 +12,11 @@ package struct ObservedTransition: Sendable, Equatable {
 }
 
 extension Recording {
-    /// What changed in whose view, in the order in which it was known; each observer's own changes in its order.
+    /// The changes in each observer's view, in the order in which they became known; each observer's own changes in its
+    /// order.
     ///
-    /// An observer's first view is where it starts, not a change. After a silence its new view is held against the
-    /// one before.
+    /// An observer's first view is where it starts, not a change. After a silence its new view is compared with the one
+    /// before.
     package var transitions: [ObservedTransition] {
         var views: [NodeName: ClusterView] = [:]
         var found: [ObservedTransition] = []
@@ -42,7 +43,7 @@ extension Recording {
         return view
     }
 
-    /// Everybody who was asked, in the order of their first entry.
+    /// All polled nodes, in the order of their first entry.
     package var observers: [NodeName] {
         var known: Set<NodeName> = []
         return entries.compactMap(\.observer).filter { known.insert($0).inserted }
@@ -57,7 +58,7 @@ extension Recording {
 }
 
 extension Recording.Entry {
-    /// Of entries that say something of a view.
+    /// The interval of an entry that concerns a view.
     fileprivate var viewInterval: ObservedInterval? {
         switch self {
         case .view(let view): view.interval
@@ -76,7 +77,7 @@ extension Recording.Entry {
 }
 
 extension ClusterView {
-    /// The view after a change: lines replaced where they stand, new ones at the end.
+    /// The view after a change: lines replaced in place, new ones at the end.
     package func applying(_ change: ObservedChange) -> ClusterView {
         var view = self
         view.nodes.removeAll { change.gone.contains($0.id) }
@@ -90,7 +91,7 @@ extension ClusterView {
         return view
     }
 
-    /// The lines that differ from `earlier` in more than pings and pongs, and who is gone. nil if nobody.
+    /// The lines that differ from `earlier` in more than pings and pongs, and the removed nodes; nil if there are none.
     package func change(since earlier: ClusterView) -> (lines: [Node], gone: [NodeName])? {
         let before = Dictionary(earlier.nodes.map { ($0.id, $0) }) { first, _ in first }
         let lines = nodes.filter { $0.withoutPings != before[$0.id]?.withoutPings }

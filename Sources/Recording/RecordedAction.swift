@@ -3,12 +3,12 @@ package enum RecordedAction: String, Sendable, CaseIterable {
     case kill, terminate, freeze, cut, loseVolume
     /// What ends a fault.
     case start, thaw, heal
-    /// Orders, which servers obey.
+    /// Operator commands.
     case failover, replicate, forget, reset, meet, moveSlots
 
-    /// Nil for a word of somebody else's.
+    /// Nil for an unknown word.
     package init?(word: String) {
-        // As the built-in scenario is called.
+        // `lose-volume` is the name of the built-in scenario.
         self.init(rawValue: word == "lose-volume" ? "loseVolume" : word)
     }
 
@@ -17,6 +17,6 @@ package enum RecordedAction: String, Sendable, CaseIterable {
 }
 
 extension Note {
-    /// Nil where it only tells, or has a word that nobody here knows.
+    /// Nil if the note has no action, or an unknown one.
     package var recordedAction: RecordedAction? { action.flatMap(RecordedAction.init(word:)) }
 }

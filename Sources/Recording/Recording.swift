@@ -1,10 +1,10 @@
 package import RedisCluster
 
-/// What was seen of a live cluster, by whom, and between which two replies.
+/// Observations of a live cluster, each with its observer and the two replies that bound it.
 ///
-/// Polling never sees a moment, so every change carries an interval: it came about after the last question was sent
-/// whose answer still showed the old state, and before the first answer with the new one was read. Times are µs after
-/// the recording's start on a monotonic clock; `Header.startedAt` ties them to the wall clock.
+/// Polling never sees a moment, so every change carries an interval: it happened after the last question was sent whose
+/// answer still showed the old state, and before the first answer with the new one was read. Times are µs after the
+/// recording's start on a monotonic clock; `Header.startedAt` ties them to the wall clock.
 package struct Recording: Sendable, Equatable {
     package var header: Header
     package var entries: [Entry]
@@ -15,7 +15,7 @@ package struct Recording: Sendable, Equatable {
     }
 
     package struct Header: Sendable, Equatable {
-        /// Of the format; 1.
+        /// The format version: 1.
         package var version: Int
         /// Wall clock of the start, µs since the epoch.
         package var startedAt: Int64
@@ -50,8 +50,8 @@ package struct Recording: Sendable, Equatable {
 
 /// Between two replies, in µs after the recording's start.
 ///
-/// `after` is when the question was sent that was answered first, so that a change always lies within. Where nothing
-/// was known before (the first view), it is when the question was sent that was answered at `before`.
+/// `after` is when the question was sent that was answered first, so that a change always lies within. If nothing was
+/// known before (the first view), it is when the question was sent that was answered at `before`.
 package struct ObservedInterval: Sendable, Equatable {
     package var after: Int64
     package var before: Int64
@@ -73,7 +73,7 @@ package struct ObservedServer: Sendable, Equatable {
     package var version: String
     /// Directives that the simulation asks for, by name, as CONFIG GET answers.
     package var configuration: [Setting]
-    /// From kubectl, where it was asked.
+    /// From kubectl, if it was used.
     package var pod: String?
     package var worker: String?
     /// `Pending`, `Running`, `Succeeded`, `Failed`, `Unknown`; or `Terminating` once the pod is being deleted.
@@ -122,7 +122,7 @@ package struct ObservedView: Sendable, Equatable {
 package struct ObservedChange: Sendable, Equatable {
     package var interval: ObservedInterval
     package var observer: NodeName
-    /// As they are now, whole: `pingSent` tells since when a ping is unanswered.
+    /// The complete current lines. `pingSent` shows since when a ping is unanswered.
     package var lines: [ClusterView.Node]
     package var gone: [NodeName]
 
@@ -151,7 +151,7 @@ package struct ObservedSilence: Sendable, Equatable {
     package var interval: ObservedInterval
     package var observer: NodeName
     package var kind: Kind
-    /// With `timeout`: the server is there and turned the recorder away, for its login or its rights. So it lives.
+    /// With `timeout`: the server rejected the recorder's login or permissions, so it is alive.
     package var isRefusal: Bool
 
     package enum Kind: String, Sendable, CaseIterable {
@@ -172,14 +172,14 @@ package struct ObservedSilence: Sendable, Equatable {
     }
 }
 
-/// What was done to the cluster and when, said by whoever did it.
+/// An action on the cluster and its time, as noted by the person or tool that did it.
 package struct Note: Sendable, Equatable {
     package var at: Int64
     package var text: String
-    /// What was done, where a machine wrote the note, by a word of `RecordedAction`; and whom it hit.
+    /// For an automated note, the `RecordedAction` word and the nodes that it hit.
     package var action: String?
     package var targets: [NodeName]
-    /// The option of CLUSTER FAILOVER, `force` or `takeover`; nil where it had none.
+    /// The option of CLUSTER FAILOVER, `force` or `takeover`; nil if it had none.
     package var mode: String?
 
     package init(at: Int64, text: String, action: String? = nil, targets: [NodeName] = [], mode: String? = nil) {

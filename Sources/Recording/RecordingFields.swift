@@ -1,8 +1,8 @@
 import JSON
 import RedisCluster
 
-/// The members of one line, asked for by name and type. Members that nobody asks for are let pass: later versions of
-/// the program may add some.
+/// The members of one line, asked for by name and type. Unknown members are ignored: later versions of the program may
+/// add some.
 struct RecordingFields {
     private var members: [(name: String, value: JSONValue)]
 
@@ -52,7 +52,7 @@ struct RecordingFields {
     }
 
     func text(_ name: String) throws(RecordingLineFault) -> String {
-        guard case .text(let text) = try value(name) else { throw RecordingLineFault("\(name): a text is expected") }
+        guard case .text(let text) = try value(name) else { throw RecordingLineFault("\(name): a string is expected") }
         return text
     }
 
@@ -60,7 +60,7 @@ struct RecordingFields {
         guard case .list(let values) = try value(name) else { throw RecordingLineFault("\(name): a list is expected") }
         var texts: [String] = []
         for value in values {
-            guard case .text(let text) = value else { throw RecordingLineFault("\(name): texts are expected") }
+            guard case .text(let text) = value else { throw RecordingLineFault("\(name): strings are expected") }
             texts.append(text)
         }
         return texts
@@ -74,7 +74,7 @@ struct RecordingFields {
         return id
     }
 
-    /// None where there is no such member.
+    /// None if there is no such member.
     func ids(_ name: String) throws(RecordingLineFault) -> [NodeName] {
         guard has(name) else { return [] }
         var ids: [NodeName] = []
@@ -94,7 +94,7 @@ struct RecordingFields {
         var settings: [ObservedServer.Setting] = []
         for member in members {
             guard case .text(let text) = member.value else {
-                throw RecordingLineFault("\(name).\(member.name): a text is expected")
+                throw RecordingLineFault("\(name).\(member.name): a string is expected")
             }
             settings.append(ObservedServer.Setting(name: member.name, value: text))
         }
@@ -122,7 +122,7 @@ struct RecordingFields {
 }
 
 extension Int64 {
-    /// A number whose magnitude exists.
+    /// Clamped so that negating it can't overflow.
     fileprivate var clamped: Int64 { Swift.max(self, -Int64.max) }
 }
 

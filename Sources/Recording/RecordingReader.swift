@@ -4,7 +4,7 @@ import RedisCluster
 /// What is wrong with a recording, and where.
 package struct RecordingError: Error, Equatable, CustomStringConvertible {
     package var file: String
-    /// From 1; nil where the file itself can't be read.
+    /// From 1; nil if the file itself can't be read.
     package var line: Int?
     package var what: String
 
@@ -13,9 +13,9 @@ package struct RecordingError: Error, Equatable, CustomStringConvertible {
 
 /// Reads a recording, from its file or from its bytes.
 ///
-/// A last line without a newline that can't be read is left out: the recorder was killed while it wrote. Where a file
-/// was appended to, each part has a header of its own; the times of the later ones are shifted to the first one's by
-/// the wall clock.
+/// A last line without a newline that can't be read is left out: the recorder was killed while it wrote. If a file was
+/// appended to, each part has a header of its own; the times of the later ones are shifted to the first one's by the
+/// wall clock.
 package struct RecordingReader {
     private let file: String
     private var header: Recording.Header?
@@ -24,7 +24,7 @@ package struct RecordingReader {
     private var shift: Int64 = 0
     /// The latest time so far.
     private var latest: Int64 = 0
-    /// When each observer's view was last known, over all parts; and who has been seen in the current one.
+    /// When each observer's view was last known, over all parts; and the observers seen in the current part.
     private var lastKnown: [NodeName: Int64] = [:]
     private var seenInPart: Set<NodeName> = []
 
@@ -66,7 +66,7 @@ package struct RecordingReader {
             try begin(Recording.Header(fields))
         } else {
             guard header != nil else {
-                throw RecordingLineFault("no recording: its first line says \"format\":\"\(Recording.format)\"")
+                throw RecordingLineFault("not a recording: line 1 must contain \"format\":\"\(Recording.format)\"")
             }
             try add(Recording.Entry(fields))
         }
@@ -93,7 +93,7 @@ package struct RecordingReader {
         latest = max(latest, entry.time)
         switch entry {
         case .view(var seen):
-            // What happened between two parts was last seen otherwise in the earlier one.
+            // A change between two parts happened after the last observation in the earlier part.
             if seenInPart.insert(seen.observer).inserted, let known = lastKnown[seen.observer] {
                 seen.interval.after = min(seen.interval.after, known)
                 entry = .view(seen)

@@ -18,7 +18,7 @@ package final class RecordingWriter {
         case append
     }
 
-    /// Opens the file and writes the header. Throws RecordingError, also where an existing file is no recording.
+    /// Opens the file and writes the header. Throws RecordingError, also if an existing file is not a recording.
     package init(path: String, mode: Mode, header: Recording.Header) throws(RecordingError) {
         var part = header
         var end: Int64?

@@ -1,7 +1,7 @@
 package import RedisCluster
 
 /// Replaces what identifies a cluster: ids, run ids, addresses, host names, names of pods and workers, wherever they
-/// stand, notes included. The same one becomes the same pseudonym for as long as the redactor lives; ports stay.
+/// appear, notes included. The same one becomes the same pseudonym for as long as the redactor lives; ports stay.
 ///
 /// Ids are hashed with a random key that is kept nowhere, so that they can't be found by trying; their order, by which
 /// Redis settles a tie of epochs, is not kept. IPv4 addresses become ones of 198.18.0.0/15 (RFC 2544), IPv6 ones of
@@ -65,7 +65,7 @@ package struct Redactor {
         redacted.auxiliary = address.auxiliary.map { field in
             guard let equals = field.firstIndex(of: "=") else { return pseudonym(field, .name) }
             let value = String(field[field.index(after: equals)...])
-            // Ports and shard ids are the ones known; whatever else there is may be a name.
+            // Only ports and shard ids are known fields; any other value may be a name.
             let hidden = Int(value) != nil || value.isEmpty ? value : isID(value) ? redactDigits(value) : hide(value)
             return field[...equals] + hidden
         }
@@ -85,7 +85,7 @@ package struct Redactor {
         }
     }
 
-    /// An address, or a name that stands for one. Empty where the node has none.
+    /// Redacts an address or a host name. Empty if the node has none.
     private mutating func redact(host: String) -> String {
         host.isEmpty ? host : pseudonym(host, Redactor.addressKind(host) ?? .host)
     }

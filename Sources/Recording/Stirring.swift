@@ -1,7 +1,8 @@
 package import RedisCluster
 
 extension Recording.Entry {
-    /// Something happened to the cluster. Signs of life, offsets, saves and settings come and go in a healthy one.
+    /// Whether the entry shows unusual activity. Heartbeats, offsets, saves and settings also change in a healthy
+    /// cluster.
     ///
     /// - Parameter earlier: the observer's view before.
     package func isStir(since earlier: ClusterView?) -> Bool {
@@ -11,7 +12,7 @@ extension Recording.Entry {
             !change.gone.isEmpty
                 || change.lines.contains { line in earlier?[line.id].map { line.isStir(since: $0) } ?? true }
         case .status(let status): status.fields.contains { Recording.stirring.contains($0.name) }
-        // Where servers are found it is the views that tell; a pod that ends tells it first.
+        // New servers show up in the views; a terminating pod shows here first.
         case .server(let server): server.podPhase == "Terminating"
         case .view: false
         }
@@ -20,7 +21,7 @@ extension Recording.Entry {
 
 extension ClusterView.Node {
     fileprivate func isStir(since earlier: ClusterView.Node) -> Bool {
-        // Again and again others try to reach a server that is gone: link up, link down.
+        // Nodes keep retrying a dead server, so its link flaps.
         let isTried = flags.has(.failing) && earlier.flags.has(.failing)
         return flags != earlier.flags || master != earlier.master || slots != earlier.slots
             || address != earlier.address || configEpoch != earlier.configEpoch

@@ -1,7 +1,7 @@
 import Dispatch
 import Glibc
 
-/// The bytes of one connection, in the clear or through TLS. On its queue only.
+/// The bytes of one connection, in the clear or through TLS. Use only on its queue.
 final class ByteStream {
     private let socket: CInt
     private let queue: EventQueue
@@ -36,12 +36,12 @@ final class ByteStream {
         self.closed = closed
         self.onBytes = onBytes
         self.onEnd = onEnd
-        // Requests are small and wait for nothing.
+        // Requests are small and must not be delayed.
         var yes: CInt = 1
         setsockopt(socket, CInt(IPPROTO_TCP), TCP_NODELAY, &yes, socklen_t(MemoryLayout<CInt>.size))
     }
 
-    /// From now on bytes come.
+    /// Starts receiving.
     func open() {
         let source = queue.whenReadable(socket)
         reader = source
@@ -80,7 +80,7 @@ final class ByteStream {
 
     var unsent: Int { outgoing.count - taken }
 
-    /// Nothing is read until `resume`, so that the server feels it.
+    /// Stops reading until `resume`, which applies backpressure to the server.
     func pause() {
         guard isOpen, !isPaused, let reader else { return }
         isPaused = true
@@ -103,7 +103,7 @@ final class ByteStream {
     private func end(_ reason: RedisError) {
         guard isOpen else { return }
         close()
-        // Whoever finished it is done with it, and may be gone.
+        // The owner that called `finish` expects no callback, and may be gone.
         if !isEnding { onEnd(reason) }
     }
 
@@ -153,7 +153,7 @@ final class ByteStream {
 
     // MARK: In
 
-    /// Others have their turn in between: what is left is reported again.
+    /// Limits reads per event so that other sockets get a turn. Remaining data triggers another event.
     private static let mostReads = 16
 
     private func read() {

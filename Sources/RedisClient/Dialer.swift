@@ -1,7 +1,7 @@
 import Dispatch
 import Glibc
 
-/// Connects to the first of a host's addresses that answers (RFC 8305). On its queue only.
+/// Connects to the first of a host's addresses that answers (RFC 8305). Use only on its queue.
 final class Dialer {
     /// After this time the next address is tried as well (RFC 8305, 5).
     private static let patience = Duration.milliseconds(250)
@@ -13,7 +13,7 @@ final class Dialer {
     private var attempts: [CInt: any DispatchSourceWrite] = [:]
     private var connected: CInt?
     private var timers: [QueueTimer] = []
-    /// It speaks for all addresses.
+    /// The failure to report if all addresses fail.
     private var firstFailure: RedisError?
 
     private init(_ queue: EventQueue, _ limit: Duration, _ done: @escaping (Result<CInt, RedisError>) -> Void) {
@@ -26,7 +26,7 @@ final class Dialer {
     static func connect(
         to address: ServerAddress, within limit: Duration, on queue: EventQueue
     ) async throws(RedisError) -> CInt {
-        guard (1...65_535).contains(address.port) else { throw .unreachable("\(address.port) is no port") }
+        guard (1...65_535).contains(address.port) else { throw .unreachable("\(address.port) is not a valid port") }
         let result = await withCheckedContinuation { continuation in
             queue.execute { Dialer(queue, limit) { continuation.resume(returning: $0) }.begin(address) }
         }
@@ -40,7 +40,7 @@ final class Dialer {
                 bound.value.finish(.failure(.timeout(waitingFor: "connection", after: limit)))
             })
         if let literal = try? SocketAddress.all(of: address, onlyLiteral: true) { return tryAll(literal) }
-        // The system's resolver blocks whoever asks.
+        // The system resolver blocks the calling thread.
         DispatchQueue(label: "rehearse.resolver").async { [queue] in
             let found = Result { () throws(RedisError) in try SocketAddress.all(of: address) }
             queue.execute { bound.value.resolved(found) }

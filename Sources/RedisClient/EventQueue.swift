@@ -1,6 +1,6 @@
 package import Dispatch
 
-/// Where everything of a connection happens, one thing after another: what is bound to it needs no lock.
+/// The serial queue for all work of a connection. State bound to it needs no lock.
 package final class EventQueue: Sendable {
     private let queue = DispatchQueue(label: "rehearse.events", qos: .userInitiated)
     private let key = DispatchSpecificKey<Bool>()
@@ -26,7 +26,7 @@ package final class EventQueue: Sendable {
     package func execute(at instant: Instant, _ work: @escaping @Sendable () -> Void) -> QueueTimer {
         let source = timerSource()
         source.schedule(deadline: instant.dispatchTime, leeway: .nanoseconds(0))
-        // The handler keeps the source until then, for those who don't.
+        // The handler retains the source until it fires, in case the caller does not.
         source.setEventHandler {
             source.cancel()
             work()
@@ -35,7 +35,7 @@ package final class EventQueue: Sendable {
         return QueueTimer(source: source)
     }
 
-    /// Runs something at fixed instants that do not drift, until the timer is cancelled. What was missed stays missed.
+    /// Runs something at fixed instants that do not drift, until the timer is cancelled. Missed runs are skipped.
     package func execute(
         from instant: Instant, every interval: Duration, _ work: @escaping @Sendable () -> Void
     ) -> QueueTimer {
@@ -48,7 +48,7 @@ package final class EventQueue: Sendable {
     }
 
     private func timerSource() -> any DispatchSourceTimer {
-        // Without it the system puts timers off, to wake more rarely.
+        // Without `.strict` the system delays timers to coalesce wake-ups.
         DispatchSource.makeTimerSource(flags: .strict, queue: queue)
     }
 
@@ -71,7 +71,7 @@ package struct QueueTimer {
     package func cancel() { source.cancel() }
 }
 
-/// What one queue alone touches, so that others may hold it. Touched from elsewhere, it ends the program.
+/// Wraps a value that any thread may hold but only one queue may access. Access from elsewhere traps.
 package struct Bound<Value>: @unchecked Sendable {
     package let queue: EventQueue
     private let bound: Value

@@ -1,10 +1,10 @@
 import RESP
 
-/// What the server told about itself when the connection began.
+/// What the server reported about itself when the connection began.
 package struct Greeting: Sendable, Equatable {
-    /// 3, or 2 where the server has no HELLO, does not let us use it, or speaks no RESP3.
+    /// 3, or 2 if the server has no HELLO, does not let us use it, or speaks no RESP3.
     package var protocolVersion: Int
-    /// `redis` or `valkey`; nil without HELLO. Valkey up to 8 says `redis` where it is told to be compatible.
+    /// `redis` or `valkey`; nil without HELLO. Valkey up to 8 says `redis` in compatibility mode.
     package var server: String?
     /// nil without HELLO.
     package var version: String?
@@ -24,7 +24,7 @@ package struct Greeting: Sendable, Equatable {
     }
 }
 
-/// HELLO 3 with AUTH, and RESP2's AUTH where the server has no HELLO (before Redis 6) or does not let us use it.
+/// HELLO 3 with AUTH, and RESP2's AUTH if the server has no HELLO (before Redis 6) or does not let us use it.
 struct Handshake {
     let credentials: Credentials?
     let send: (RESPCommand) async -> Result<TimedReply, RedisError>
@@ -37,14 +37,14 @@ struct Handshake {
         let reply = try await send(RESPCommand(hello)).get().value
         guard let (code, message) = reply.failure else {
             let greeting = Handshake.greeting(reply)
-            // It has no data, and knows no cluster.
+            // A Sentinel has no data and knows no cluster.
             if greeting.mode == "sentinel" { throw .stranger(Stranger.sentinel) }
             return greeting
         }
         // Valkey 9 asks for authentication first, even before it says that it has no such command.
         let mayHaveNoHello = code == "NOPERM" || code == "NOPROTO" || message.lowercased().contains("unknown command")
         guard mayHaveNoHello || (code == "NOAUTH" && credentials != nil) else {
-            // Redis says ERR to a password where none is configured.
+            // Redis says ERR to a password if none is configured.
             let mayBeGone = code == "WRONGPASS" && credentials?.user != nil
             throw code == "NOAUTH" || code == "WRONGPASS" || message.contains("AUTH")
                 ? .auth(discreet(message) + (mayBeGone ? Handshake.ofLostUsers : ""))
@@ -68,7 +68,7 @@ struct Handshake {
         let mark = ", with args beginning with"
         let head = message.ranges(of: mark).first.map { String(message[..<$0.lowerBound]) } ?? message
         guard let secret = credentials?.password.secret, !secret.isEmpty, head.contains(secret) else { return head }
-        return "refused, in words that repeat the password"
+        return "refused; the error is hidden because it contains the password"
     }
 
     private static func greeting(_ reply: RESPValue) -> Greeting {

@@ -1,7 +1,7 @@
 /// The reply to INFO or CLUSTER INFO: `name:value` on each line, with headings and blank lines between them.
 package struct InfoReply: Sendable {
     private var values: [Substring: Substring] = [:]
-    /// How long it was, bytes.
+    /// The reply's length in bytes.
     package let length: Int
 
     package init(_ text: String) {

@@ -1,6 +1,6 @@
 /// A password. It prints, dumps and mirrors as a placeholder, whatever prints it.
 package struct Password: Sendable, CustomStringConvertible, CustomDebugStringConvertible, CustomReflectable {
-    /// For the server alone.
+    /// Only for sending to the server.
     let secret: String
 
     package init(_ secret: String) { self.secret = secret }
@@ -10,9 +10,9 @@ package struct Password: Sendable, CustomStringConvertible, CustomDebugStringCon
     package var customMirror: Mirror { Mirror(self, children: EmptyCollection()) }
 }
 
-/// Who we are to the server.
+/// The user and password to authenticate with.
 package struct Credentials: Sendable {
-    /// nil is the user `default`, and all there is before Redis 6.
+    /// Nil is the user `default`, the only user before Redis 6.
     package var user: String?
     package var password: Password
 

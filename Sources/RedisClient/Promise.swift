@@ -1,6 +1,6 @@
 import Synchronization
 
-/// What comes once: all who wait for it learn it, and so do those who ask later.
+/// A one-time result, delivered to current and later waiters.
 package final class Promise: Sendable {
     package typealias Value = Result<Void, any Error>
 
@@ -12,7 +12,7 @@ package final class Promise: Sendable {
 
     package init() {}
 
-    /// The first settles it; what comes later changes nothing.
+    /// The first call settles it; later calls have no effect.
     package func settle(_ value: Value = .success(())) {
         let actions: [@Sendable (Value) -> Void] = state.withLock { state in
             guard case .awaited(let actions) = state else { return [] }
@@ -22,7 +22,7 @@ package final class Promise: Sendable {
         for action in actions { action(value) }
     }
 
-    /// Where it is settled already, at once.
+    /// Runs `action` once it is settled, or immediately if it already is.
     func whenSettled(_ action: @escaping @Sendable (Value) -> Void) {
         let value: Value? = state.withLock { state in
             switch state {

@@ -3,13 +3,13 @@ package import RESP
 
 /// One connection to one server. Requests are answered in their order; any task may send at any time.
 ///
-/// Everything ends: a request with its reply, with `.timeout` or with the connection. After any error but `.server` and
-/// `.auth` the connection is closed and stays so; who wants another one connects again.
+/// Every request ends: with its reply, with `.timeout`, or when the connection closes. After any error but `.server`
+/// and `.auth` the connection is closed and stays so; the caller must connect again.
 package final class RedisConnection: Sendable {
     package let address: ServerAddress
     package let greeting: Greeting
     /// How long the first packet took to the server and back, in ns, as the system measured it, without the server's
-    /// own work. nil where the system does not tell.
+    /// own work. nil if the system does not report it.
     package let roundTrip: Double?
     private let opened: Opened
 
@@ -77,7 +77,7 @@ package final class RedisConnection: Sendable {
         }
     }
 
-    /// After this time without an end of the handshake it is asked whether the server speaks TLS at all.
+    /// If the handshake takes longer than this, check whether the server uses TLS at all.
     private static let patienceWithTLS = Duration.milliseconds(500)
 
     /// A server without TLS takes the handshake for the beginning of a long line, and waits for its end. On another
@@ -105,7 +105,7 @@ package final class RedisConnection: Sendable {
         return try TLSSession(tls, to: address)
     }
 
-    /// Of the handshake: nothing else has been sent yet.
+    /// The round trip of the TCP handshake: nothing else has been sent yet.
     private static func measuredTrip(of socket: CInt) -> Double? {
         var info = tcp_info()
         var length = socklen_t(MemoryLayout<tcp_info>.size)
@@ -143,8 +143,8 @@ package final class RedisConnection: Sendable {
         return values
     }
 
-    /// One request without a task's cost, for those who ask often. `completion` is called once, on the queue, and must
-    /// not block it; an error reply is a value.
+    /// One request without a task's cost, for frequent callers. `completion` is called once, on the queue, and must not
+    /// block it; an error reply is a value.
     package func request(
         _ command: RESPCommand, _ completion: @escaping @Sendable (Result<TimedReply, RedisError>) -> Void
     ) {

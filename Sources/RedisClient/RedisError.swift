@@ -5,7 +5,7 @@ package import RESP
 package enum RedisError: Error, Sendable, Equatable, CustomStringConvertible {
     /// Nothing listens there.
     case refused
-    /// No way there: the name is not known, no route, the host is down.
+    /// The host can't be reached: unknown name, no route, or host down.
     case unreachable(String)
     /// What did not happen within which time. The connection is closed: a late reply could not be told from the next.
     case timeout(waitingFor: String, after: Duration)
@@ -16,11 +16,11 @@ package enum RedisError: Error, Sendable, Equatable, CustomStringConvertible {
     case tls(String)
     /// The server wants other credentials.
     case auth(String)
-    /// Something else than a server with data is there: what, and what to do.
+    /// The peer is not a Redis data server. Says what it is and what to do.
     case stranger(String)
-    /// The bytes are no RESP, or not what was asked for.
+    /// The bytes are not RESP, or not the expected reply.
     case `protocol`(what: String, offset: Int)
-    /// An error reply. The code is empty where the server gave none.
+    /// An error reply. The code is empty if the server gave none.
     case server(code: String, message: String)
 
     package var description: String {
@@ -38,17 +38,17 @@ package enum RedisError: Error, Sendable, Equatable, CustomStringConvertible {
         }
     }
 
-    /// What is missing, by the words of OpenSSL; empty where these say it.
+    /// Advice for an OpenSSL error message; empty if the message is clear by itself.
     private static func advice(on reason: String) -> String {
         let known = [
             ("in certificate chain", "name the authority that signed it: --cacert"),
             ("local issuer", "name the authority that signed it: --cacert"),
-            ("certificate required", "the server wants one of ours: --cert and --key"),
+            ("certificate required", "the server requires a client certificate: --cert and --key"),
         ]
         return known.first { reason.contains($0.0) }.map { "; \($0.1)" } ?? ""
     }
 
-    /// A server's answer to HELLO without a password speaks of HELLO alone.
+    /// Rewords the reply to HELLO without a password, which only talks about HELLO.
     private static func plain(_ reason: String) -> String {
         guard reason.hasPrefix("HELLO must be called") else { return reason }
         return "the server asks for a password: --password-file, or REDISCLI_AUTH"
@@ -66,7 +66,7 @@ package enum RedisError: Error, Sendable, Equatable, CustomStringConvertible {
         self = code == "NOAUTH" || code == "WRONGPASS" ? .auth(message) : .server(code: code, message: message)
     }
 
-    /// What the system says of a socket. One that is being connected has a time for that.
+    /// Maps a socket's errno. `connectTimeout` is given while the socket is connecting.
     init(errno code: CInt, connectTimeout: Duration? = nil) {
         switch code {
         case ECONNREFUSED: self = .refused

@@ -1,10 +1,10 @@
-/// One side of a connection that is passed on as it is, in the clear. On its queue only.
+/// One side of a connection that is passed on as it is, in the clear. Use only on its queue.
 package final class RelayedSocket {
     private let stream: ByteStream
     /// The other side, which is not read while this one has too much to send.
     package weak var source: RelayedSocket?
 
-    /// What waits to be sent at most before the source waits too, as long as a kernel's buffers may be.
+    /// The backlog at which the source is paused; about the size of kernel socket buffers.
     private static let mostUnsent = 1 << 20
 
     /// Takes over a socket that does not block.

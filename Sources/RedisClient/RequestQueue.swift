@@ -10,8 +10,7 @@ package struct TimedReply: Sendable {
     package var received: UInt64
 }
 
-/// The one end of a connection that knows which reply belongs to which request: replies come in order. On its queue
-/// only.
+/// Matches replies to requests, which are answered in order. Use only on its queue.
 final class RequestQueue {
     typealias Completion = (Result<TimedReply, RedisError>) -> Void
 
@@ -90,7 +89,7 @@ final class RequestQueue {
         return oldest
     }
 
-    /// One timer watches the oldest request; it is set anew only when it fires, not with each reply.
+    /// One timer watches the oldest request; it is reset only when it fires, not with each reply.
     private func watch() {
         guard timer == nil, let oldest else { return }
         let bound = Bound(self, to: queue)
@@ -125,7 +124,7 @@ final class RequestQueue {
     private func take(_ value: RESPValue, received: Instant, offset: Int) {
         if case .push = value.plain { return onPush(value) }
         guard let request = popOldest() else {
-            // A server that turns us away says so before it closes, unasked.
+            // A server that rejects us sends an unsolicited error before it closes.
             close(RedisError(value) ?? .protocol(what: "a reply that nothing asked for", offset: offset))
             return
         }

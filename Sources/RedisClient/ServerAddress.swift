@@ -4,10 +4,10 @@ package struct ServerAddress: Sendable, Hashable, CustomStringConvertible {
     /// 1 to 65535.
     package var port: Int
     /// What the server there is called by its cluster (`cluster-announce-hostname`): its certificate may bear this name
-    /// in place of the host. It sets no two addresses apart: what a server announces may change.
+    /// in place of the host. It is ignored for equality, because what a server announces may change.
     package var announcedName: String?
 
-    /// - Parameter announcedName: nil, or empty as in CLUSTER NODES, where it announces none.
+    /// - Parameter announcedName: nil, or empty as in CLUSTER NODES, if it announces none.
     package init(host: String, port: Int, announcedName: String? = nil) {
         self.host = host
         self.port = port

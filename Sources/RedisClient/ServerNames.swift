@@ -1,15 +1,15 @@
 import COpenSSL
 
-/// What a server is asked for, and what its certificate must be for.
+/// The name to request from a server, and the names that its certificate must match.
 struct ServerNames {
-    /// The name in the handshake (SNI). An address is none.
+    /// The name in the handshake (SNI). Never an IP address.
     let asked: String?
-    /// One of these is enough; nil where any certificate is.
+    /// The certificate must match one of these; nil accepts any certificate.
     let accepted: [String]?
 
-    /// A user's word comes first: it may choose among the servers behind one address.
+    /// The user's name takes precedence: it may select among servers behind one address.
     init(_ tls: TLS, _ address: ServerAddress) {
-        // Whatever a node's text calls a name.
+        // A node can announce any text as its name, so validate it.
         let announced = address.announcedName.flatMap { TLS.isName($0) ? $0 : nil }
         asked = tls.serverName ?? announced ?? (address.isLiteral ? nil : address.host)
         let named = [tls.serverName ?? address.host] + [announced].compactMap { $0 }
@@ -21,7 +21,7 @@ struct ServerNames {
 struct CertificateNames {
     private let certificate: OpaquePointer
 
-    /// - Parameter certificate: must live as long.
+    /// - Parameter certificate: must outlive this value.
     init(_ certificate: OpaquePointer) { self.certificate = certificate }
 
     /// Whether it is for a name, perhaps by `*.`, or for an address.
@@ -30,10 +30,10 @@ struct CertificateNames {
             ? X509_check_ip_asc(certificate, host, 0) == 1 : X509_check_host(certificate, host, 0, 0, nil) == 1
     }
 
-    /// As many as are worth a line.
+    /// The maximum number of names in a message.
     private static let most = 5
 
-    /// In its order; those that are no text are left out.
+    /// The names in certificate order, without those that are not text.
     private var all: [String] {
         var names: [String] = []
         var text = [CChar](repeating: 0, count: 256)
@@ -52,7 +52,7 @@ struct CertificateNames {
     func refusal(of accepted: [String]) -> String {
         let names = all
         let more = names.count > Self.most ? " and \(names.count - Self.most) more" : ""
-        let own = names.isEmpty ? "nobody by name" : names.prefix(Self.most).joined(separator: ", ") + more
+        let own = names.isEmpty ? "no host name" : names.prefix(Self.most).joined(separator: ", ") + more
         return
             "the server's certificate is for \(own), not for \(accepted.joined(separator: " or ")); give a name that "
             + "it has with --sni, or connect by one; of the cluster's other servers also an announced one will do "

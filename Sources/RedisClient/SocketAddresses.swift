@@ -5,8 +5,8 @@ struct SocketAddress: Sendable {
     let family: CInt
     private let bytes: [UInt8]
 
-    /// All addresses of a host, in the order in which the system would try them. A name may take as long as its servers
-    /// take; an address takes no time.
+    /// All addresses of a host, in the order in which the system would try them. Resolving a name blocks on DNS; a
+    /// literal address returns at once.
     static func all(of address: ServerAddress, onlyLiteral: Bool = false) throws(RedisError) -> [SocketAddress] {
         var hints = addrinfo()
         hints.ai_socktype = CInt(SOCK_STREAM.rawValue)
@@ -39,6 +39,6 @@ struct SocketAddress: Sendable {
 }
 
 extension ServerAddress {
-    /// Whether the host is an address, and no name that somebody must resolve.
+    /// Whether the host is a literal address that needs no name resolution.
     package var isLiteral: Bool { (try? SocketAddress.all(of: self, onlyLiteral: true)) != nil }
 }

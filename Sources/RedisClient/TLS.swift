@@ -2,7 +2,7 @@ import COpenSSL
 import Glibc
 import Synchronization
 
-/// How a connection is encrypted and whom it trusts. The files are read once, when it is made.
+/// A connection's encryption and trust settings. The files are read once, at initialisation.
 package struct TLS: Sendable {
     let context: TLSContext
     /// The name asked for (SNI), which certificates may bear; nil is that of the address.
@@ -13,7 +13,7 @@ package struct TLS: Sendable {
         /// A chain to a trusted authority, and a certificate for the name asked for, else for the host connected to; or
         /// for the name that the server announces in its cluster.
         case full
-        /// Any certificate, be it an attacker's: the caller's explicit choice.
+        /// Accepts any certificate, even an attacker's. The caller must choose this explicitly.
         case none
     }
 
@@ -43,11 +43,11 @@ package struct TLS: Sendable {
     }
 }
 
-/// What all sessions share. After it is made nothing changes it, and OpenSSL counts who holds it.
+/// The context shared by all sessions. It is immutable after setup, and OpenSSL counts its references.
 final class TLSContext: @unchecked Sendable {
     let pointer: OpaquePointer
     private let handshakes = Atomic<Int>(0)
-    /// A certificate of ours is there to be shown.
+    /// Whether a client certificate is configured.
     private(set) var hasIdentity = false
 
     init(verifies: Bool) throws(ConnectionOptionsError) {
@@ -77,7 +77,7 @@ final class TLSContext: @unchecked Sendable {
     func trust(_ authority: String?) throws(ConnectionOptionsError) {
         guard let authority else {
             SSL_CTX_set_default_verify_paths(pointer)
-            // A library that was linked in looks where the system had them on which it was built.
+            // A statically linked OpenSSL looks for certificates in the build system's directory.
             if access(X509_get_default_cert_dir(), R_OK) != 0 {
                 for bundle in TLSContext.bundles where access(bundle, R_OK) == 0 {
                     SSL_CTX_load_verify_locations(pointer, bundle, nil)
@@ -98,7 +98,7 @@ final class TLSContext: @unchecked Sendable {
     private func read(_ path: String, _ content: String, _ status: CInt) throws(ConnectionOptionsError) {
         guard status != 1 else { return }
         let reason = TLSContext.reason()
-        // What OpenSSL says where nobody gives it a passphrase differs from version to version.
+        // OpenSSL's error for a missing passphrase differs between versions.
         if ["interrupted or cancelled", "bad password read", "problems getting password"].contains(reason) {
             throw .unusableFile(
                 path,

@@ -1,6 +1,6 @@
 import COpenSSL
 
-/// One connection's TLS, between bytes and bytes: it opens no socket.
+/// The TLS layer of one connection. It only transforms bytes and opens no socket.
 final class TLSSession {
     private let session: OpaquePointer
     /// From the server, encrypted. They belong to the session.
@@ -11,7 +11,7 @@ final class TLSSession {
     private var plain = [UInt8](repeating: 0, count: 1 << 14)
     private let names: ServerNames
     private let context: TLSContext
-    /// The handshake is over, and the certificate is for the one who was to be reached.
+    /// The handshake is complete, and the certificate matches the intended server.
     private var isTrusted = false
 
     init(_ tls: TLS, to address: ServerAddress) throws(RedisError) {
@@ -26,7 +26,7 @@ final class TLSSession {
         SSL_set_bio(session, incoming, outgoing)
         SSL_set_connect_state(session)
         if let name = names.asked, setServerName(session, name) != 1 {
-            throw .tls("\(name) is no name that a server can be asked for")
+            throw .tls("\(name) is not a valid server name (SNI)")
         }
     }
 
@@ -48,7 +48,7 @@ final class TLSSession {
         }
     }
 
-    /// Goes on with the handshake. Nothing of ours is sent before the certificate has been looked at.
+    /// Continues the handshake. No application data is sent before the certificate is verified.
     private func isReady() throws(RedisError) -> Bool {
         if isTrusted { return true }
         ERR_clear_error()
@@ -94,7 +94,7 @@ final class TLSSession {
         try encrypt()
     }
 
-    /// Returns where nothing is wrong but that more must come from the server first.
+    /// Throws, unless the status only means that more data from the server is needed.
     private func check(_ status: CInt) throws(RedisError) {
         switch SSL_get_error(session, status) {
         case SSL_ERROR_WANT_READ, SSL_ERROR_WANT_WRITE: return
@@ -112,11 +112,10 @@ final class TLSSession {
         }
     }
 
-    /// What the server says of our certificate, by the number of its alert (RFC 8446, 6); nil where it is about
-    /// something else.
+    /// Why the server rejected our certificate, from its alert number (RFC 8446, 6); nil for other alerts.
     private static func refusal(of code: CInt) -> String? {
         switch code - SSL_AD_REASON_OFFSET {
-        case SSL_AD_CERTIFICATE_EXPIRED: "it has expired, or its time has not come"
+        case SSL_AD_CERTIFICATE_EXPIRED: "it has expired, or is not valid yet"
         case SSL_AD_CERTIFICATE_REVOKED: "it was revoked"
         case SSL_AD_UNKNOWN_CA: "it does not know the authority that signed it"
         case SSL_AD_BAD_CERTIFICATE, SSL_AD_UNSUPPORTED_CERTIFICATE, SSL_AD_CERTIFICATE_UNKNOWN:
@@ -125,7 +124,7 @@ final class TLSSession {
         }
     }
 
-    /// Where the answer is no TLS.
+    /// The message for a reply that is not TLS.
     private static func answerInTheClear(_ code: CInt) -> String? {
         code == SSL_R_WRONG_VERSION_NUMBER || code == SSL_R_HTTP_REQUEST ? Stranger.withoutTLS : nil
     }

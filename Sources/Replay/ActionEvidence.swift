@@ -2,15 +2,15 @@ import Recording
 import RedisCluster
 import SystemModel
 
-/// What the recorder itself met when it asked those that were hit, held against what was noted of them.
+/// Checks the noted actions against what the recorder saw when it polled their targets.
 ///
-/// The kernel of a host that is up refuses connections to the port of a process that has ended; a process that is
-/// stopped, or behind a cut, just does not answer. In Kubernetes an ended pod's address may be gone, and says nothing.
+/// A live host's kernel refuses connections to the port of a dead process; a frozen or cut-off process just does not
+/// answer. In Kubernetes a dead pod's address may be gone, so silence proves nothing.
 struct ActionEvidence {
-    /// The first note that what was met contradicts.
+    /// The first note that the observations contradict.
     let contradiction: Violation?
 
-    /// A death is noticed by the next question: whoever falls silent later did not die of this, µs.
+    /// The next poll detects a death, so a silence that starts later than this has another cause, µs.
     private static let prompt: Int64 = 5_000_000
 
     init(_ recording: Recording, _ scenario: ImpliedScenario, names: [NodeName], fault: ObservedInterval) {
@@ -29,7 +29,7 @@ struct ActionEvidence {
                 first = Violation(
                     time: silence.begins.before.microsecondsLater(than: fault.after) * 1000,
                     seen: "\(names[target].shortText) was \(step.action.spoken) and never refused a connection",
-                    expected: "an ended process leaves a closed port; one that is stopped or cut off is silent")
+                    expected: "a dead process refuses connections; a frozen or cut-off one is silent")
             }
         }
         contradiction = first

@@ -1,11 +1,11 @@
 import Recording
 import RedisCluster
 
-/// When others began to show servers at new addresses.
+/// When other nodes first showed a server at a new address.
 ///
-/// A server that comes back elsewhere tells the others itself, as soon as it runs. The recorder asks at the old address
-/// until it hears of the new one, and each of these questions may take as long as it waits for an answer: what it met
-/// says little about when the server was back.
+/// A server that restarts at a new address announces it as soon as it runs. The recorder polls the old address until it
+/// learns the new one, and each poll may run into its timeout. So the recorder's own polls say little about when the
+/// server was back.
 struct AddressSightings {
     /// By subject, in the order in which they were known.
     private var sightings: [[ObservedInterval]]
@@ -24,8 +24,8 @@ struct AddressSightings {
         }
     }
 
-    /// When a server told of its new address after a silence that began at `start` and had ended by `end`; nil where
-    /// nobody showed one. All are told within moments, so that what each observer shows narrows it down.
+    /// When a server announced its new address after a silence that began at `start` and had ended by `end`; nil if no
+    /// observer showed one. All nodes learn it almost at once, so each observer narrows the interval.
     func first(of subject: Int, from start: Int64, to end: Int64) -> ObservedInterval? {
         let those = sightings[subject].filter { $0.before > start && $0.after < end }
         guard let before = those.map(\.before).min() else { return nil }

@@ -2,15 +2,15 @@ package import Statistics
 
 /// How far recordings and their predictions agree, over all of them.
 ///
-/// The unit of evidence is a recording: what it shows of one fault depends on each other. Stages have one value a
-/// recording and are tested as they are; shares over transitions get intervals that know of the groups.
+/// The unit of evidence is a recording: its observations of one fault are correlated. Stages have one value a recording
+/// and are tested as they are; shares over transitions get intervals that account for the grouping.
 package struct Agreement: Sendable {
     package let recordings: Int
     package let bands: [Band]
     package let kinds: [KindAgreement]
     package let stages: [StageAgreement]
 
-    /// The shares of a prediction's middle that bands are made of.
+    /// The nominal coverage of the central prediction bands.
     package static let bandShares = [0.5, 0.9, 0.99]
 
     /// How many observed transitions fall into the middle part of their prediction.
@@ -24,7 +24,8 @@ package struct Agreement: Sendable {
         package let kind: Sighting.Kind
         package let transitions: Int
         package let bands: [Band]
-        /// Between the ranks and the uniform distribution; the limit at 1 % counts transitions at what they are worth.
+        /// The distance between the ranks and the uniform distribution. The 1 % limit uses the effective number of
+        /// transitions.
         package let distance: Double
         package let limit: Double
         /// Median over the recordings of the mean error of each, ns.
@@ -38,7 +39,7 @@ package struct Agreement: Sendable {
         package let reached: Int
         package let expected: Double
         package let occurrence: Double
-        /// Of those whose prediction is known well enough.
+        /// The number of recordings whose prediction is known well enough.
         package let compared: Int
         package let distance: Double?
         /// 1.63 / sqrt(n), the 1 % level.
@@ -87,7 +88,7 @@ package struct Agreement: Sendable {
         let findings = replays.map { $0.stages[stage.rawValue] }
         let reached = findings.count(where: \.wasReached)
         let expected = findings.reduce(0) { $0 + $1.share }
-        // Neither seen nor worth a line.
+        // Skip a stage that was neither seen nor likely.
         if reached == 0, expected < 0.05 * Double(findings.count) { return nil }
         let ranks = findings.compactMap(\.rank)
         let test = KolmogorovSmirnov(ranks) { $0 }

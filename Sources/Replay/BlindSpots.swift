@@ -2,8 +2,8 @@ import Recording
 import RedisCluster
 import Wording
 
-/// When the recorder saw nothing of nodes that were there: it had lost its connection, was turned away, or never
-/// reached them. Replications are not watched then either.
+/// Periods in which the recorder could not see running nodes: it had lost its connection, was rejected, or never
+/// reached them. Replications are not observed in these periods either.
 package struct BlindSpots: Sendable {
     /// By node.
     private let times: [[Range<Int64>]]
@@ -37,16 +37,16 @@ package struct BlindSpots: Sendable {
         return BlindSpots(times: times.map { $0.map { time($0.lowerBound)..<time($0.upperBound) } })
     }
 
-    /// What is missing for longer than a moment, in sentences. Times are µs after the recording's start.
+    /// Describes the gaps that are not just momentary. Times are µs after the recording's start.
     func remarks(_ names: [NodeName]) -> [String] {
         func seconds(_ time: Int64) -> String { Digits.fixed(Double(time) / 1e6, 1) }
         return zip(names, times).flatMap { name, spots in
             spots.filter { $0.upperBound.microsecondsLater(than: $0.lowerBound) > 1_000_000 }.map { spot in
                 let from = spot.lowerBound == .min ? "" : " from \(seconds(spot.lowerBound)) s"
                 let to = spot.upperBound == .max ? " to the end" : " to \(seconds(spot.upperBound)) s"
-                // Who never answered may have been down.
-                let isThere = spot.lowerBound == .min ? "" : ", though it was there"
-                return "the recorder was not answered by \(name.shortText)\(from)\(to)\(isThere)"
+                // A node that never answered may have been down.
+                let isThere = spot.lowerBound == .min ? "" : ", though it was running"
+                return "the recorder got no answer from \(name.shortText)\(from)\(to)\(isThere)"
             }
         }
     }

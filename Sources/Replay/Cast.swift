@@ -2,19 +2,19 @@ import Recording
 import RedisCluster
 import SystemModel
 
-/// Who is who at the recording's beginning, numbered as the simulation numbers its processes.
+/// The nodes and their roles at the start of the recording, numbered like the simulation's processes.
 struct Cast {
     private(set) var names: [NodeName] = []
     private(set) var masters = 0
     /// The master of each replica, by number.
     private(set) var attachments: [Int] = []
 
-    /// As many as the simulation's process numbers allow with room to spare.
+    /// The maximum number of nodes, well within the simulation's process numbers.
     private static let largest = 2000
 
     init(_ first: inout FirstViews) throws(ReplayError) {
         guard !first.views.isEmpty else {
-            throw ReplayError("nobody's CLUSTER NODES is in it: there is nothing to begin with")
+            throw ReplayError("it contains no CLUSTER NODES reply, so the initial state is unknown")
         }
         var owners: [(name: NodeName, slot: Int)] = []
         var replicas: [(name: NodeName, master: NodeName)] = []
@@ -69,21 +69,21 @@ struct Cast {
         if isWhole {
             standing.slots = ranges.compactMap(\.first)
         } else {
-            caveats.append("the slots are not one range for each master; equal ranges stand for them")
+            caveats.append("the slots are not one range for each master; equal ranges are used instead")
         }
         let epochs = lines.map { $0?.configEpoch ?? 0 }
         if Set(epochs).count == epochs.count {
             standing.configEpochs = epochs
         } else {
-            caveats.append("some masters share a config epoch when the recording begins; 1, 2, 3... stand for them")
+            caveats.append("some masters share a config epoch when the recording begins; 1, 2, 3... are used instead")
         }
-        // Half of the range: elections must have room to count on, whatever the file says.
+        // Accept only half of the range, so that elections can't overflow the epoch, whatever the file says.
         let highest = (epochs + [first.currentEpoch ?? 0]).max() ?? 0
         if highest < UInt64.max / 2 {
             standing.currentEpoch = max(highest, standing.configEpochs == nil ? UInt64(masters) : 0)
         } else {
             standing.configEpochs = nil
-            caveats.append("the epochs are absurd; 1, 2, 3... stand for them")
+            caveats.append("the epochs are absurd; 1, 2, 3... are used instead")
         }
         return standing
     }
@@ -116,6 +116,6 @@ struct Cast {
 }
 
 extension NodeName {
-    /// As much of an id as people read.
+    /// The id's first characters, for display.
     package var shortText: String { String(text.prefix(8)) }
 }

@@ -1,17 +1,17 @@
 import Foundation
 package import Statistics
 
-/// A share of things that come in groups which depend on each other, such as the transitions of one recording.
+/// A proportion over observations that are correlated within groups, such as the transitions of one recording.
 ///
-/// Wilson's interval with the number of independent things that would have the same variance: the groups' shares vary
-/// as much as they do, however many things are in each (the design effect of cluster sampling, ratio estimator).
+/// Uses Wilson's interval with the number of independent trials that would give the observed variance between groups
+/// (the design effect of cluster sampling, ratio estimator).
 package struct ClusteredShare: Sendable, Equatable {
     package let successes: Int
     package let trials: Int
     /// How many independent trials this is worth, between 1 and `trials`.
     package let effectiveTrials: Double
 
-    /// `groups`: so many of so many in each. Nil without a trial.
+    /// `groups` gives the successes and trials of each group. Nil without any trial.
     package init?(_ groups: [(successes: Int, trials: Int)]) {
         let filled = groups.filter { $0.trials > 0 }
         successes = filled.reduce(0) { $0 + $1.successes }
@@ -24,7 +24,7 @@ package struct ClusteredShare: Sendable, Equatable {
             return sum + residual * residual
         }
         let variance = n > 1 ? n / (n - 1) * squares / Double(trials * trials) : 0
-        // Where all groups agree, each is one witness.
+        // If all groups agree, each counts as one trial.
         let effective = variance > 0 ? share * (1 - share) / variance : n
         effectiveTrials = min(max(effective, 1), Double(trials))
     }

@@ -1,7 +1,7 @@
 import Recording
 import RedisCluster
 
-/// What had begun before the recording did: nobody can say when, and so it can't be repeated. In sentences.
+/// Describes faults that began before the recording. Their start is unknown, so they can't be replayed.
 struct EarlierFaults {
     private(set) var obstacles: [String] = []
 
@@ -19,11 +19,11 @@ struct EarlierFaults {
             if answered[node] > beginning.latest, suspected[node] < answered[node] {
                 obstacles.append(
                     "\(name.shortText) did not answer when the recording began, and is suspected later: since when it "
-                        + "was silent is not known; begin to record while all is well")
+                        + "was silent is not known; start recording while the cluster is healthy")
             } else if beginning.views.contains(where: { $0.view[name]?.flags.has(.failing) == true }) {
                 obstacles.append(
-                    "\(name.shortText) was suspected when the recording began: what had happened to it is not in it; "
-                        + "begin to record while all is well")
+                    "\(name.shortText) was suspected when the recording began: the cause was not recorded; "
+                        + "start recording while the cluster is healthy")
             }
         }
     }

@@ -9,17 +9,17 @@ package struct Explanation: Sendable {
     /// By how much the misfit shrinks, 0...1.
     package let gain: Double
 
-    /// A smaller gain points to nothing.
+    /// A smaller gain is not significant.
     static let leastGain = 0.25
     private static let replications = 100
     private static let mostRecordings = 5
-    /// As many of the changes that fit the first recording best are tried on the others.
+    /// The number of best changes for the first recording that are also tried on the others.
     private static let finalists = 4
 
-    /// The change that fits best; nil where none fits much better. All are tried on the first recording, and those that
+    /// The change that fits best; nil if none fits much better. All are tried on the first recording, and those that
     /// fit it best on some more.
     ///
-    /// - Parameter shouldStop: asked before each replication; what was known of no change by then is nil.
+    /// - Parameter shouldStop: checked before each replication; the result is nil if it stops the search.
     package static func best(
         for replays: [RecordingReplay], jobs: Int, shouldStop: @escaping @Sendable () -> Bool = { false }
     ) -> Explanation? {
@@ -40,7 +40,7 @@ package struct Explanation: Sendable {
             let gain = 1 - after / before
             if gain >= leastGain, gain > best?.gain ?? 0 { best = Explanation(clause: change.clause, gain: gain) }
         }
-        // Few replications, or none, would fit by chance.
+        // After a stop, a fit from few or no replications would be chance.
         return shouldStop() ? nil : best
     }
 
@@ -71,7 +71,7 @@ package struct Explanation: Sendable {
             ]
     }
 
-    /// Half, twice, and what the first suspicion says.
+    /// Candidate timeouts: half, double, and the one that the first suspicion implies.
     private static func timeouts(_ first: RecordingReplay, _ replays: [RecordingReplay]) -> [Change] {
         let timeout = first.reconstruction.model.conf.nodeTimeout
         var candidates = [timeout / 2, timeout * 2]
@@ -111,7 +111,7 @@ package struct Explanation: Sendable {
         }
     }
 
-    /// The same nodes at the same time, hit otherwise.
+    /// Other faults on the same nodes at the same time.
     private static func otherFaults(_ first: RecordingReplay) -> [Change] {
         let actions = first.scenario.steps.map(\.action)
         var changes: [Change] = []
@@ -162,12 +162,12 @@ extension Scenario {
 }
 
 extension Distribution {
-    /// Scaled, or as it is where that would leave what a distribution can hold.
+    /// The scaled distribution, or the original if scaling would go out of range.
     fileprivate func times(_ factor: Double) -> Distribution { (try? scaled(by: factor)) ?? self }
 }
 
 extension RecordingReplay {
-    /// Infinite where it was stopped before the first replication.
+    /// Infinite if it was stopped before the first replication.
     fileprivate func misfit(
         with change: Explanation.Change, replications: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool
     ) -> Double {

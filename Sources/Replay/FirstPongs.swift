@@ -1,11 +1,11 @@
 import Recording
 import RedisCluster
 
-/// When servers that had died heard from the others again, as they say themselves.
+/// When restarted servers first heard from their peers again, by their own report.
 ///
-/// A pod's address is gone while the pod is: a question to it may wait for a second, so that the first answer comes
-/// long after the server is back. But a server that starts forgets when it heard from whom (clusterLoadConfig), and
-/// asks all of them in its first tick: the earliest pong in its first view is of that moment.
+/// A pod's address disappears with the pod, so a poll may hang for a second and the first answer comes long after the
+/// server is back. But a starting server forgets its pong times (clusterLoadConfig) and pings all peers in its first
+/// tick. The earliest pong in its first view marks that moment.
 struct FirstPongs {
     /// By node, in the order in which views came; µs after the recording's start, on the server's own clock.
     private var pongs: [[(shown: Int64, earliest: Int64)]]
@@ -22,7 +22,7 @@ struct FirstPongs {
         }
     }
 
-    /// When a server was back that first answered in an interval; nil where it does not say, or by another clock.
+    /// When a server was back, given the interval of its first answer; nil if it reports no pong, or its clock differs.
     func first(of node: Int, answering answer: ObservedInterval) -> ObservedInterval? {
         guard let pong = pongs[node].first(where: { $0.shown >= answer.before })?.earliest,
             pong >= answer.after, pong < answer.before

@@ -2,24 +2,25 @@ package import Recording
 package import RedisCluster
 package import SystemModel
 
-/// What was done to the cluster, as its recording tells: by notes with actions, else by what the nodes did.
+/// What was done to the cluster according to its recording: from action notes, or else inferred from the nodes'
+/// behaviour.
 package struct ImpliedScenario: Sendable {
     package let steps: [Step]
-    /// True where no note said so.
+    /// True if the steps were inferred rather than noted.
     package let isInferred: Bool
     /// What was noted or seen and can't be repeated, in sentences. A comparison would mislead.
     package let obstacles: [String]
-    /// When the recorder did not see nodes that were there, µs after the recording's start.
+    /// When the recorder could not see running nodes, µs after the recording's start.
     let blindSpots: BlindSpots
     /// What is not in the recording, in sentences.
     package let gaps: [String]
 
     package struct Step: Sendable, Equatable {
-        /// When it was done, µs after the recording's start; both ends are the same where a note tells.
+        /// When it was done, µs after the recording's start; both ends are the same if a note gives the time.
         package var interval: ObservedInterval
-        /// Its targets are those of the recording: chance does not choose.
+        /// The action, with the recording's exact targets rather than random ones.
         package var action: Action
-        /// Whom it is told of, by number: a cut's other side is not among them.
+        /// The nodes that the step is reported for, by number. Excludes the other side of a cut.
         package var targets: [Int]
 
         package var middle: Int64 { interval.middle }
@@ -48,11 +49,11 @@ package struct ImpliedScenario: Sendable {
         }
     }
 
-    /// Without a node timeout nothing can be said of what follows a fault; an order is carried out all the same.
+    /// A fault can't be replayed without the node timeout; an operator's command can.
     private static func unknownTimeout(_ source: NodeTimeoutSource, _ steps: [Step]) -> [String] {
         guard source == .assumed, steps.contains(where: \.action.keepsAway) else { return [] }
         return [
-            "nobody tells cluster-node-timeout (CONFIG GET is refused), and nobody was suspected, which would show it; "
+            "cluster-node-timeout is unknown (CONFIG GET is refused), and no node was suspected, which would show it; "
                 + "give it with --set cluster-node-timeout=MS"
         ]
     }
@@ -80,7 +81,7 @@ extension Target {
 }
 
 extension Action {
-    /// Its targets are away for a time, so that the others are the witnesses.
+    /// Whether the targets are unavailable for a time, so that only the other nodes are observers.
     var keepsAway: Bool { kind == .serverFault || kind == .networkFault }
 
     /// What was done to its targets.

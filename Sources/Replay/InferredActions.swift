@@ -3,8 +3,8 @@ import Recording
 import RedisCluster
 import SystemModel
 
-/// What was done where nobody noted it, from what the nodes did: a closed port or another run id is a death, silence is
-/// a freeze or a cut, which the recorder can't tell apart, and a change of roles without either was ordered.
+/// Infers actions that have no note. A closed port or a new run id is a death. Silence is a freeze or a cut, which the
+/// recorder can't tell apart. A role change without either is a manual failover.
 struct InferredActions {
     private(set) var steps: [ImpliedScenario.Step] = []
 
@@ -31,7 +31,7 @@ struct InferredActions {
         steps.sort { ($0.middle, $0.targets.first ?? 0) < ($1.middle, $1.targets.first ?? 0) }
     }
 
-    /// Promotions whose master nobody had counted as failed.
+    /// Promotions whose master was never marked as failed.
     private func orders(_ recording: Recording, _ names: [NodeName]) -> [ImpliedScenario.Step] {
         var collector = SightingCollector(names: names)
         var failed = Set<Int>()
@@ -58,7 +58,7 @@ struct InferredActions {
 }
 
 extension Recording {
-    /// Every line that anybody showed, in the order in which it was known.
+    /// Every line that any observer showed, in the order in which it became known.
     var shownLines: [(observer: NodeName, interval: ObservedInterval, line: ClusterView.Node)] {
         entries.flatMap { entry -> [(observer: NodeName, interval: ObservedInterval, line: ClusterView.Node)] in
             switch entry {

@@ -3,23 +3,23 @@ import RedisCluster
 
 /// Where the node timeout of a replay comes from.
 package enum NodeTimeoutSource: String, Sendable {
-    /// The servers told it, by CONFIG GET.
+    /// The servers reported it through CONFIG GET.
     case told
     /// `--set`.
     case set
-    /// Nobody told it, and it was reckoned from when servers were suspected.
+    /// Not reported; estimated from the times at which servers were suspected.
     case reckoned
-    /// Nobody told it, and nobody was suspected: it is the model's.
+    /// Not reported, and no server was suspected: the model's value is used.
     case assumed
 }
 
-/// What a recording tells of cluster-node-timeout where CONFIG GET is refused, as managed services do.
+/// Estimates cluster-node-timeout from a recording if CONFIG GET is refused, as on managed services.
 ///
 /// A node is suspected in the first tick, one each 100 ms, in which its ping has waited for longer (clusterCron). The
-/// line that first shows `fail?` says when that ping was sent, on the observer's clock, which is the recorder's but for
-/// some ms.
+/// line that first shows `fail?` says when that ping was sent, on the observer's clock, which is within a few ms of the
+/// recorder's.
 struct NodeTimeoutEvidence {
-    /// ms; nil where nobody was suspected.
+    /// ms; nil if no node was suspected.
     let timeout: Milliseconds?
 
     private struct Case: Hashable {
@@ -44,7 +44,7 @@ struct NodeTimeoutEvidence {
             timeout = nil
             return
         }
-        // The narrowest range that a few late answers, and clocks that differ a little, leave.
+        // The narrowest range that tolerates a few late answers and small clock differences.
         let low = earliest.sorted()[(earliest.count - 1) * 4 / 5]
         let high = latest.sorted()[(latest.count - 1) / 5]
         timeout = Self.roundest(from: max(1, min(low, high)), to: max(1, low, high))

@@ -3,11 +3,11 @@ import Recording
 import RedisCluster
 import SystemModel
 
-/// What was done, by the notes that whoever did it wrote.
+/// The actions that the recording's notes describe.
 struct NotedActions {
     private(set) var steps: [ImpliedScenario.Step] = []
     private(set) var obstacles: [String] = []
-    /// Some note has an action: then nothing is guessed.
+    /// True if any note has an action; nothing is inferred then.
     private(set) var isComplete = false
     private let notes: [Note]
     private let numbers: [NodeName: Int]
@@ -61,13 +61,14 @@ struct NotedActions {
             add(.partition([.servers(targets), .servers(others)], duration: duration), targets, note)
         case .failover:
             for target in targets { add(.failover(.process(target), NotedActions.mode(note)), [target], note) }
-        // Last the master that they follow; first who is forgotten, then by whom.
+        // For replicate, the last target is the new master. For forget, the forgotten node comes first, then the nodes
+        // that forget it.
         case .replicate where targets.count > 1:
             let replicas = Array(targets.dropLast())
             add(.replicate(.servers(replicas), of: .process(targets[targets.count - 1])), replicas, note)
         case .forget where targets.count > 1:
             add(.forget(.process(targets[0]), by: .servers(Array(targets.dropFirst()))), [targets[0]], note)
-        default: obstacles.append("the note \"\(note.text)\" tells of something that can't be repeated")
+        default: obstacles.append("the note \"\(note.text)\" describes an action that can't be replayed")
         }
     }
 
@@ -77,7 +78,7 @@ struct NotedActions {
                 interval: ObservedInterval(after: note.at, before: note.at), action: action, targets: targets))
     }
 
-    /// A SIGTERM only asks for a process's end.
+    /// When the process actually exited: SIGTERM only asks it to.
     private func endAfterSignal(to target: Int, _ note: Note) -> Int64 {
         guard let silence = lives.silence(of: target, from: note.at), silence.begins.before > note.at else {
             return note.at
@@ -88,7 +89,7 @@ struct NotedActions {
     /// How long a process that ended stayed away, ns.
     private func absence(of target: Int, from gone: Int64, _ note: Note, _ later: ArraySlice<Note>) -> Int64? {
         let started = later.first { $0.recordedAction == .start && $0.targets.contains { numbers[$0] == target } }?.at
-        // Whoever starts it again without a note does so a start-up before it answers.
+        // If the restart has no note, it is placed one start-up time before the first answer.
         let answered = lives.silence(of: target, from: note.at)?.ends.map { max(gone, $0.before - startUp) }
         return (started ?? answered).map { nanoseconds(from: gone, to: $0) }
     }

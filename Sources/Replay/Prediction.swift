@@ -1,8 +1,8 @@
-/// When something came about in the replications, ns after the fault.
+/// When something happened in the replications, ns after the fault.
 package struct Prediction: Sendable, Equatable {
-    /// Of the replications in which it did, ascending.
+    /// The times from the replications in which it happened, ascending.
     package let times: [Int64]
-    /// All of them.
+    /// The total number of replications.
     package let replications: Int
 
     package init(times: [Int64], replications: Int) {
@@ -10,15 +10,15 @@ package struct Prediction: Sendable, Equatable {
         self.replications = replications
     }
 
-    /// The share of replications in which it came about.
+    /// The share of replications in which it happened.
     package var share: Double { replications > 0 ? Double(times.count) / Double(replications) : 0 }
 
-    /// The share of replications in which it had come about by a time, ns after the fault.
+    /// The share of replications in which it had happened by a time, ns after the fault.
     package func share(by time: Int64) -> Double {
         replications > 0 ? Double(count(atMost: time)) / Double(replications) : 0
     }
 
-    /// The time by which it had come about in a share `p` of the replications in which it did; nil where there is none.
+    /// The time by which it had happened in a share `p` of the replications in which it did; nil if there is none.
     package func quantile(_ p: Double) -> Int64? {
         guard let last = times.last else { return nil }
         let position = min(max(p, 0), 1) * Double(times.count - 1)
@@ -27,7 +27,7 @@ package struct Prediction: Sendable, Equatable {
         return times[index] + Int64(Double(times[index + 1] - times[index]) * (position - Double(index)))
     }
 
-    /// How many came about no later than `time`.
+    /// How many happened no later than `time`.
     func count(atMost time: Int64) -> Int {
         var (low, high) = (0, times.count)
         while low < high {
@@ -44,7 +44,7 @@ package struct Prediction: Sendable, Equatable {
         return RankRange(low: Double(count(atMost: after)) / all, high: Double(count(atMost: before) + 1) / all)
     }
 
-    /// How much later than the median something was, ns, whose interval's share of the distribution holds this rank.
+    /// How much later than the median an observation was, ns, using the point of its interval that has this rank.
     func error(after: Int64, before: Int64, rank: Double) -> Int64? {
         guard let median = quantile(0.5), let imputed = quantile(rank) else { return nil }
         return min(max(imputed, after), max(after, before)) - median
@@ -56,8 +56,8 @@ package struct Prediction: Sendable, Equatable {
     }
 
     /// The continuous ranked probability score of an observation, ns: the mean distance of the replications from it
-    /// less half their mean distance from each other (Gneiting and Raftery 2007). Where it did not come about, in a
-    /// replication or in reality, `horizon` stands for its time.
+    /// less half their mean distance from each other (Gneiting and Raftery 2007). If it did not happen, in a
+    /// replication or in reality, `horizon` is used as its time.
     func score(of observed: Int64?, horizon: Int64) -> Double {
         guard replications > 0 else { return 0 }
         let y = Double(min(observed ?? horizon, horizon))

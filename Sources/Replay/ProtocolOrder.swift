@@ -10,8 +10,8 @@ package struct Violation: Sendable, Equatable {
     package let expected: String
 }
 
-/// What the protocol itself forbids, whatever the latencies are. The rules hold for everything that polling may have
-/// missed: a state that was too short to be asked for counts as possible.
+/// Checks rules that the protocol guarantees at any latency. The rules allow for gaps in polling: a state too short to
+/// be polled counts as possible.
 struct ProtocolOrder {
     private(set) var first: Violation?
     private let names: [NodeName]
@@ -24,15 +24,15 @@ struct ProtocolOrder {
     private var followed: [Int: Int] = [:]
     /// When each observer, by node, first showed it as fail? or fail (µs, the earliest it can have been).
     private var suspicions: [Int: [Int: Int64]] = [:]
-    /// Since when a node can have been FAIL to anybody.
+    /// The earliest time at which any observer can have marked each node as FAIL.
     private var failures: [Int: Int64] = [:]
-    /// Since when a node can have said of itself that it is a master.
+    /// The earliest time at which each node can have claimed to be a master.
     private var reigns: [Int: Int64] = [:]
     private var lines: [[ClusterView.Node?]]
-    /// Who was first shown as the owner of a slot range in an epoch.
+    /// The node first shown as the owner of a slot range in an epoch.
     private var owners: [Claim: Int] = [:]
     private let observers: Set<Int>
-    /// Those that at some time did not answer.
+    /// Nodes that failed to answer at some time.
     private var silent: Set<Int> = []
 
     private struct Claim: Hashable {
@@ -56,7 +56,7 @@ struct ProtocolOrder {
             guard let o = numbers[observer], let s = numbers[line.id], !line.flags.has(.handshake) else { return nil }
             return Shown(observer: o, subject: s, interval: interval, line: line)
         }
-        // What is asked for later may have come about earlier: causes are gathered before effects are judged.
+        // A later poll may show an earlier event, so all causes are gathered before effects are checked.
         for one in shown { gather(one) }
         for one in shown where first == nil {
             check(one)
@@ -105,7 +105,7 @@ struct ProtocolOrder {
 
     private func text(_ node: Int) -> String { names[node].shortText }
 
-    /// A master's config epoch only grows in anybody's eyes.
+    /// No observer may see a master's config epoch decrease.
     private mutating func checkEpoch(
         _ line: ClusterView.Node, _ earlier: ClusterView.Node, _ s: Int, _ o: Int, _ interval: ObservedInterval
     ) {
@@ -118,7 +118,8 @@ struct ProtocolOrder {
             expected: "a master's config epoch only grows")
     }
 
-    /// FAIL needs a majority of the masters that own slots to suspect; whoever was not asked may have.
+    /// FAIL needs suspicion by a majority of the masters that own slots. A master that was not polled may have
+    /// suspected.
     private mutating func checkMajority(_ s: Int, _ o: Int, _ interval: ObservedInterval) {
         let possible = masters.filter { master in
             if master == s { return false }
@@ -131,10 +132,10 @@ struct ProtocolOrder {
             interval,
             "\(text(o)) shows \(text(s)) as fail while \(possible.count) of \(masters.count) masters "
                 + "can have suspected it",
-            expected: "a majority, \(quorum), suspects before anybody decides on fail")
+            expected: "a majority, \(quorum), suspects before any node marks it as fail")
     }
 
-    /// A late word needs a time at which it was true.
+    /// A delayed packet can only explain the line if the node was once a master.
     private func isLateWord(_ one: Shown, after earlier: ClusterView.Node) -> Bool {
         guard one.observer != one.subject, let reign = reigns[one.subject] else { return false }
         return reign <= one.interval.before && one.line.isLateWord(after: earlier)
@@ -144,10 +145,10 @@ struct ProtocolOrder {
     private mutating func checkPromotion(_ s: Int, _ o: Int, _ interval: ObservedInterval) {
         guard !isOrdered, seesEveryFailure, let master = followed[s] else { return }
         if let since = failures[master], since <= interval.before { return }
-        // Whoever was never asked may have shown it.
+        // A node that was never polled may have shown the failure.
         guard observers.count == names.count else { return }
         fail(
-            interval, "\(text(o)) shows \(text(s)) as master while nobody shows its master \(text(master)) as fail",
+            interval, "\(text(o)) shows \(text(s)) as master while no node shows its master \(text(master)) as fail",
             expected: "fail, then an election, then a promotion; or an order to fail over")
     }
 

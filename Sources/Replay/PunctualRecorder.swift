@@ -1,12 +1,12 @@
 import Recording
 
-/// A recorder that asks at its interval and is answered at once, as replications are watched.
+/// An ideal recorder that polls on schedule and gets instant answers, which is how replications are observed.
 ///
-/// A real one is late where its machine is busy, or where a server writes its files before it answers. The recording
-/// tells which answer of a punctual one would have shown a change: none before the question that was due an interval
-/// after the last one with the old state for an answer, and none later than the answer that came.
+/// A real recorder is late if its machine is busy, or if a server writes its files before it answers. The recording
+/// bounds which ideal poll would have shown a change: no earlier than one interval after the last poll that showed the
+/// old state, and no later than the actual answer.
 struct PunctualRecorder {
-    /// Between two questions, µs.
+    /// The polling interval, µs.
     private let interval: Int64
 
     init(every nanoseconds: Int64) { interval = max(1, nanoseconds / 1000) }
@@ -17,13 +17,13 @@ struct PunctualRecorder {
         ObservedInterval(after: change.after, before: change.before + min(interval, Int64.max - change.before))
     }
 
-    /// When it would have shown what took place in `change`, µs: at one instant where the real one was not late.
+    /// When it would have shown what took place in `change`, µs: at one instant if the real one was not late.
     ///
     /// - Parameter latest: by when it had taken place, if anything proves it.
     func answer(to change: ObservedInterval, by latest: Int64? = nil) -> ObservedInterval {
         let width = max(0, change.before.microsecondsLater(than: change.after))
         let known = latest.map { $0.microsecondsLater(than: change.after) } ?? width
-        // Another clock than the recorder's proves nothing.
+        // A time from a clock that differs from the recorder's proves nothing.
         let isProof = known > 0 && known < width
         let questions = isProof ? (known - 1) / interval + 1 : Int64.max
         let last = questions > width / interval ? width : questions * interval

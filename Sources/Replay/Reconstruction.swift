@@ -10,7 +10,7 @@ package struct ReplayError: Error, Sendable, Equatable, CustomStringConvertible 
     package init(_ description: String) { self.description = description }
 }
 
-/// The cluster that a recording shows at its beginning, as the simulation can have it.
+/// The cluster at the start of a recording, as far as the simulation can represent it.
 package struct Reconstruction: Sendable {
     /// The given model's environment and storage, with the recording's topology, epochs, slots and configuration.
     package let model: SystemModel
@@ -18,7 +18,7 @@ package struct Reconstruction: Sendable {
     package let names: [NodeName]
     /// When the last of the first views was read, µs after the recording's start.
     package let begins: Int64
-    /// What the recording says and the simulation can't have, in sentences.
+    /// Describes what the recording shows but the simulation can't represent.
     package let caveats: [String]
     /// The directives that came from the recording, with their values.
     package let directives: [ObservedServer.Setting]
@@ -29,8 +29,8 @@ package struct Reconstruction: Sendable {
     private let tickTimes: [Int64?]
 
     /// - Parameters:
-    ///   - base: whose environment, storage and hosts' latencies apply, and whose configuration where the recording
-    ///     says nothing.
+    ///   - base: whose environment, storage and hosts' latencies apply, and whose configuration if the recording says
+    ///     nothing.
     ///   - held: directives that stay as the base has them whatever the recording says (`--set`); `engine` likewise.
     package init(_ recording: Recording, base: SystemModel, held: Set<String> = []) throws(ReplayError) {
         var first = FirstViews(recording)
@@ -58,8 +58,8 @@ package struct Reconstruction: Sendable {
         self.caveats = caveats
     }
 
-    /// How to begin a replication whose first step comes `fault` µs after the recording's start, if what the first
-    /// views say of pings still matters then: it does as long as it takes the phases of pings to fall in step.
+    /// The initial state for a replication whose first step comes `fault` µs after the recording's start. Nil if the
+    /// ping times in the first views no longer matter by then, because the ping phases have had time to fall in step.
     package func beginning(fault: Int64) -> Beginning? {
         let lead = fault.microsecondsLater(than: begins) * 1000
         let timeout = model.conf.nodeTimeout * 1_000_000
@@ -71,7 +71,7 @@ package struct Reconstruction: Sendable {
         let ages = pongTimes.map { age($0).map { $0 / 1000 } }
         guard ages.contains(where: { $0 != nil }) else { return nil }
         let wallClock = startedAt.addingReportingOverflow(begins)
-        // A clock before the epoch or beyond the year 2100 tells nothing.
+        // Ignore a clock before the epoch or beyond the year 2100.
         guard !wallClock.overflow, (0...4_102_444_800_000_000).contains(wallClock.partialValue) else { return nil }
         return Beginning(
             lead: lead, wallClock: wallClock.partialValue, pongAges: ages,
@@ -88,12 +88,13 @@ struct FirstViews {
     private(set) var caveats: [String] = []
     /// Replicas that said at first that they have no link to their masters, and no copy under way.
     private(set) var withoutMaster: Set<NodeName> = []
-    /// Those that had one: what they lose later, the fault has taken from them.
+    /// Replicas that had a link. If they lose it later, the fault is the cause.
     private var linked: Set<NodeName> = []
-    /// Whom the lab cut off: all that ran on one of its two hosts.
+    /// The nodes that the lab cut off: all that ran on one of its two hosts.
     private(set) var cutOff: Set<NodeName> = []
 
-    /// First views come within this time of the very first, µs; whoever answers later joined, or was away.
+    /// First views arrive within this time of the very first one, µs. A node that answers later has joined, or was
+    /// down.
     private static let gathering: Int64 = 3_000_000
 
     init(_ recording: Recording) {
@@ -129,7 +130,7 @@ struct FirstViews {
         guard let link = value("master_link_status") else { return }
         let isFirst = status.interval.before.microsecondsLater(than: begun ?? 0) <= FirstViews.gathering
         if link == "up" {
-            // Whenever it gets there: it was on its way.
+            // It was already syncing, so it counts as linked whenever it finishes.
             withoutMaster.remove(status.observer)
             linked.insert(status.observer)
         } else if isFirst, !linked.contains(status.observer), value("master_sync_in_progress") != "1" {
@@ -137,13 +138,13 @@ struct FirstViews {
         }
     }
 
-    /// A node's line: as it says itself, or else as the first observer that knows it does.
+    /// A node's line from its own view, or else from the first observer that knows it.
     func line(of name: NodeName) -> ClusterView.Node? {
         if let own = views.first(where: { $0.observer == name })?.view[name] { return own }
         return views.lazy.compactMap { $0.view[name] }.first
     }
 
-    /// Everybody known, in the order of their ids.
+    /// All known nodes, sorted by id.
     var everybody: [NodeName] { Set(views.flatMap { $0.view.nodes.map(\.id) }).sorted() }
 
     func isDown(_ name: NodeName) -> Bool {
@@ -154,7 +155,7 @@ struct FirstViews {
     mutating func add(caveat: String) { caveats.append(caveat) }
 
     /// When each observer last heard each node's pong, µs after the recording's start, at observer * count + subject;
-    /// nil where nobody says. Servers print it by their own wall clock.
+    /// nil if unknown. Servers print it by their own wall clock.
     func pongTimes(_ names: [NodeName], startedAt: Int64) -> [Int64?] {
         var times = [Int64?](repeating: nil, count: names.count * names.count)
         for (o, observer) in names.enumerated() {
@@ -167,8 +168,8 @@ struct FirstViews {
         return times
     }
 
-    /// The last tick of each node that can be told, µs after the recording's start. Pings leave in ticks, and their
-    /// pongs are back within a millisecond or so; what is a whole second was heard from others.
+    /// The last known tick of each node, µs after the recording's start. Pings are sent in ticks, and their pongs
+    /// return within about a millisecond. A whole-second time came from gossip.
     func tickTimes(_ names: [NodeName], startedAt: Int64) -> [Int64?] {
         names.map { observer in
             let seen = views.first { $0.observer == observer }

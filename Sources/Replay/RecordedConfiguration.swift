@@ -2,7 +2,7 @@ import Recording
 import RedisCluster
 import SystemModel
 
-/// redis.conf and the engine as the servers told them.
+/// redis.conf and the engine, as the servers reported them.
 struct RecordedConfiguration {
     private(set) var conf: RedisConf
     private(set) var engine: Engine
@@ -16,10 +16,10 @@ struct RecordedConfiguration {
         self.held = held
     }
 
-    /// All servers should have the same configuration; where they differ the first one's is taken.
+    /// All servers should have the same configuration; if they differ, the first one's is used.
     mutating func read(_ servers: [ObservedServer], _ caveats: inout [String]) {
         guard let first = servers.first else {
-            caveats.append("it tells no configuration; the model's is taken")
+            caveats.append("it contains no configuration; the model's is used")
             return
         }
         for server in servers.dropFirst() {
@@ -37,7 +37,7 @@ struct RecordedConfiguration {
         if !held.contains("engine") { chooseEngine(servers, &caveats) }
     }
 
-    /// Where the servers did not tell it.
+    /// Estimates the node timeout if the servers did not report it.
     mutating func reckonTimeout(_ recording: Recording, _ caveats: inout [String]) {
         let name = "cluster-node-timeout"
         if held.contains(name) {
@@ -48,7 +48,7 @@ struct RecordedConfiguration {
             guard let reckoned else { return }
             conf.nodeTimeout = reckoned
             caveats.append(
-                "the servers do not tell \(name); \(reckoned) ms fits when they were suspected, and is taken: --set "
+                "the servers do not report \(name); \(reckoned) ms fits when they were suspected, and is taken: --set "
                     + "\(name)=MS says otherwise")
         }
     }

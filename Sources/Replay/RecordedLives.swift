@@ -15,11 +15,11 @@ struct RecordedLives {
         var ends: ObservedInterval?
         /// Its port was closed, or it came back as another process.
         var died: Bool
-        /// It was the same process all the while, and loaded a copy of its master's data.
+        /// The process kept running, and was loading a copy of its master's data.
         var isCopy: Bool
-        /// It ended in that the server turned the recorder away: who it was then is not known.
+        /// The silence ended with the server rejecting the recorder, so its identity at that time is unknown.
         var endsUnseen = false
-        /// The server was there. The recorder alone missed it: its connection was lost, or it was turned away.
+        /// The server was running, and only the recorder missed it: its connection was lost or rejected.
         var isRecorders = false
     }
 
@@ -29,8 +29,8 @@ struct RecordedLives {
     /// Run ids and since when, by node.
     private var runs: [[(at: Int64, id: String)]]
 
-    /// - Parameter nodeTimeout: who is silent for much longer, and suspected by nobody, is there; nil where it is not
-    ///   known.
+    /// - Parameter nodeTimeout: a node that is silent for much longer without being suspected is running; nil if
+    ///   unknown.
     init(_ recording: Recording, names: [NodeName], nodeTimeout: Milliseconds? = nil) {
         addresses = Array(repeating: [], count: names.count)
         runs = Array(repeating: [], count: names.count)
@@ -67,7 +67,8 @@ struct RecordedLives {
     private mutating func take(_ silence: ObservedSilence, _ node: Int, _ open: inout [Int?]) {
         if let index = open[node] {
             let known = silences[index]
-            // One that was away for a time and then turns us away is back. At once, it had only ended our connection.
+            // A rejection after a period of silence means that the server is back. An immediate one means that it only
+            // closed our connection.
             let isBack = silence.isRefusal && !known.isRecorders && silence.interval.after > known.begins.before
             let hasGone = known.isRecorders && silence.kind == .refused
             if silence.kind == .answers || isBack || hasGone {
@@ -89,7 +90,7 @@ struct RecordedLives {
                 isRecorders: silence.isRefusal))
     }
 
-    /// With whether the server died, and whether it was away at all.
+    /// Decides whether the server died, and whether it was down at all.
     private func judged(_ silence: Silence, _ suspicions: Suspicions, _ nodeTimeout: Milliseconds?) -> Silence {
         var judged = silence
         let isAnother = isFollowedByAnother(silence)
@@ -116,12 +117,12 @@ struct RecordedLives {
         }
     }
 
-    /// Who may not ask INFO knows no run ids.
+    /// Run ids are unknown without permission for INFO.
     private func isKnownToBeSame(_ silence: Silence) -> Bool {
         silence.ends != nil && !silence.endsUnseen && runs[silence.node].contains { !$0.id.isEmpty }
     }
 
-    /// Whether nobody answered at some time within a silence: then it is the recorder that was cut off.
+    /// Whether all nodes were silent at some time within a silence. If so, the recorder itself was cut off.
     func areAllSilent(during silence: Silence) -> Bool {
         guard !silence.died, addresses.count > 1 else { return false }
         let together = silences.filter { other in

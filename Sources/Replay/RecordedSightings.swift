@@ -1,7 +1,7 @@
 import Recording
 import RedisCluster
 
-/// What a recording shows, in the same words as a replication.
+/// A recording's sightings, in the same terms as a replication's.
 struct RecordedSightings {
     private(set) var collector: SightingCollector
     /// Since when an observer that does not answer has been silent, µs after the recording's start.
@@ -11,7 +11,7 @@ struct RecordedSightings {
     private var stateIsOk: [Bool?]
     private let fault: ObservedInterval
     private let startedAt: Int64
-    /// Who would have asked for CLUSTER NODES and CLUSTER INFO without being late.
+    /// Ideal recorders for CLUSTER NODES and CLUSTER INFO.
     private let views: PunctualRecorder
     private let states: PunctualRecorder
     private let elsewhere: AddressSightings
@@ -70,8 +70,8 @@ struct RecordedSightings {
             collector.take(line, by: observer) { _ in
                 time
             } shown: { [views, fault, startedAt] kind in
-                // It was asked in vain where it had been, and then as soon as others told where it is, which is earlier
-                // than a question that is due.
+                // The recorder polled the old address in vain, then polled the new one as soon as it learned it, ahead
+                // of schedule.
                 if let back { return views.answer(from: back).since(fault) }
                 // Only a pong clears a suspicion (clusterProcessPacket), and the line says when the last one came.
                 let pong = kind == .cleared ? line.pongTime(startedAt: startedAt) : nil
@@ -88,7 +88,7 @@ struct RecordedSightings {
 
 extension ClusterView.Node {
     /// By when the last pong had come, µs after the recording's start, if the observer's clock is the recorder's. It is
-    /// printed in whole ms; what is a whole second was heard from others.
+    /// printed in whole ms; a whole-second time came from gossip.
     fileprivate func pongTime(startedAt: Int64) -> Int64? {
         guard pongReceived > 0, pongReceived < Int64.max / 2000, pongReceived % 1000 != 0 else { return nil }
         return ((pongReceived + 1) * 1000).microsecondsLater(than: startedAt)
@@ -96,11 +96,11 @@ extension ClusterView.Node {
 }
 
 extension Recording {
-    /// How often it asked: for the views its header says so, for CLUSTER INFO the width of the answers' intervals does.
+    /// The polling intervals: from the header for views, and from the width of the answers' intervals for CLUSTER INFO.
     func polling(_ names: [NodeName]) -> Polling {
         let known = Set(names)
         var widths: [Int64] = []
-        // The first answer has nothing before it, nor has the first one after a silence.
+        // Neither the first answer nor the first one after a silence has a predecessor.
         var asked = Set<NodeName>()
         for entry in entries {
             guard let observer = entry.observer, known.contains(observer) else { continue }
@@ -115,7 +115,7 @@ extension Recording {
         widths.sort()
         let views = header.interval.microsecondsLater(than: 0) * 1000
         if !widths.isEmpty { return Polling(views: views, states: max(1, widths[widths.count / 2]) * 1000) }
-        // It is asked about as often as for the views where it is asked for at all.
+        // If CLUSTER INFO is polled at all, it is polled about as often as the views.
         return Polling(views: views, states: asked.isEmpty ? nil : views)
     }
 }

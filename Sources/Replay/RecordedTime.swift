@@ -1,8 +1,8 @@
 import Recording
 
 extension Int64 {
-    /// The difference of two of a recording's times, µs, within ±2^43 (100 days), so that it can be reckoned with in ns
-    /// whatever a file says.
+    /// The difference between two recorded times, µs, clamped to ±2^43 (100 days) so that converting to ns can't
+    /// overflow.
     package func microsecondsLater(than other: Int64) -> Int64 {
         let (difference, overflows) = subtractingReportingOverflow(other)
         let limit: Int64 = 1 << 43

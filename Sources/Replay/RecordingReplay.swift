@@ -4,15 +4,15 @@ package import Recording
 import RedisCluster
 package import SystemModel
 
-/// One recording held against replications of what it shows.
+/// One recording compared with replications of what it shows.
 package struct RecordingReplay: Sendable {
     package let reconstruction: Reconstruction
     package let scenario: ImpliedScenario
-    /// What people typed while they recorded. It is not interpreted.
+    /// Notes typed by the user during the recording. They are not interpreted.
     package let typedNotes: [Note]
     /// By number.
     package let victims: [Int]
-    /// How long it is compared, ns after the fault: what had not come about by then is censored.
+    /// How long it is compared, ns after the fault: what had not happened by then is censored.
     package let horizon: Int64
     /// Replications began with the pings that the recording's first views show.
     package let isConditionedOnPings: Bool
@@ -26,8 +26,8 @@ package struct RecordingReplay: Sendable {
     package let timingSurprise: Double
     package let loneliness: Double
     package let occurrenceSurprise: Double
-    /// By how much the latest answer of a server that was there came late after the fault, ns: then, and about then,
-    /// the server or the machine that recorded it stood still.
+    /// The largest delay of a running server's answer after the fault, ns. Around that time the server or the recording
+    /// machine stalled.
     package let lateness: Int64
     /// What lies farthest from what was predicted.
     package let farthest: Outlier?
@@ -41,21 +41,22 @@ package struct RecordingReplay: Sendable {
     package struct ComparedSighting: Sendable {
         package let seen: Seen
         package let prediction: Prediction
-        /// Nil where fewer than 20 replications had it.
+        /// Nil if fewer than 20 replications had it.
         package let place: RankRange?
-        /// A number from the place, at random; nil likewise.
+        /// A random number within `place`; nil if that is nil.
         package let rank: Double?
-        /// How much later than the predicted median, ns; nil likewise. Of an interval the point with this rank counts.
+        /// How much later than the predicted median, ns; nil if `place` is. For an interval, the point with this rank
+        /// is used.
         package let error: Int64?
     }
 
     package struct ComparedStage: Sendable {
         package let stage: Stage
-        /// Nil where it was not reached by the horizon.
+        /// Nil if it was not reached by the horizon.
         package let after: Int64?
         package let before: Int64?
         package let prediction: Prediction
-        /// How likely it was to be reached: by the horizon where it was not, else at all.
+        /// The probability of reaching the stage: by the horizon if it was not reached, else at any time.
         package let share: Double
         package let rank: Double?
         package let error: Int64?
@@ -91,7 +92,7 @@ package struct RecordingReplay: Sendable {
             replications: options.replications, jobs: options.jobs, shouldStop: options.shouldStop)
         guard runs.count >= Surprise.enough else { throw ReplayError("it was interrupted") }
         let predictions = Predictions(runs, victims: victims)
-        // How odd one recording is shows beside what else would have been recorded, ending when it did.
+        // To judge one recording, compare it with replications that are cut off at the same time.
         let alike = outlook == horizon ? runs : runs.map { $0.filter { $0.shownBefore <= horizon } }
         let surprise = Surprise(
             of: seen, against: alike, outlook == horizon ? predictions : Predictions(alike, victims: victims),
@@ -121,11 +122,11 @@ package struct RecordingReplay: Sendable {
         self.seen = seen
     }
 
-    /// What can't have been as it was noted, or as the protocol has it.
+    /// The first observation that contradicts the notes or the protocol.
     private static func violation(
         _ recording: Recording, _ implied: ImpliedScenario, _ found: Reconstruction, _ fault: ObservedInterval
     ) -> Violation? {
-        // An order that can't be repeated may do what the rules for the others forbid, as CLUSTER RESET does.
+        // A command that can't be replayed, such as CLUSTER RESET, may legitimately break the protocol rules.
         guard implied.obstacles.isEmpty else { return nil }
         let isOrdered = implied.steps.contains { if case .failover = $0.action { true } else { false } }
         return ActionEvidence(recording, implied, names: found.names, fault: fault).contradiction
@@ -149,11 +150,12 @@ package struct RecordingReplay: Sendable {
         return min(end, last + 120_000_000_000, 21_600_000_000_000)
     }
 
-    /// How long replications go on, ns after the fault.
+    /// How long replications run, ns after the fault.
     ///
-    /// Who records stops when all is well again, sooner where that came sooner: to compare times with those of
-    /// replications that had to be as quick would call everything late. So replications of a recording that ends well
-    /// have the time in which whatever is suspected is condemned and replaced; others end when the recording does.
+    /// Users stop recording once the cluster has recovered, so a quick recovery gives a short recording. Comparing it
+    /// only with equally quick replications would make everything look late. So if a recording ends healthy,
+    /// replications get enough time for any suspected node to be failed and replaced. Otherwise they end when the
+    /// recording does.
     private static func outlook(
         _ horizon: Int64, _ implied: ImpliedScenario, _ seen: [Seen], nodeTimeout: Milliseconds
     ) -> Int64 {
@@ -168,23 +170,23 @@ package struct RecordingReplay: Sendable {
         return max(horizon, (lastStep.max() ?? 0) + 2 * nodeTimeout * 1_000_000 + 10_000_000_000)
     }
 
-    /// Of a change it is known which two answers it came between.
+    /// Each change records the two answers between which it happened.
     private static func lateness(_ recording: Recording, fault: ObservedInterval, horizon: Int64) -> Int64 {
         recording.entries.reduce(0) { late, entry in
             guard case .change(let change) = entry, change.interval.before >= fault.after,
                 change.interval.after.microsecondsLater(than: fault.before) * 1000 <= horizon
             else { return late }
-            // A recorder that asks rarely at rest asks briskly from the fault on.
+            // A recorder that polls slowly at rest polls quickly from the fault on.
             let asked = max(change.interval.after, min(fault.before, change.interval.before))
             let apart = change.interval.before.microsecondsLater(than: asked)
             return max(late, (apart - recording.header.interval) * 1000)
         }
     }
 
-    /// A quarter of a second is more than a server under load or a busy machine makes one wait by chance.
+    /// A quarter of a second exceeds the random delays of a loaded server or a busy machine.
     package var isLate: Bool { lateness > 250_000_000 }
 
-    /// The simulation can have done to it what was done.
+    /// Whether the simulation can repeat all recorded actions.
     package var isRepeatable: Bool { scenario.obstacles.isEmpty }
 
     /// The first sighting that no replication had.
@@ -192,7 +194,7 @@ package struct RecordingReplay: Sendable {
         isRepeatable ? findings.first { $0.prediction.times.isEmpty } : nil
     }
 
-    /// What every replication but one in a thousand had by the horizon and the recording has not, in order.
+    /// Sightings that 99.9 % of the replications had by the horizon but the recording lacks, in order.
     package var missing: [Sighting] {
         let present = Set(seen.map(\.sighting))
         return predictions.sightings.filter { !present.contains($0) && predictions[$0].share(by: horizon) >= 0.999 }
@@ -255,11 +257,11 @@ extension RecordingReplay.ComparedStage {
 }
 
 extension Predictions {
-    /// The mean score over what came about in the recording or in a twentieth of the replications, ns.
+    /// The mean score over what happened in the recording or in a twentieth of the replications, ns.
     func misfit(of seen: [Seen], horizon: Int64) -> Double {
         var observed: [Sighting: Int64] = [:]
         for one in seen {
-            // Of an interval the point that fits best: a wide one speaks against nothing in it.
+            // Use the best-fitting point of the interval: a wide interval is no evidence against any time in it.
             let median = self[one.sighting].quantile(0.5) ?? one.middle
             observed[one.sighting] = min(max(median, one.after), one.before)
         }

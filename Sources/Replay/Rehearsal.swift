@@ -40,7 +40,7 @@ package struct Rehearsal: Sendable {
             simulation.beginning = beginning
             return simulation
         } body: { simulation, index in
-            // Every question puts a server's next tick off a little, so they begin when the recorder's did.
+            // Every poll delays a server's next tick a little, so polling starts when the recorder's did.
             _ = simulation.watch(index, lead: beginning?.lead ?? 0, askedEvery: polling.views)
             return Rehearsal.seen(simulation, index, names: names, polling: polling, blindSpots)
         }

@@ -1,14 +1,14 @@
 import SystemModel
 import Wording
 
-/// What recordings come to together: the verdict on all of them, and what a disagreement points to.
+/// The overall verdict on a set of recordings, and the likely cause of a disagreement.
 package struct ReplayComparison: Sendable {
     package let replays: [RecordingReplay]
     package let agreement: Agreement
     package let judgement: Judgement
-    /// The change of the model that would have fitted much better; nil where there is none, and where they agree.
+    /// The change of the model that would have fitted much better; nil if there is none, or if they agree.
     package let explanation: Explanation?
-    /// False where it was stopped: not every recording, or not every explanation, was tried.
+    /// False if it was stopped: not every recording, or not every explanation, was tried.
     package let isComplete: Bool
 
     /// Judges replays, and simulates what a disagreement may point to.

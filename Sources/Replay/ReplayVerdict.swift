@@ -1,7 +1,7 @@
 import Statistics
 import Wording
 
-/// What a comparison of recordings with the simulation comes to.
+/// The result of comparing recordings with the simulation.
 package enum ReplayVerdict: String, Sendable, CaseIterable {
     case agrees, disagrees
     case tooLittleData = "too little data"
@@ -10,10 +10,11 @@ package enum ReplayVerdict: String, Sendable, CaseIterable {
 /// A verdict and why.
 package struct Judgement: Sendable {
     package let verdict: ReplayVerdict
-    /// For `disagrees` each thing that does not fit, the plainest first; else why not more can be said.
+    /// For `disagrees`, each mismatch, clearest first; otherwise why no stronger verdict is possible.
     package let reasons: [String]
 
-    /// The level of all tests over several recordings together, and of what a single one may be called wrong for.
+    /// The significance level for all tests over several recordings together, and the one for rejecting a single
+    /// recording.
     static let level = 0.01
     static let levelOfOne = 0.0021
     /// Fewer recordings are judged one by one only.
@@ -23,7 +24,7 @@ package struct Judgement: Sendable {
     /// With fewer a single recording can't lie outside the 99.9 % band of anything.
     static let fewestReplications = 1000
 
-    /// Where each of several recordings is one witness, it need not be known how rare it is.
+    /// With several recordings, each counts as one observation, so fewer replications are enough.
     package static func sufficientReplications(recordings: Int) -> Int {
         recordings < several ? fewestReplications : 200
     }
@@ -44,11 +45,11 @@ package struct Judgement: Sendable {
         self.reasons = shortcomings.isEmpty ? [Judgement.praise(usable, agreement)] : shortcomings
     }
 
-    /// What the protocol forbids.
+    /// Protocol violations.
     private static func impossible(_ replays: [RecordingReplay]) -> [String] {
         let violations = replays.compactMap(\.violation)
         guard let first = violations.first else { return [] }
-        let others = violations.count > 1 ? " (and \(violations.count - 1) more recordings with such)" : ""
+        let others = violations.count > 1 ? " (and \(violations.count - 1) more recordings with violations)" : ""
         return ["\(first.seen) at \(seconds(first.time)); expected: \(first.expected)\(others)"]
     }
 
@@ -65,10 +66,10 @@ package struct Judgement: Sendable {
                         + "which none of \(replications) replications had")
             } else if let missing = first.missing.first {
                 reasons.append(
-                    "it never came about that \(first.sentence(missing)), "
+                    "it never happened that \(first.sentence(missing)), "
                         + "which \(percent(first.predictions[missing].share)) of the replications had by then")
             } else {
-                reasons.append("what came about, and what did not, is rarer than in any replication")
+                reasons.append("the combination of events seen and not seen is rarer than in any replication")
             }
         }
         let late = replays.filter {
@@ -91,8 +92,8 @@ package struct Judgement: Sendable {
         return reasons
     }
 
-    /// Of a few recordings, those with more transitions outside of all replications than these have outside of each
-    /// other: several recordings tell it by their stages.
+    /// With few recordings: those that have more transitions outside all replications than any replication has outside
+    /// the others. With several recordings the stages show this instead.
     private static func loners(_ replays: [RecordingReplay]) -> [String] {
         guard let replications = replays.map(\.predictions.replications).min() else { return [] }
         let level = 2.0 / Double(replications + 1)
@@ -109,7 +110,7 @@ package struct Judgement: Sendable {
         ]
     }
 
-    /// Stages that are shifted or spread otherwise, or reached more or less often, over several recordings;
+    /// Stages that are shifted or spread differently, or reached more or less often, over several recordings;
     /// Bonferroni's correction for their number.
     private static func shifts(_ agreement: Agreement) -> [String] {
         let tests = agreement.stages.count { $0.pValue != nil } + agreement.stages.count
@@ -129,7 +130,7 @@ package struct Judgement: Sendable {
             }
         }
         if let band = agreement.bands.first(where: { $0.nominal == 0.9 }), reasons.isEmpty {
-            // 99.9 %: it is looked at besides all the others.
+            // Use 99.9 %, because this test comes on top of all the others.
             let interval = band.covered.wilson(z: 3.290_526_731)
             if agreement.recordings >= 10, !interval.contains(band.nominal) {
                 reasons.append(
@@ -141,8 +142,8 @@ package struct Judgement: Sendable {
     }
 
     private static func shift(_ stage: Agreement.StageAgreement) -> String {
-        guard let error = stage.error else { return "spread otherwise than predicted" }
-        if error.interval.contains(0) { return "spread otherwise than predicted" }
+        guard let error = stage.error else { return "spread differently than predicted" }
+        if error.interval.contains(0) { return "spread differently than predicted" }
         let direction = error.value < 0 ? "earlier" : "later"
         return "\(seconds(Int64(error.value.magnitude))) \(direction) than predicted (median)"
     }
@@ -158,7 +159,7 @@ package struct Judgement: Sendable {
             return ["\(ranked) transitions were seen that can be compared; fewer than \(fewestTransitions) say nothing"]
         }
         if usable.count < several, let late = usable.map(\.lateness).max(), usable.contains(where: \.isLate) {
-            return ["answers came up to \(seconds(late)) late: somebody stood still who does not in the model"]
+            return ["answers came up to \(seconds(late)) late: a process stalled that does not in the model"]
         }
         if usable.count < several, usable.contains(where: { $0.predictions.replications < fewestReplications }) {
             return ["\(fewestReplications) replications are the fewest that a single recording can be judged by"]
@@ -175,7 +176,7 @@ package struct Judgement: Sendable {
             late.isEmpty
             ? ""
             : "; in \(late.count) of them answers came up to \(seconds(late.map(\.lateness).max() ?? 0)) late, and "
-                + "single times were not held against the model"
+                + "individual times were not compared with the model"
         return "every stage is where it was predicted, within what \(agreement.recordings) recordings can tell"
             + exempt
     }

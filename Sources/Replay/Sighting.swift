@@ -15,7 +15,7 @@ package struct Sighting: Sendable, Hashable, Comparable {
         case suspected
         /// `fail`
         case failed
-        /// Neither any more.
+        /// Neither flag is set any more.
         case cleared
         /// A replica has become a master.
         case promoted
@@ -23,14 +23,14 @@ package struct Sighting: Sendable, Hashable, Comparable {
         case demoted
         /// A replica follows another master.
         case follows
-        /// The address is another one.
+        /// The node's address has changed.
         case moved
         /// The observer's cluster_state turned fail, or ok again.
         case stateDown, stateUp
 
         package var name: String { String(describing: self) }
 
-        /// What an observer begins to say.
+        /// The change as a phrase, with the observer as its subject.
         package var words: String {
             switch self {
             case .suspected: "suspects (fail?)"
@@ -51,7 +51,7 @@ package struct Sighting: Sendable, Hashable, Comparable {
     }
 }
 
-/// A sighting and when it came about: after `after` and no later than `before`, both ns after the fault. A replication
+/// A sighting and when it happened: after `after` and no later than `before`, both ns after the fault. A replication
 /// knows the instant, so that both are the same.
 package struct Seen: Sendable, Equatable {
     package var sighting: Sighting
@@ -69,7 +69,7 @@ package struct Seen: Sendable, Equatable {
 /// Something between two instants, ns after the fault.
 typealias SightingTime = (after: Int64, before: Int64)
 
-/// What of a line a sighting can be about.
+/// The parts of a line that a sighting can concern.
 enum Aspect: CaseIterable {
     case failure, role, master, address
 
@@ -129,7 +129,7 @@ struct SightingCollector {
     /// The line that an observer showed last of a subject.
     func line(_ observer: Int, of subject: Int) -> ClusterView.Node? { last[observer * count + subject] }
 
-    /// Takes a line. `time` says when a change in the given respect came about, `shown` when an answer showed it.
+    /// Takes a line. `time` says when a change in the given respect happened, `shown` when an answer showed it.
     mutating func take(
         _ line: ClusterView.Node, by observer: Int, at time: (Aspect) -> SightingTime,
         shown: (Sighting.Kind) -> SightingTime
@@ -148,7 +148,7 @@ struct SightingCollector {
         }
     }
 
-    /// Takes a line of an observer that nobody had asked before: it is where this one begins.
+    /// Takes an observer's first line for a node, as its initial state.
     mutating func begin(with line: ClusterView.Node, by observer: Int) {
         guard let subject = numbers[line.id], !line.flags.has(.handshake) else { return }
         last[observer * count + subject] = line
@@ -169,12 +169,12 @@ struct SightingCollector {
 }
 
 extension ClusterView.Node {
-    /// Whether a replica is shown as a master because of what it said when it still was one.
+    /// Whether a replica is shown as a master because of a delayed packet from when it still was one.
     ///
-    /// Whoever says that it is a master is one to clusterProcessPacket until its next packet, which may be half a node
-    /// timeout later; and a packet that was sent first may be read last, on another connection or because a cut held
-    /// it up. But the slots that it claims are others' since a later epoch, and its own epoch stays: who is promoted
-    /// has new ones.
+    /// clusterProcessPacket treats a node that claims to be a master as one until its next packet, which may come half
+    /// a node timeout later. A packet sent first may also be read last, on another connection or because a cut delayed
+    /// it. But the slots that it claims belong to others in a later epoch, and its own epoch is unchanged, whereas a
+    /// promoted node has new slots and a new epoch.
     func isLateWord(after earlier: ClusterView.Node) -> Bool {
         earlier.flags.has(.replica) && flags.has(.master) && slots.isEmpty && configEpoch <= earlier.configEpoch
     }

@@ -2,11 +2,11 @@ import ClusterModel
 import Randomness
 import RedisCluster
 
-/// How often a recorder asks, ns. What comes and goes between two questions is never seen.
+/// How often a recorder polls, ns. A state that comes and goes between two polls is never seen.
 package struct Polling: Sendable, Equatable {
     /// For CLUSTER NODES.
     package var views: Int64
-    /// For CLUSTER INFO; nil where cluster_state was never seen to change, and is not looked for.
+    /// For CLUSTER INFO; nil if cluster_state was never seen to change, and is not looked for.
     package var states: Int64?
 
     package init(views: Int64, states: Int64?) {
@@ -15,11 +15,11 @@ package struct Polling: Sendable, Equatable {
     }
 }
 
-/// The questions to one observer: at an interval, from a phase that nobody knows.
+/// The polls of one observer: at a fixed interval, with an unknown phase.
 private struct Questions {
     let interval: Int64
     let phase: Int64
-    /// When none of them is answered.
+    /// Periods in which no poll is answered.
     let blindSpots: [Range<Int64>]
 
     init(every interval: Int64, except blindSpots: [Range<Int64>], _ dice: inout RandomStream) {
@@ -31,7 +31,7 @@ private struct Questions {
     /// When the observer answers for the first time, if not from the beginning.
     var begins: Int64? { blindSpots.first.flatMap { $0.lowerBound == .min ? $0.upperBound : nil } }
 
-    /// The answer to a question that nobody answers any more.
+    /// The answer time of a poll that is never answered.
     static let never = Int64.max
 
     /// When the first question after `time` is asked, and answered.
@@ -60,7 +60,7 @@ struct SimulatedSightings {
     private let count: Int
     private var dice: RandomStream
 
-    /// `dice` choose the phases of the questions.
+    /// `dice` is the random stream for the phases of the polls.
     static func of(
         _ watch: Watch, names: [NodeName], polling: Polling, _ blindSpots: BlindSpots, dice: RandomStream
     ) -> [Seen] {
@@ -99,7 +99,7 @@ struct SimulatedSightings {
             }
             let answer = questions.next(after: state.time)
             if answer == Questions.never { break }
-            // Turned again before anybody asked.
+            // The state changed again before the next poll.
             if position + 1 < states.count, questions.next(after: states[position + 1].time) == answer { continue }
             guard shown != state.isOk else { continue }
             shown = state.isOk
@@ -109,7 +109,7 @@ struct SimulatedSightings {
         }
     }
 
-    /// Changes between which nobody asked are one.
+    /// Changes between two polls are merged.
     private mutating func takeSights(_ sights: [Watch.Sight], of observer: Int, _ questions: Questions) {
         var pending: [Watch.Sight] = []
         var answer = Int64.min
@@ -136,7 +136,7 @@ struct SimulatedSightings {
             guard isLast else { continue }
             let earlier = pending[...position].filter { $0.line.id == sight.line.id }
             collector.take(sight.line, by: observer) { aspect in
-                // Since when it has been as it is in this respect.
+                // When this aspect took its current value.
                 var since = sight.time
                 for other in earlier.reversed() {
                     guard aspect.isSame(other.line, sight.line) else { break }

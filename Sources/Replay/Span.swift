@@ -1,5 +1,5 @@
-/// From one stage to a later one. What delays the first delays both, so that their distance says more of what lies
-/// between than either alone: an election that waits a second too long hides in the spread of when it could begin.
+/// The time from one stage to a later one. A delay of the first stage delays both, so their distance says more than
+/// either time alone: an election that waits a second too long is hidden by the spread of its start time.
 package struct Span: Sendable, Equatable {
     package let from: Stage
     package let to: Stage
@@ -11,7 +11,7 @@ package struct Span: Sendable, Equatable {
 
     package var words: String { "from \"\(from.words)\" to \"\(to.words)\"" }
 
-    /// ns, between these; nil where one of them was not reached.
+    /// ns, between these; nil if one of them was not reached.
     ///
     /// - Parameter faultWidth: of the interval in which the fault took place. Its moment does not matter to what lies
     ///   between two stages.

@@ -1,5 +1,5 @@
-/// The moments that a failover passes, found alike in a recording and in a replication: by the nodes that were not hit,
-/// about those that were, unless it says otherwise.
+/// The stages of a failover, detected the same way in a recording and in a replication. Unless noted otherwise, the
+/// observers are the nodes that were not hit, and the subjects are those that were.
 package enum Stage: Int, CaseIterable, Sendable {
     /// The first and the last observer that suspects (`fail?`).
     case firstSuspected, lastSuspected
@@ -7,13 +7,13 @@ package enum Stage: Int, CaseIterable, Sendable {
     case failed, failedEverywhere
     /// The first cluster_state:fail.
     case stateDown
-    /// The first observer that shows a replica as a master, whoever it is, and the last one.
+    /// The first and the last observer, hit or not, that shows a replica as a master.
     case promoted, promotedEverywhere
     /// The last cluster_state:ok.
     case healed
-    /// The first observer, whoever it is, that shows a master as a replica.
+    /// The first observer, hit or not, that shows a master as a replica.
     case demoted
-    /// The first observer that suspects no more.
+    /// The first observer that clears its suspicion.
     case cleared
 
     package var name: String { String(describing: self) }
@@ -45,7 +45,7 @@ package enum Stage: Int, CaseIterable, Sendable {
         }
     }
 
-    /// Of several observers the last one counts.
+    /// Whether the last of several observers determines the time.
     var isLast: Bool {
         switch self {
         case .lastSuspected, .failedEverywhere, .promotedEverywhere, .healed: true
@@ -63,11 +63,12 @@ package enum Stage: Int, CaseIterable, Sendable {
         }
     }
 
-    /// When a recorder that is never late shows it, ns after the fault: in the first or last answer of several. Nil
-    /// where it was not reached.
+    /// When a recorder that is never late shows it, ns after the fault: in the first or last answer of several. Nil if
+    /// it was not reached.
     ///
-    /// The first answer of several observers that are asked at different times is earlier than chance has it for one of
-    /// them. So the answers are compared, not what they say of the moment before: replications are asked as well.
+    /// The first answer of several observers that are asked at different times tends to be earlier than that of any
+    /// single one. So the answers are compared, not what they say of the moment before: replications are polled as
+    /// well.
     func time(in seen: [Seen], victims: Set<Int>) -> SightingTime? {
         let those = seen.filter { counts($0.sighting, victims: victims) }
         guard let first = those.first else { return nil }

@@ -4,7 +4,7 @@ package import Recording
 package import RedisCluster
 package import SystemModel
 
-/// When a scenario's stages are reached, as a recorder would see it, whomever it hits.
+/// When a scenario's stages are reached, as a recorder would see them, for any choice of victims.
 package struct StageForecast: Sendable {
     private let predictions: [Prediction]
 
@@ -17,7 +17,7 @@ package struct StageForecast: Sendable {
             let unknown = NodeName(high: 0, middle: 0, low: 0)
             let names = simulation.watch.beginning.map { $0.myself ?? unknown }
             let seen = Rehearsal.seen(simulation, index, names: names, polling: polling)
-            // Orders leave their targets as witnesses.
+            // The targets of operator commands remain observers.
             let hit = zip(timeline, simulation.watch.targets).filter { $0.0.action.kind != .order }
             let victims = Set(hit.flatMap(\.1))
             return Stage.allCases.map { $0.time(in: seen, victims: victims)?.before }
@@ -30,16 +30,16 @@ package struct StageForecast: Sendable {
     package subscript(_ stage: Stage) -> Prediction { predictions[stage.rawValue] }
 }
 
-/// A recording that grows, beside a forecast of it.
+/// Compares a growing recording with its forecast.
 package struct LiveComparison: Sendable {
     private var recording: Recording
     private let base: SystemModel
     private var told: Set<Int> = []
     /// What has been done so far, if anything; nil before the cluster is known.
     package private(set) var implied: ImpliedScenario?
-    /// Who is a master that owns slots when the recording begins.
+    /// The masters that own slots when the recording begins.
     package private(set) var masters: [NodeName] = []
-    /// What the live cluster has otherwise than the model that was forecast, as `--set` takes it.
+    /// The settings in which the live cluster differs from the forecast model, in `--set` syntax.
     package private(set) var differences: [String] = []
 
     /// A stage that a live cluster has reached.
@@ -55,7 +55,8 @@ package struct LiveComparison: Sendable {
         self.base = base
     }
 
-    /// Stages that are reached with what is new, in order. The last observer's are not among them: another may follow.
+    /// Returns the stages newly reached with these entries, in order. Excludes last-observer stages, because another
+    /// observer may follow.
     package mutating func take(_ entries: [Recording.Entry]) -> [Reached] {
         recording.entries += entries
         // Offsets come all the time, and change nothing here.

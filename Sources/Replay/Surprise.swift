@@ -1,20 +1,20 @@
 import Foundation
 
-/// How unlikely one recording is, held against replications that are treated as if each were a recording.
+/// How unlikely one recording is, compared with replications that are each treated as a recording.
 ///
-/// Transitions of one fault depend on each other and there are many of them, so the farthest of them is judged by how
-/// far the farthest of a replication lies: that needs no assumption about either. Where much is a little out, as with
-/// another node timeout, how many are alone with their times is judged alike.
+/// One fault causes many correlated transitions, so the most extreme one is compared with each replication's most
+/// extreme one. That needs no assumption about their number or correlation. Many small deviations, as from a wrong node
+/// timeout, are detected the same way, by counting the transitions that lie outside all replications.
 struct Surprise {
     /// The share of replications at least as far out as the recording, in time, in how many transitions came earlier or
-    /// later than in all others, and in what came about at all; none is below 1 / (replications + 1).
+    /// later than in all others, and in what happened at all; none is below 1 / (replications + 1).
     let timing: Double
     let loneliness: Double
     let occurrence: Double
-    /// What of the recording lies farthest out; nil where nothing can be compared.
+    /// What of the recording lies farthest out; nil if nothing can be compared.
     let farthest: Outlier?
 
-    /// Fewer are no distribution to lie far outside of.
+    /// The minimum number of replications needed to call a time an outlier.
     static let enough = 20
 
     /// `faultWidth`: of the interval in which the recorded fault took place, ns.
@@ -35,8 +35,8 @@ struct Surprise {
         occurrence = share(rarest, runs.map { Surprise.rarest($0, predictions, isReplication: true) })
     }
 
-    /// The least likely thing that came about, or did not, as minus the logarithm of its share. A replication does not
-    /// count as a witness for itself.
+    /// The least likely thing that happened, or did not, as minus the logarithm of its share. A replication is excluded
+    /// from its own share.
     private static func rarest(_ seen: [Seen], _ predictions: Predictions, isReplication: Bool) -> Double {
         let present = Set(seen.map(\.sighting))
         let own = isReplication ? 1 : 0
@@ -59,7 +59,7 @@ extension Prediction {
         times.count >= Surprise.enough && isBeyond(after: seen.after, before: seen.before)
     }
 
-    /// The same of one of the replications, and all others.
+    /// The same test for one replication against all the others.
     fileprivate func isAlone(_ seen: Seen) -> Bool {
         times.count > Surprise.enough
             && (count(atMost: seen.before) == 1 || count(atMost: seen.before - 1) == times.count - 1)
@@ -115,7 +115,7 @@ private struct Yardstick {
     private let predictions: Predictions
     private let victims: Set<Int>
 
-    /// `resolution`: what is less apart than the recorder's questions is not far apart; ns.
+    /// `resolution` is the polling interval, ns: smaller differences do not count as large.
     init(_ predictions: Predictions, victims: Set<Int>, resolution: Int64) {
         self.predictions = predictions
         self.victims = victims

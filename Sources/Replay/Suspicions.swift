@@ -1,11 +1,12 @@
 import Recording
 import RedisCluster
 
-/// Who was missed by others, and when: it tells a server that was away from one that the recorder alone did not reach.
+/// When each node was suspected by others. Distinguishes a server that was down from one that only the recorder could
+/// not reach.
 struct Suspicions {
-    /// When somebody else showed a node as failing, by node, µs after the recording's start.
+    /// When another node showed a node as failing, by node, µs after the recording's start.
     private var times: [[Int64]]
-    /// Since when each node has told what it sees, and until when.
+    /// The period in which each node reported its view.
     private var witnesses: [ClosedRange<Int64>?]
     private let end: Int64
 
@@ -34,7 +35,7 @@ struct Suspicions {
         return times[silence.node].contains { $0 >= silence.begins.after && (last.overflow || $0 <= last.partialValue) }
     }
 
-    /// Whether a silence lasted for longer than so many ms, and somebody else was asked all the while.
+    /// Whether a silence lasted longer than `milliseconds` while another node was being polled throughout.
     func isLong(_ silence: RecordedLives.Silence, _ milliseconds: Milliseconds) -> Bool {
         let last = silence.ends?.after ?? end
         guard last.microsecondsLater(than: silence.begins.before) / 1000 > milliseconds else { return false }

@@ -1,14 +1,14 @@
 import Recording
 import RedisCluster
 
-/// What operators did where nobody noted it, and a replay can't repeat: in sentences.
+/// Describes operator actions that have no note and that a replay can't repeat.
 struct UnnotedOrders {
     private(set) var obstacles: [String] = []
 
     init(_ recording: Recording, names: [NodeName], lives: RecordedLives, nodeTimeout: Milliseconds) {
         if let node = Self.cutOff(recording, names, lives, nodeTimeout) {
             obstacles.append(
-                "\(node.shortText) was suspected though it answered all the while: the way between nodes was cut, or "
+                "\(node.shortText) was suspected though it kept answering: the network between nodes was cut, or "
                     + "they were overloaded, which can't be repeated without a note of when")
         }
         if let master = Self.reshardedMaster(recording) {
@@ -45,8 +45,8 @@ struct UnnotedOrders {
         return nil
     }
 
-    /// The first master that had some slots and then others: who takes over has none before, and who is replaced none
-    /// after.
+    /// The first master whose slots changed from one non-empty set to another. In a failover the new master has none
+    /// before, and the old one none after.
     private static func reshardedMaster(_ recording: Recording) -> NodeName? {
         var owned: [NodeName: [ClosedRange<Int>]] = [:]
         for (observer, _, line) in recording.shownLines where observer == line.id {
@@ -57,7 +57,7 @@ struct UnnotedOrders {
         return nil
     }
 
-    /// A node that nobody knew at first. One that has lost its files has a new id, and its old address.
+    /// A node that was unknown at the start. A node that lost its files has a new id but keeps its address.
     private static func stranger(_ recording: Recording, _ names: [NodeName]) -> NodeName? {
         let known = Set(names)
         var (begun, addresses): (Set<NodeName>, Set<String>) = ([], [])

@@ -6,13 +6,13 @@ package struct CommandKeys: Sendable {
         case at(Int)
         /// The word before it says how many keys there are.
         case counted(Int)
-        /// Behind the word STREAMS.
+        /// The key follows the word STREAMS.
         case behindStreams
     }
 
     private var places: [String: KeyPosition] = [:]
 
-    /// Commands of which COMMAND leaves the place open.
+    /// Commands for which COMMAND does not give the key position.
     private static let others: [(names: String, place: KeyPosition)] = [
         ("eval evalsha eval_ro evalsha_ro fcall fcall_ro blmpop bzmpop", .counted(3)),
         ("lmpop zmpop sintercard zunion zinter zdiff zintercard", .counted(2)),

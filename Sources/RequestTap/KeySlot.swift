@@ -1,4 +1,4 @@
-/// The slot of a key: CRC16 (XMODEM) of it, or of what stands between its first braces, modulo 16384 (keyHashSlot).
+/// The slot of a key: CRC16 (XMODEM) of it, or of the text between its first braces, modulo 16384 (keyHashSlot).
 package enum KeySlot {
     package static let count = 16_384
 

@@ -5,7 +5,7 @@ struct LocalAddress {
     let host: String
     let port: Int
 
-    /// A socket that listens there; nil where that is not possible.
+    /// A socket that listens there; nil if that is not possible.
     func listen() -> CInt? {
         guard let socket = LocalAddress.socket() else { return nil }
         var yes: CInt = 1
@@ -17,7 +17,7 @@ struct LocalAddress {
         return socket
     }
 
-    /// A socket whose connection is made or on its way; nil where it is refused at once.
+    /// A socket whose connection is made or on its way; nil if it is refused at once.
     func connect() -> CInt? {
         guard let socket = LocalAddress.socket() else { return nil }
         if call(Glibc.connect, socket) == 0 || errno == EINPROGRESS { return socket }
@@ -36,13 +36,13 @@ struct LocalAddress {
         return false
     }
 
-    /// Nothing waits for it, and no program that is started has it.
+    /// Makes the socket non-blocking and close-on-exec.
     static func setUp(_ socket: CInt) {
         _ = fcntl(socket, F_SETFL, O_NONBLOCK)
         _ = fcntl(socket, F_SETFD, FD_CLOEXEC)
     }
 
-    /// Each connection of an application takes two.
+    /// Raises the descriptor limit: each application connection takes two.
     static func allowManySockets() {
         var limit = rlimit()
         guard getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit) == 0 else { return }

@@ -1,5 +1,5 @@
-/// Reads along what a server sends, and finds where each answer ends and whether it is an error. Where an answer names
-/// servers it has the tap's addresses instead of theirs, so that the client comes back to the tap.
+/// Scans what a server sends, and finds where each reply ends and whether it is an error. Server addresses in a reply
+/// are replaced by the tap's, so that the client comes back to the tap.
 struct ReplyScanner {
     enum Answer: Equatable {
         case value
@@ -9,7 +9,7 @@ struct ReplyScanner {
         case push
     }
 
-    /// Texts of the same length: what stands in for what.
+    /// A text and its replacement, of equal length.
     struct Names: Sendable {
         var old: [UInt8]
         var new: [UInt8]
@@ -17,17 +17,17 @@ struct ReplyScanner {
 
     private let names: Names
     private var line: [UInt8] = []
-    /// Values of the answer in work that are still to come; 0 between two.
+    /// Values still missing from the current reply; 0 between replies.
     private var missing = 0
-    /// Bytes of the string in work that are still to come, with its line end.
+    /// Bytes still missing from the current string, including its line end.
     private var rest = 0
     private var answer = Answer.value
-    /// The answer in work, where it names servers.
+    /// The current reply, buffered if it names servers.
     private var held: [UInt8]?
-    /// A type that servers don't send: all is passed on as it comes.
+    /// Set after a type that servers don't send. From then on everything is passed through.
     private(set) var isLost = false
 
-    /// Of a line only so much is looked at.
+    /// Only this many bytes of a line are inspected.
     private static let longest = 256
 
     init(_ names: Names) { self.names = names }
@@ -91,7 +91,7 @@ struct ReplyScanner {
     private mutating func endLine() {
         let text = line.last == UInt8(ascii: "\r") ? line.dropLast() : line[...]
         line.removeAll(keepingCapacity: true)
-        // No server sends more, whatever is claimed.
+        // Clamp the claimed length: no server sends more.
         let number = Int(String(decoding: text.dropFirst(), as: UTF8.self)).map { min($0, 1 << 40) }
         switch text.first {
         case UInt8(ascii: "+"), UInt8(ascii: ":"), UInt8(ascii: "_"), UInt8(ascii: "#"), UInt8(ascii: ","),
@@ -111,7 +111,7 @@ struct ReplyScanner {
             guard let number else { return isLost = true }
             missing += 2 * number - 1
         case UInt8(ascii: "|"):
-            // What is said about the value that follows.
+            // Attributes of the value that follows.
             guard let number else { return isLost = true }
             missing += 2 * number
         default: isLost = true

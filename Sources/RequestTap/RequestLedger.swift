@@ -4,7 +4,7 @@ package struct RequestLedger: Sendable {
     /// The requests for the keys of one shard.
     package struct Part: Sendable, Equatable {
         package fileprivate(set) var answered = 0
-        /// Answers that are none, by their code, and requests without any, by what became of them.
+        /// Failure counts: error replies by code, and unanswered requests by cause.
         package fileprivate(set) var failures: [String: Int] = [:]
         package fileprivate(set) var lastAnswer: UInt64?
         /// The longest time between two answers that ended before the fault, and the longest that ended after it.
@@ -19,13 +19,13 @@ package struct RequestLedger: Sendable {
     }
 
     package private(set) var parts: [Part]
-    /// Of no key, or of none that can be told.
+    /// Requests without a key, or whose key can't be determined.
     package private(set) var others = Part()
     package private(set) var fault: UInt64?
-    /// By slot; -1 for one that nobody had.
+    /// The shard of each slot; -1 for an unassigned slot.
     private let shards: [Int16]
 
-    /// Codes that say that the cluster doesn't serve now. All others are answers as good as any.
+    /// Error codes that mean that the cluster is unavailable. All other replies count as answers.
     private static let troubles: Set = [
         "CLUSTERDOWN", "LOADING", "MASTERDOWN", "NOREPLICAS", "READONLY", "TRYAGAIN", "BUSY", "MISCONF",
     ]
@@ -36,7 +36,7 @@ package struct RequestLedger: Sendable {
         parts = Array(repeating: Part(), count: Int((shards.max() ?? -1) + 1))
     }
 
-    /// From now on a pause may be the fault's doing, but for keys that nobody asks for any more.
+    /// From now on a pause may be caused by the fault, except for keys that are no longer requested.
     package mutating func strike(at time: UInt64) {
         guard fault == nil else { return }
         fault = time
@@ -50,7 +50,7 @@ package struct RequestLedger: Sendable {
 
     mutating func answer(_ slot: Int?, _ code: String?, at time: UInt64) {
         switch code {
-        // The client asks elsewhere.
+        // The client retries on another server.
         case "MOVED", "ASK": break
         case .some(let code) where RequestLedger.troubles.contains(code): fail(slot, code)
         default:
@@ -72,7 +72,7 @@ package struct RequestLedger: Sendable {
         parts.allSatisfy { part in part.lastAnswer.map { $0 > time } ?? true }
     }
 
-    /// The same with the pauses that have not ended by `time`.
+    /// A copy of the ledger that includes the pauses still open at `time`.
     package func closed(at time: UInt64) -> RequestLedger {
         var ledger = self
         for index in parts.indices {

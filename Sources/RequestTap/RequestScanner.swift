@@ -1,8 +1,8 @@
-/// Reads along what a client sends, and finds each command's name and the slot of its key: arrays of bulk strings, or
-/// lines. It holds nothing back and refuses nothing; that is the server's business.
+/// Scans what a client sends, and finds each command's name and the slot of its key: arrays of bulk strings, or lines.
+/// It holds nothing back and leaves validation to the server.
 struct RequestScanner {
     struct Request: Equatable {
-        /// Of its first key; nil where it has none.
+        /// The slot of its first key; nil if it has no key.
         var slot: Int?
         var kind = Kind.plain
     }
@@ -11,17 +11,17 @@ struct RequestScanner {
         case plain
         /// The answer may name servers.
         case aboutServers
-        /// From now on answers come without having been asked for, or don't come.
+        /// After this command, replies no longer pair up with requests.
         case endsPairing
     }
 
     private let keys: CommandKeys
-    /// The line in work, as far as it is of interest.
+    /// The relevant part of the current line.
     private var line: [UInt8] = []
-    /// Arguments of the command in work that are still to come, and the number of the next.
+    /// Arguments still missing from the current command, and the index of the next.
     private var missing = 0
     private var position = 0
-    /// Bytes of the argument in work that are still to come, with its line end.
+    /// Bytes still missing from the current argument, including its line end.
     private var rest = 0
     private var isKept = false
     private var argument: [UInt8] = []
@@ -31,7 +31,7 @@ struct RequestScanner {
     private var isBehindStreams = false
     private var request = Request()
 
-    /// Longer keys have no slot here, and longer lines no end of their words.
+    /// Longer keys get no slot here, and longer lines are truncated.
     private static let longest = 1 << 16
     /// No server takes a longer argument, whatever a program claims.
     private static let mostBytes = 1 << 40

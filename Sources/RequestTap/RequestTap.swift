@@ -1,15 +1,15 @@
 import RedisClient
 
-/// Stands between an application and a cluster's servers, and sees what becomes of its requests.
+/// A proxy between an application and a cluster's servers that records the outcome of each request.
 ///
-/// Each server has an address of the tap's beside its own, of the same length. What the servers tell the application of
-/// themselves (CLUSTER SLOTS and the like, MOVED) has these addresses instead, so that it comes back; all else passes
-/// as it is. The servers among themselves have nothing to do with it.
+/// Each server has a matching tap address of the same length. Server addresses in replies (CLUSTER SLOTS and similar
+/// commands, MOVED) are replaced by these, so that the application comes back to the tap. Everything else passes
+/// unchanged. Traffic between servers bypasses the tap.
 package final class RequestTap: Sendable {
     private let queue = EventQueue()
     private let core: Bound<Core>
 
-    /// - Parameter prefix: what the addresses begin with, and what those of the tap have instead.
+    /// - Parameter prefix: the address prefix of the servers, and the tap's replacement for it.
     package init(
         port: Int, prefix: (server: String, tap: String), _ keys: CommandKeys, _ ledger: RequestLedger
     ) {
@@ -19,12 +19,12 @@ package final class RequestTap: Sendable {
         core = Bound(Core(queue, port: port, prefix, names, keys, ledger), to: queue)
     }
 
-    /// The address of the tap for a server's.
+    /// The tap address for a server address.
     package static func standIn(for server: String, _ prefix: (server: String, tap: String)) -> String {
         server.hasPrefix(prefix.server) ? prefix.tap + server.dropFirst(prefix.server.count) : server
     }
 
-    /// Takes connections in the name of a server, from when it listens on.
+    /// Accepts connections on behalf of a server, as soon as that server listens.
     package func stand(inFor server: String) async throws {
         let core = core
         try await queue.run { core.value.stand(inFor: server) }
@@ -50,7 +50,7 @@ package final class RequestTap: Sendable {
     }
 }
 
-/// On its queue only.
+/// Use only on its queue.
 private final class Core {
     var ledger: RequestLedger
     private let queue: EventQueue

@@ -1,12 +1,12 @@
 import RedisClient
 
-/// One connection of the application, passed on to the server that it means. On its queue only.
+/// One application connection, relayed to its intended server. Use only on its queue.
 final class TapConnection {
     private var client: RelayedSocket?
     private var server: RelayedSocket?
     private var requests: RequestScanner
     private var replies: ReplyScanner
-    /// Those without an answer, oldest first.
+    /// Unanswered requests, oldest first.
     private var open: [RequestScanner.Request] = []
     private var answered = 0
     private var isPaired = true
@@ -14,7 +14,7 @@ final class TapConnection {
     private let report: (Event) -> Void
 
     enum Event {
-        /// - Parameter code: of an error.
+        /// - Parameter code: the error code, if the reply is an error.
         case answered(RequestScanner.Request, code: String?)
         case failed(RequestScanner.Request, String)
         case over
@@ -67,7 +67,7 @@ final class TapConnection {
         client?.send(out)
     }
 
-    /// One side has gone, and so does the other; the client still gets what the server has said.
+    /// Closes the other side after one side has closed. The client still gets what the server has sent.
     func end(_ what: String) {
         guard !isOver else { return }
         isOver = true

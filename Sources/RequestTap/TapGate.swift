@@ -2,10 +2,10 @@ import Dispatch
 import Glibc
 import RedisClient
 
-/// The tap's address for one server: it takes connections as long as that does, and refuses them while its port is
-/// closed. On its queue only.
+/// The tap's listener for one server. It accepts connections while the server does, and refuses them while the server's
+/// port is closed. Use only on its queue.
 ///
-/// A connection of the gate's own ends when the server does; after that it is tried again until somebody listens there.
+/// The gate keeps its own connection to detect the server's exit, and then retries until the port is open again.
 final class TapGate {
     private let queue: EventQueue
     private let tap: LocalAddress
@@ -41,7 +41,7 @@ final class TapGate {
     private func open() {
         guard listener == nil, tether != nil, !isOver else { return }
         guard let socket = tap.listen() else {
-            // The socket before it is still about to be closed.
+            // The previous socket has not been closed yet.
             let bound = Bound(self, to: queue)
             timer = queue.execute(at: .now + TapGate.interval) { bound.value.open() }
             return

@@ -2,7 +2,7 @@ import CEvent
 import COpenSSL
 import Foundation
 
-/// Who may ask, and how: TLS, certificates of clients, passwords.
+/// Access control: TLS, client certificates, passwords.
 package struct StatusAccess: Sendable, Equatable {
     package struct TLS: Sendable, Equatable {
         package enum Version: String, Sendable, CaseIterable {
@@ -13,7 +13,7 @@ package struct StatusAccess: Sendable, Equatable {
         /// Files, PEM.
         package var certificate: String
         package var key: String
-        /// Who signs clients' certificates; nil asks for none.
+        /// The CA for client certificates; nil requests none.
         package var clientAuthority: String?
         package var oldest = Version.tls12
 
@@ -24,18 +24,18 @@ package struct StatusAccess: Sendable, Equatable {
     }
 
     package var tls: TLS?
-    /// Hashes of passwords, as crypt(3) knows them, by user. None lets everybody in.
+    /// Password hashes in crypt(3) format, by user. If empty, no password is required.
     package var users: [String: String] = [:]
 
     package init() {}
 
-    /// What may be renewed.
+    /// The files that can be reloaded.
     package var files: [String] {
         tls.map { [$0.certificate, $0.key] + [$0.clientAuthority].compactMap(\.self) } ?? []
     }
 }
 
-/// OpenSSL's settings for connections that others make.
+/// The OpenSSL context for incoming connections.
 final class ServerContext {
     let pointer: OpaquePointer
 
@@ -69,7 +69,7 @@ final class ServerContext {
 /// Checks what an Authorization header says.
 struct PasswordCheck {
     private let users: [String: String]
-    /// Headers that were right, hashed: a password's own hash takes a tenth of a second.
+    /// Hashes of accepted headers, cached because checking a password hash takes a tenth of a second.
     private var right = Set<Int>()
 
     private static let mostRemembered = 1000

@@ -1,4 +1,4 @@
-/// What somebody asks for: GET or HEAD of a path.
+/// A GET or HEAD request for a path.
 package struct StatusQuestion: Sendable, Equatable {
     /// Without what follows `?`.
     package var path: String

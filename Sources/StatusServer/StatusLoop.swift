@@ -9,7 +9,7 @@ final class StatusLoop {
     private let http: OpaquePointer
     private let answer: (StatusQuestion) -> StatusAnswer
     private var listeners: [OpaquePointer] = []
-    /// Of new connections and the next questions; set by anybody.
+    /// The access settings for new connections and later requests. Any thread may set them.
     private let renewed: SharedAccess
     private var context: ServerContext?
     private var passwords = PasswordCheck([:])
@@ -18,7 +18,7 @@ final class StatusLoop {
     /// Seconds after which a connection without a request is closed.
     private static let patience: CInt = 10
     private static let longestHeaders = 16 << 10
-    /// For a listener that found no descriptor free, or few: it would try again at once, and again.
+    /// The pause for a listener that is short of descriptors. Without it the listener would retry in a busy loop.
     private static let pause = timeval(tv_sec: 0, tv_usec: 200_000)
 
     init(
@@ -46,7 +46,7 @@ final class StatusLoop {
             { base, loop in
                 loop.flatMap { Unmanaged<StatusLoop>.fromOpaque($0).takeUnretainedValue().stream(base) }
             }, Unmanaged.passUnretained(self).toOpaque())
-        // The other end is closed when it shall end.
+        // Closing the other end stops the loop.
         event_base_once(
             base, stop, Int16(EV_READ),
             { _, _, base in
@@ -81,7 +81,7 @@ final class StatusLoop {
         var length = socklen_t(MemoryLayout<sockaddr_storage>.size)
         return withUnsafeMutablePointer(to: &address) { pointer in
             pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) { _ = getsockname(socket, $0, &length) }
-            // Both families have it in the same place.
+            // IPv4 and IPv6 have the port at the same offset.
             return pointer.withMemoryRebound(to: sockaddr_in.self, capacity: 1) {
                 UInt16(bigEndian: $0.pointee.sin_port)
             }
@@ -112,7 +112,7 @@ final class StatusLoop {
     /// Descriptors that the rest of the program can count on.
     private static let reserve: CInt = 64
 
-    /// The lowest one that is free tells how many there are.
+    /// Whether descriptors are running out, judged by the lowest free one.
     private var isCrowded: Bool {
         var limit = rlimit()
         guard getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit) == 0 else { return false }
@@ -148,7 +148,7 @@ final class StatusLoop {
         send(answer(StatusQuestion(path: path.isEmpty ? "/" : path, accept: header("Accept"))), to: request)
     }
 
-    /// Who looks after the process has no password, and learns nothing else.
+    /// Health checks need no password, and reveal nothing else.
     private static let open: Set = ["/healthz", "/readyz", "/-/healthy", "/-/ready"]
 
     private func send(_ answer: StatusAnswer, to request: OpaquePointer) {
@@ -169,7 +169,7 @@ extension StatusServer.Address: CustomStringConvertible {
     package var description: String { host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)" }
 }
 
-/// Access that may be renewed while the server runs. It is checked where it is set.
+/// Access settings that can be replaced while the server runs. They are validated when set.
 final class SharedAccess: Sendable {
     struct Checked: @unchecked Sendable {
         var context: ServerContext?

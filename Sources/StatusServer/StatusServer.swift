@@ -4,8 +4,8 @@ import Synchronization
 
 /// Answers GET and HEAD on a few addresses, on one thread of its own.
 ///
-/// libevent does the work: it closes idle connections, refuses long headers and other methods. It never waits for
-/// anybody, so what answers must not either.
+/// libevent does the work: it closes idle connections, refuses long headers and other methods. It never blocks, so the
+/// handler must not block either.
 package final class StatusServer: Sendable {
     package struct Address: Sendable, Equatable {
         package var host: String
@@ -21,10 +21,10 @@ package final class StatusServer: Sendable {
     private let isStopped = Atomic<Bool>(false)
     private let ended: ThreadEnd
     private let access: SharedAccess
-    /// Where it listens: the ports that the system gave where 0 was asked for.
+    /// The listening addresses, with the assigned port wherever 0 was requested.
     package let addresses: [Address]
 
-    /// Returns once all addresses listen. Throws StatusServerError where one can't.
+    /// Returns once all addresses listen. Throws StatusServerError if one can't.
     package init(
         _ addresses: [Address], access: StatusAccess = StatusAccess(),
         answer: @escaping @Sendable (StatusQuestion) -> StatusAnswer
@@ -49,7 +49,7 @@ package final class StatusServer: Sendable {
         ended = ThreadEnd { loop.run() }
     }
 
-    /// From now on this counts: new certificates, other users. Throws StatusServerError, and then nothing changes.
+    /// Applies new certificates and users. Throws StatusServerError, and then nothing changes.
     ///
     /// Whether there is TLS at all stays as it was at first.
     package func renew(_ access: StatusAccess) throws(StatusServerError) { try self.access.set(access) }
@@ -65,7 +65,7 @@ package final class StatusServer: Sendable {
     deinit { stop() }
 }
 
-/// A thread that somebody waits for.
+/// A joinable thread.
 private final class ThreadEnd: Sendable {
     nonisolated(unsafe) private var thread = pthread_t()
 

@@ -6,7 +6,7 @@ func threadCPUSeconds() -> Double { seconds(CLOCK_THREAD_CPUTIME_ID) }
 /// CPU time of all threads of this process, in seconds.
 func processCPUSeconds() -> Double { seconds(CLOCK_PROCESS_CPUTIME_ID) }
 
-/// Seconds since some moment in the past, by a clock that nobody sets.
+/// Seconds since an arbitrary moment, on the monotonic clock.
 func wallSeconds() -> Double { seconds(CLOCK_MONOTONIC) }
 
 private func seconds(_ clock: clockid_t) -> Double {

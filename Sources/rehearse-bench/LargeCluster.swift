@@ -15,8 +15,8 @@ struct LargeCluster {
         simulation = ClusterSimulation(model: loaded.model, scenario: idle, seed: 1)
     }
 
-    /// Prints the mean of so many simulated seconds, after a first one that finds the tables cold. One second is not
-    /// like the next: servers that started together ping together.
+    /// Prints the mean over `seconds` simulated seconds, after one warm-up second. Seconds differ from each other,
+    /// because servers that started together ping together.
     func run(seconds: Int) {
         simulation.prepare(0)
         simulation.run(until: 1_000_000_000)

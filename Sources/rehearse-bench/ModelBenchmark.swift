@@ -7,7 +7,7 @@ struct ModelBenchmark {
     let simulation: ClusterSimulation
     /// The fault, if there is one, strikes this long before a replication's end, ns.
     let faultBeforeEnd: Int64
-    /// Simulated seconds that a CPU second must reach; nil where nothing is asked.
+    /// Simulated seconds that a CPU second must reach; nil if nothing is asked.
     let targetPace: Double?
 
     /// Prints the rates, median (min-max) of the rounds of `seconds` CPU seconds each, on the calling thread.

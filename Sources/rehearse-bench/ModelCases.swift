@@ -10,7 +10,7 @@ struct ModelCases {
         let name: String
         let model: SystemModel
         let scenario: Scenario
-        /// Simulated seconds that a CPU second must reach; nil where nothing is asked.
+        /// Simulated seconds that a CPU second must reach; nil if nothing is asked.
         var targetPace: Double?
     }
 

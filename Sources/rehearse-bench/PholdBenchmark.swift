@@ -19,7 +19,7 @@ struct PholdBenchmark {
 
     /// True while every engine has executed the same events.
     private(set) var agreed = true
-    /// Our median rate by size, in events per CPU second; what a model's event is held against.
+    /// Our median rate by size, in events per CPU second: the baseline for the cost of a model's event.
     private(set) var rates: [Int: Double] = [:]
 
     mutating func run(rounds: Int, rivals: Rivals?, targets: inout Targets) throws {

@@ -64,7 +64,7 @@ struct Rivals {
         return Phold.Outcome(checksum: checksum, cpuSeconds: seconds)
     }
 
-    /// What a command prints; throws with its error output where it fails.
+    /// Returns a command's output. Throws with its error output if it fails.
     private static func output(_ command: String, _ arguments: [String]) throws -> String {
         let process = Process()
         process.executableURL = URL(filePath: "/usr/bin/env")

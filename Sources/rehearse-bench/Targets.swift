@@ -2,7 +2,8 @@
 struct Targets {
     private(set) var missed: [String] = []
 
-    /// `name` as it stands in the report's last lines; the verdict, for the line that gives the figure.
+    /// Records whether a target is met, under `name` for the report's summary. Returns the verdict for the figure's
+    /// line.
     mutating func judge(_ name: String, _ isMet: Bool, _ target: String) -> String {
         if !isMet { missed.append(name) }
         return "(target \(target): \(isMet ? "met" : "MISSED"))"

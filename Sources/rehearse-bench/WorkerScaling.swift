@@ -1,8 +1,8 @@
 import Experiments
 import SystemModel
 
-/// Two workers beside one, on the same replications: by wall clock, which asks for two idle cores, and by CPU time,
-/// which two workers use more of where they share something. Two processes at once reach 1.9 at most.
+/// Compares two workers with one on the same replications: by wall clock, which needs two idle cores, and by CPU time,
+/// which rises if the workers share anything. Two separate processes reach 1.9 at most.
 struct WorkerScaling {
     let name: String
     let model: SystemModel

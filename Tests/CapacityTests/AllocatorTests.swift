@@ -5,7 +5,7 @@ import Testing
 
 @Suite("The allocator's size classes")
 struct AllocatorTests {
-    /// Of `MEMORY MALLOC-STATS` of Debian's redis-server 7.0.15, and of jemalloc's table for a quantum of 8.
+    /// From `MEMORY MALLOC-STATS` of Debian's redis-server 7.0.15, and from jemalloc's table for a quantum of 8.
     @Test(
         "Requests are rounded up to the next class",
         arguments: [

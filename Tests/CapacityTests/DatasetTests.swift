@@ -27,7 +27,7 @@ struct DatasetTests {
         #expect(full.inputFiles(scenario: nil).contains { $0.path == "demand.yaml" })
         let told = try model.read(["environment.process.loading=7s"]).withDataset
         #expect(told.model.environment.process.loading == .constant(7e9))
-        // A starter leaves it to the demand.
+        // A starter environment leaves these times to the demand.
         try model.write(StarterEnvironment.text(of: full), to: "environment.yaml")
         #expect(
             try model.read().withDataset.model.environment.process.loading == full.model.environment.process.loading)

@@ -65,9 +65,9 @@ struct LiveTrafficTests {
             Self.server(
                 "slave", set, "master_repl_offset:100000", "total_net_input_bytes:100000", "total_net_output_bytes:0",
                 "\(apart[0])100000", "\(apart[1])0"))
-        // Of 160,000 bytes the 100,000 that were passed on came with the writes.
+        // Of the 160,000 bytes received, the 100,000 that were replicated belong to writes.
         #expect(demand.server.bytesPerWrite == 100 && demand.server.bytesPerRequest == 60)
-        // Without OK for each write, and what the first look itself was told.
+        // Excludes the OK for each write, and the reply to the first reading itself.
         let reply = try #require(demand.server.bytesPerReply)
         #expect((190..<196).contains(reply), "\(reply)")
     }
@@ -83,7 +83,7 @@ struct LiveTrafficTests {
         // Nineteen of 500 bytes, and one that is ten times as large; each has a name of 13.
         #expect(demand.server.snapshotPerKey == 738)
         #expect(SnapshotBytes.perKey(demand) == demand.server.snapshotPerKey)
-        // Without a look at most of them the formula says it.
+        // If most values were not inspected, the formula is used.
         let unseen = try Self.demand(
             Self.server(
                 "master",
@@ -95,7 +95,7 @@ struct LiveTrafficTests {
         #expect(unseen.server.snapshotPerKey == nil)
     }
 
-    /// The value that takes as much is the one that was there.
+    /// The estimate recovers the original element size from the memory use.
     @Test("Elements are as long as their memory leaves for each", arguments: [(5.0, 30.0), (100, 55), (5000, 200)])
     func elements(count: Double, size: Double) {
         let layout = StorageLayout(ServerVersion(.redis, 7, 0))

@@ -11,7 +11,8 @@ import Testing
 
 @Suite("Busy pods on a worker leave a server its request's part, and what they don't want")
 struct ProcessorShareTests {
-    /// What loops in cgroups of these requests got on Linux 6.18, and a server that read 800,000 keys.
+    /// The shares measured on Linux 6.18 for busy loops in cgroups with these requests, and for a server that loaded
+    /// 800,000 keys.
     static let parts: [(cores: Int, request: Int, others: Int, part: Double)] = [
         (1, 102, 922, 0.1), (1, 512, 512, 0.5), (1, 256, 768, 1 / 3.9), (2, 102, 1946, 0.097), (2, 512, 1536, 0.5),
         (2, 205, 1843, 0.208),
@@ -104,7 +105,7 @@ struct ProcessorShareTests {
         // Two without any request: 4 cores × 1 of 119, halved.
         let starved = try Self.model("").read(Self.busy("1")).withDataset
         #expect(starved.assumed.contains { $0.text.contains("gets 1.7 % of a core") })
-        // What nobody has listed may have requested the rest of the worker.
+        // Unlisted pods may have requested the rest of the worker.
         let alone = try Self.model("requests: {cpu: 500m}", besideOthers: false).read(Self.busy("1")).withDataset
         #expect((alone.model.environment.process.loading.mean / after.loading.mean - 1).magnitude < 0.01)
         #expect(alone.assumed.contains { $0.text.contains("the files don't show") })

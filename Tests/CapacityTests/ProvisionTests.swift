@@ -7,7 +7,7 @@ import Testing
 
 @Suite("What to buy for a later demand")
 struct ProvisionTests {
-    /// Its own tables say the same of what it advises.
+    /// The advised provision passes the plan's own checks.
     @Test(arguments: [200_000.0, 5_000_000, 30_000_000])
     func holds(keys: Double) throws {
         let model = try PlanTests.model {

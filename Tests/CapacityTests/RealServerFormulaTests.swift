@@ -71,7 +71,7 @@ struct RealServerFormulaTests {
         #expect(check.error.magnitude < 0.33, "\(check.measured), formula \(check.formula)")
     }
 
-    /// What depends on real seconds is measured again where a busy machine may have stolen some: the nearest of five.
+    /// Repeats a timing-dependent measurement that a busy machine may have distorted, and takes the best of five.
     private func nearest(
         _ error: Double, _ measure: () async throws -> FormulaCheck
     ) async throws -> FormulaCheck {

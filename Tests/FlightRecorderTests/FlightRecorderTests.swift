@@ -10,7 +10,7 @@ struct FlightRecorderTests {
     struct Flight {
         var recorder = FlightRecorder()
         var cluster = SmallCluster()
-        /// Finished ones, and the one that grows.
+        /// The finished recordings and the current one.
         var recordings: [[Recording.Entry]] = []
         var isOpen = false
         var largestMemory = 0
@@ -70,7 +70,7 @@ struct FlightRecorderTests {
         flight.pass(seconds: 2)
         #expect(!flight.isOpen && flight.recordings.count == 1)
         let entries = try #require(flight.recordings.first)
-        // Whole at its beginning: everybody's view comes before the first sign.
+        // The recording starts complete: every node's view comes before the first sign.
         let sign = try #require(entries.firstIndex { if case .silence = $0 { true } else { false } })
         let views = entries[..<sign].filter { if case .view = $0 { true } else { false } }
         #expect(Set(views.compactMap(\.observer)).count == 6)
@@ -93,7 +93,7 @@ struct FlightRecorderTests {
         for batch in batches { flight.take(batch) }
         flight.pass(seconds: 400)
         #expect(flight.recordings.count == 1 && !flight.isOpen)
-        // Its files are old: it takes itself for a master, and is told otherwise.
+        // Its files are stale: it starts as a master, and then learns that it was replaced.
         let now = flight.cluster
         flight.cluster.masters[0] = 1
         flight.take([
@@ -115,7 +115,7 @@ struct FlightRecorderTests {
         flight.pass(seconds: 60)
         #expect(flight.recordings.isEmpty)
         #expect(flight.recorder.history.timeWithoutWrites(at: flight.cluster.now).allSatisfy { $0.microseconds == 0 })
-        // One that is not made again is, and nobody else has to say a word.
+        // A connection that is not re-established is an incident, even if no other node reports anything.
         flight.take([flight.cluster.silence(1, .refused)])
         flight.perform(flight.recorder.look(at: flight.cluster.now + 300_000))
         #expect(flight.recordings.count == 1)
@@ -168,7 +168,7 @@ struct FlightRecorderTests {
         var flight = Flight()
         var first = 0
         for hour in 1...7 * 24 {
-            // A quarter of an hour of each, for the clock alone goes on in the rest.
+            // Only a quarter of each hour is simulated; in the rest only the clock advances.
             flight.pass(seconds: 900)
             for batch in hour % 2 == 1 ? flight.cluster.killFirst() : flight.cluster.failBack() { flight.take(batch) }
             flight.pass(seconds: 300)

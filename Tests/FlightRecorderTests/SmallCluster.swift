@@ -3,11 +3,11 @@ import RedisCluster
 
 @testable import FlightRecorder
 
-/// Three shards with a replica each, as a recorder would tell of them: nodes 1 to 3 are masters, 4 to 6 follow them.
+/// Three shards with a replica each, as a recorder would report them: nodes 1 to 3 are masters, 4 to 6 follow them.
 struct SmallCluster {
     /// µs.
     var now: Int64 = 0
-    /// Who owns each shard's slots, by the shard.
+    /// The master of each shard.
     var masters = [1, 2, 3]
     var failed: Set<Int> = []
 
@@ -87,7 +87,7 @@ struct SmallCluster {
         return batches
     }
 
-    /// Node 4 gives the shard back by order.
+    /// Node 4 gives the shard back by a manual failover.
     mutating func failBack() -> [[Recording.Entry]] {
         masters[0] = 1
         return [4, 1, 2, 3, 5, 6].map { [change($0, [1, 4])] }

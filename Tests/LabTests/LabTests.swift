@@ -47,7 +47,7 @@ struct LabTests {
         var failures: [String] = []
     }
 
-    /// Holds the lab's trial; the line it wrote, and its recording.
+    /// Runs the lab's trial, and returns its outcome and its recording.
     private func hold(_ lab: Lab, in scratch: Scratch) async throws -> (outcome: TrialOutcome, recording: Recording) {
         let told = Told()
         let held = try await lab.run { progress in

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Lab
 
-/// What is left of a lab that ends before its time: nothing.
+/// A lab that ends early leaves nothing behind.
 @Suite("A lab that is ended leaves nothing", .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(3)))
 struct LeftoverTests {
     /// `swift test` builds products into the directory of the test bundle.

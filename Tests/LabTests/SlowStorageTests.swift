@@ -44,8 +44,8 @@ struct SlowStorageTests {
         #expect(local.save < 400, "\(local.save) ms")
     }
 
-    /// A busy machine adds to times and never takes from them, so the least of a few counts: as many as are needed to
-    /// come below what they must not exceed.
+    /// A busy machine only adds time, so the minimum counts. Measures until the result is below the bound, a few times
+    /// at most.
     private func leastOf(
         _ settings: [String], isSlow: Bool, until isEnough: ((save: Double, ping: Double)) -> Bool
     ) async throws -> (save: Double, ping: Double) {

@@ -17,7 +17,7 @@ struct TrialWriterTests {
                 fault: 0, end: 1, milestones: Milestones(), victims: [], victimNames: [], roles: [], actions: []))
     }
 
-    /// A disk that has room for so many bytes more.
+    /// A disk with a limited number of free bytes.
     private final class Disk: Sendable {
         private let room: Mutex<Int>
 

@@ -2,7 +2,7 @@ import LiveCluster
 import Recording
 import Synchronization
 
-/// What a recorder tells, as it does: a test waits for what it wants to see.
+/// Collects a recorder's output as it arrives, so that a test can wait for an entry.
 final class EntryLog: Sendable {
     private let state = Mutex<(entries: [Recording.Entry], problems: [String])>(([], []))
     let stream: AsyncStream<Void>
@@ -33,7 +33,7 @@ final class EntryLog: Sendable {
         let deadline = ContinuousClock.now + .seconds(60)
         while !isThere(entries) {
             guard ContinuousClock.now < deadline else { throw NeverSeen(entries: entries) }
-            // A sign of life comes every second, so this does not wait for ever.
+            // A heartbeat comes every second, so this does not wait for ever.
             var iterator = stream.makeAsyncIterator()
             await iterator.next()
         }

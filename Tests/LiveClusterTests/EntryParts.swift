@@ -17,7 +17,7 @@ extension Transition.Change {
 }
 
 enum Monotonic {
-    /// Of CLOCK_MONOTONIC, in ns.
+    /// CLOCK_MONOTONIC, in ns.
     static var now: UInt64 {
         var now = timespec()
         clock_gettime(CLOCK_MONOTONIC, &now)

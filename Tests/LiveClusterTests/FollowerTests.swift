@@ -51,7 +51,7 @@ struct FollowerTests {
 
     private static func id(_ number: Int) -> NodeName { NodeName(high: UInt64(number), middle: 0, low: 0) }
 
-    /// CLUSTER NODES of node `observer` where the others stand at the hosts given.
+    /// CLUSTER NODES of node `observer`, with the other nodes at the given hosts.
     private static func view(of observer: Int, _ hosts: [Int: String], flags: [Int: String] = [:]) -> String {
         hosts.keys.sorted().map { number in
             let own = number == observer ? "myself," : ""
@@ -138,7 +138,7 @@ struct FollowerTests {
         #expect(silences[0].interval == ObservedInterval(after: 1999, before: 152_000))
         #expect(silences[1].interval == ObservedInterval(after: 1_199_999, before: 1_300_000))
         #expect(silences[3].interval == ObservedInterval(after: 1_500_010, before: 1_600_000))
-        // Its view afterwards is held against the one before.
+        // Its view afterwards is compared with the one before.
         #expect(world.entries.compactMap(\.view).last?.interval == ObservedInterval(after: 1999, before: 1_600_000))
         #expect(world.entries.compactMap(\.server).last?.runID == "another")
     }
@@ -203,7 +203,7 @@ struct FollowerTests {
             .replacingOccurrences(of: "@16379 master", with: "@16379,c.test master")
         try world.answer("10.0.0.1", as: 1, named, at: 6000)
         #expect(world.follower.places[place]?.address.announcedName == "c.test")
-        // Who joins is asked at once when the name comes, which its certificate may need.
+        // A joining node is polled as soon as its name is known, which its certificate may need.
         var four = FollowerTests.three
         four[4] = "10.0.0.4"
         let unnamed = FollowerTests.view(of: 1, four)

@@ -27,7 +27,7 @@ struct PodTests {
         #expect(throws: (any Error).self) { try PodList.observations(Data("[]".utf8)) }
     }
 
-    /// What a watch tells, as it does.
+    /// Collects the output of a pod watch as it arrives.
     private final class Told: Sendable {
         let pods: AsyncStream<[PodObservation]>
         let problems: AsyncStream<String>

@@ -28,7 +28,7 @@ struct RealClusterTests {
         let instant = Monotonic.now
         cluster.servers[0].kill()
         try await recorder.note("killed", action: "kill", targets: [victim], at: instant)
-        // Everybody that is left has seen the promotion, and says that all is well.
+        // Every surviving node has seen the promotion and reports a healthy cluster.
         try await log.wait { entries in
             let promoted = Recording(header: recording, entries: entries).transitions.filter {
                 $0.transition.subject == heir && $0.transition.change.isPromotion
@@ -81,7 +81,7 @@ struct RealClusterTests {
         #expect(after.address.ip == cluster.unusedHost)
         #expect(log.entries.contains { $0.silence?.observer == moved && $0.silence?.kind == .answers })
         try await recorder.stop()
-        // One node, two addresses, and nobody is asked twice.
+        // One node has two addresses, but no node is polled twice.
         #expect(Set(log.entries.compactMap(\.observer)).count == 3)
     }
 
@@ -178,7 +178,7 @@ struct RealClusterTests {
         for field in log.entries.compactMap(\.status).flatMap(\.fields) where field.name == "master_replid" {
             #expect(!text.contains(field.value))
         }
-        // Who is whose replica is still to be seen.
+        // The replication topology is still visible.
         let view = try #require(read.entries.compactMap(\.view).first).view
         let replica = try #require(view.nodes.first { $0.flags.has(.replica) })
         #expect(view.nodes.contains { $0.id == replica.master && $0.flags.has(.master) })

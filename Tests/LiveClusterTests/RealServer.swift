@@ -25,7 +25,7 @@ final class RealServer: Sendable {
 
     private static func launch(_ host: String, _ directory: URL, _ arguments: [String]) throws -> Process {
         let process = Process()
-        // A file, not a pipe: nobody would read what else it says, and a full pipe would stop it.
+        // A file, not a pipe: further output is never read, and a full pipe would block the server.
         let log = directory.appending(path: "server.log")
         try Data().write(to: log)
         let output = try FileHandle(forWritingTo: log)

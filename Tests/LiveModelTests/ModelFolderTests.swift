@@ -5,7 +5,7 @@ import Testing
 
 @Suite("The directory of an imported model")
 struct ModelFolderTests {
-    /// Runs in a directory that exists as long.
+    /// Runs `body` in a temporary directory.
     private static func scratch(_ body: (String) throws -> Void) throws {
         let url = FileManager.default.temporaryDirectory.appending(path: "rehearse-import-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: url, withIntermediateDirectories: true)

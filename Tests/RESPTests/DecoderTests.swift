@@ -91,7 +91,7 @@ struct DecoderTests {
         #expect(processorTime() - start < 20_000_000_000)
     }
 
-    /// Of this thread, ns: what other processes do to the machine does not count.
+    /// CPU time of this thread, ns: other processes do not count.
     private func processorTime() -> Int64 {
         var time = timespec()
         clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)

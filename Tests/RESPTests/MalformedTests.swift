@@ -1,7 +1,7 @@
 import RESP
 import Testing
 
-/// Bytes that are no RESP, and what is said of them.
+/// Malformed RESP, and the expected error.
 struct Malformed: Sendable, CustomTestStringConvertible {
     var wire: String
     var fault: RESPError.Fault

@@ -52,7 +52,7 @@ struct FormatTests {
         "Errors say where and why",
         arguments: [
             ("", "r:1: the file is empty: a recording starts with its header"),
-            ("{}\n", "r:1: no recording: its first line says \"format\":\"rehearse.recording\""),
+            ("{}\n", "r:1: not a recording: line 1 must contain \"format\":\"rehearse.recording\""),
             ("hello\n", "r:1: no JSON: no JSON value starts here (at byte 1)"),
             (header + "{\"kind\":\"note\"}\n", "r:2: at is missing"),
             (
@@ -112,7 +112,7 @@ struct FormatTests {
         let read = try RecordingReader.read(path: path)
         #expect(read.header == sample.header)
         #expect(read.entries.count == 5)
-        // Nobody knows when, since the first part's view at 5 µs, the second one's came about.
+        // The second part's view may date from any time since the first part's view at 5 µs.
         #expect(read.entries[3].time == 1_000_005)
         guard case .view(let view) = read.entries[3] else { throw Unexpected() }
         #expect(view.interval.after == 5)
@@ -154,7 +154,7 @@ struct FormatTests {
 
 struct Unexpected: Error {}
 
-/// Bytes of damage that are the same every time.
+/// A deterministic source of corrupt bytes.
 struct SplitMix {
     var state: UInt64
 

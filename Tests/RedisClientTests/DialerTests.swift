@@ -20,7 +20,7 @@ struct DialerTests {
     @Test("A host that drops packets is given up at the time set")
     func noAnswer() async throws {
         let listener = try Listener()
-        // Once the queue of a listener who accepts nobody is full, the kernel drops what else comes.
+        // Once the backlog of a listener that never accepts is full, the kernel drops further connections.
         try listener.fill()
         let limit = Duration.milliseconds(80)
         let start = ContinuousClock.now
@@ -46,7 +46,7 @@ struct DialerTests {
     }
 }
 
-/// Listens, and accepts nobody.
+/// Listens, but never accepts.
 private final class Listener {
     let address: ServerAddress
     private let socket = Glibc.socket(AF_INET, CInt(SOCK_STREAM.rawValue), 0)

@@ -158,7 +158,7 @@ struct NobodyThereTests {
     @Test("A port that is none", arguments: [0, -1, 65_536, .max])
     func badPort(port: Int) async throws {
         let address = ServerAddress(host: "127.0.0.1", port: port)
-        await #expect(throws: RedisError.unreachable("\(port) is no port")) {
+        await #expect(throws: RedisError.unreachable("\(port) is not a valid port")) {
             _ = try await RedisConnection.connect(to: address)
         }
     }

@@ -74,7 +74,7 @@ struct ScriptedServerTests {
             .send("*1\r\n:x\r\n"), .awaitClose,
         ])
         let expected = RedisError.protocol(
-            what: "an integer that is no number of 64 bits", offset: ScriptedServerTests.helloReply.utf8.count + 5)
+            what: "an integer that is not a 64-bit number", offset: ScriptedServerTests.helloReply.utf8.count + 5)
         await #expect(throws: expected) { try await connection.send(["PING"]) }
         await connection.waitUntilClosed()
         await #expect(throws: expected) { try await connection.send(["PING"]) }

@@ -19,8 +19,11 @@ struct StrangerTests {
     @Test(
         "A server for the web, and one that wants TLS",
         arguments: [
-            ("HTTP/1.1 400 Bad Request\r\n\r\n", #"one for the web, which answers "HTTP/1.1 400 Bad Request""#),
-            ("<!DOCTYPE HTML>\n<html>", #"one for the web, which answers "<!DOCTYPE HTML>""#),
+            (
+                "HTTP/1.1 400 Bad Request\r\n\r\n",
+                #"web server, not a Redis server: it answers "HTTP/1.1 400 Bad Request""#
+            ),
+            ("<!DOCTYPE HTML>\n<html>", #"web server, not a Redis server: it answers "<!DOCTYPE HTML>""#),
             ("\u{15}\u{3}\u{3}\u{0}\u{2}\u{2}F", "speaks TLS: --tls is needed"),
         ])
     func others(answer: String, words: String) async throws {
@@ -33,14 +36,14 @@ struct StrangerTests {
     func withoutTLS() async throws {
         let server = try RealServer(try #require(ServerBinaries.all.first))
         defer { server.stop() }
-        // Whoever waited for a reply would be here tomorrow.
+        // The timeout is a day, so the test would hang if it waited for a reply.
         let patience = Duration.seconds(86_400)
         let failure = await Self.failure(
             at: server.address, ConnectionOptions(replyTimeout: patience, tls: try TLS(verification: .none)))
-        #expect(failure.contains("speaks no TLS: leave out --tls"), "\(failure)")
+        #expect(failure.contains("does not use TLS: leave out --tls"), "\(failure)")
         let web = try ScriptedServer([.awaitBytes, .send("HTTP/1.1 400 Bad Request\r\n\r\n"), .awaitClose])
         #expect(
             await Self.failure(at: web.address, ConnectionOptions(tls: try TLS(verification: .none)))
-                .contains("speaks no TLS"))
+                .contains("does not use TLS"))
     }
 }

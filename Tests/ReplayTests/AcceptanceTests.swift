@@ -193,7 +193,7 @@ struct AcceptanceTests {
 }
 
 extension Recording {
-    /// Every line changed, but those that one observer shows.
+    /// Changes every line, except those shown by one observer.
     func mapping(except observer: NodeName? = nil, _ change: (inout ClusterView.Node) -> Void) -> Recording {
         var recording = self
         recording.entries = entries.map { entry in

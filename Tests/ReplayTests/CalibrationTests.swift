@@ -29,9 +29,9 @@ struct CalibrationTests {
         #expect(replays.allSatisfy { $0.violation == nil })
     }
 
-    /// A server that is asked all the time ticks a little more slowly. Where replications were asked from the fault on
-    /// only, their ticks were up to 30 ms early by then, pings fell on the other side of it, and 13 suspicions of 188
-    /// lay outside; 1 in 50 does where all is right.
+    /// A constantly polled server ticks slightly more slowly. When replications were polled only from the fault on,
+    /// their ticks were up to 30 ms early, pings fell on the other side of the fault, and 13 of 188 suspicions lay
+    /// outside the band; 1 in 50 is expected.
     @Test("What was recorded long before the fault does not mislead the prediction")
     func longLead() throws {
         let model = try Rehearsed.model()
@@ -48,7 +48,7 @@ struct CalibrationTests {
         #expect(ranks.count { $0 < 0.01 || $0 > 0.99 } <= 8, "\(ranks.sorted())")
     }
 
-    /// People stop a recorder when all is well again, and so does the lab: a quick failover makes a short recording.
+    /// Users and the lab stop recording once the cluster has recovered, so a quick failover makes a short recording.
     @Test("Recordings that end as soon as all is well agree with the model")
     func endedInTime() throws {
         let model = try Rehearsed.model()
@@ -68,7 +68,7 @@ struct CalibrationTests {
         #expect(promoted.expected > 23.5, "\(promoted.expected)")
     }
 
-    /// What changes later than 3 s after the start is seen 900 ms later: the machine that recorded stood still.
+    /// Changes later than 3 s after the start are seen 900 ms late: the recording machine stalled.
     @Test("What a recorder that stands still sees late is not held against the model")
     func standstill() throws {
         let model = try Rehearsed.model()
@@ -85,6 +85,6 @@ struct CalibrationTests {
         #expect(replay.isLate)
         let judgement = Judgement([replay], Agreement([replay]))
         #expect(judgement.verdict == .tooLittleData, "\(judgement.reasons)")
-        #expect(judgement.reasons.contains { $0.contains("stood still") }, "\(judgement.reasons)")
+        #expect(judgement.reasons.contains { $0.contains("stalled") }, "\(judgement.reasons)")
     }
 }

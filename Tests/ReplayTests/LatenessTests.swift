@@ -3,7 +3,7 @@ import RedisCluster
 import Replay
 import Testing
 
-/// Answers come late where a machine is busy, and words where a cut held them up: neither says anything of the model.
+/// A busy machine delays answers, and a cut delays packets. Neither is evidence against the model.
 struct LatenessTests {
     /// µs.
     static let delay: Int64 = 200_000

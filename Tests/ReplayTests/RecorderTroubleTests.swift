@@ -4,7 +4,7 @@ import Replay
 import SystemModel
 import Testing
 
-/// What befell the recorder is not what befell the cluster.
+/// The recorder's own problems must not be mistaken for the cluster's.
 struct RecorderTroubleTests {
     private static let still = Scenario(
         name: "still", question: "", parameters: [], timeline: [], horizon: 9_000_000_000)
@@ -77,7 +77,7 @@ struct RecorderTroubleTests {
         recording.add([Self.silence(node, .timeout, from: 2_950_000, to: 3_000_000)])
         let scenario = try AcceptanceTests.replay(recording).scenario
         #expect(scenario.steps.isEmpty)
-        let gap = "the recorder was not answered by \(node.shortText) from 3.0 s to the end, though it was there"
+        let gap = "the recorder got no answer from \(node.shortText) from 3.0 s to the end, though it was running"
         #expect(scenario.gaps == [gap])
     }
 
@@ -98,7 +98,7 @@ struct RecorderTroubleTests {
         var recording = try Self.recording("kill-master")
         let victim = try #require(try AcceptanceTests.replay(recording).victims.first)
         let name = try Reconstruction(recording, base: try Rehearsed.model()).names[victim]
-        // A second before the fault it begins; it is to begin 0.2 s after it, when nobody suspects anybody.
+        // The recording starts a second before the fault. Make it start 0.2 s after it, before any suspicion.
         recording.begin(at: 1_200_000)
         #expect(!recording.entries.contains { $0.observer == name })
         let judgement = try Self.verdict(recording)
@@ -106,7 +106,7 @@ struct RecorderTroubleTests {
         #expect(judgement.reasons.contains { $0.contains("did not answer when the recording began") })
     }
 
-    /// As where the address of a pod is gone with it: questions to it wait for a second each.
+    /// As when a pod's address disappears with it: each poll waits for a second.
     @Test("Who comes back to its old address was back when it first heard from the others")
     func blindReturn() throws {
         let scenario = Scenario(
@@ -153,7 +153,8 @@ struct RecorderTroubleTests {
         #expect(recording.notes.isEmpty)
         let judgement = try Self.verdict(recording)
         #expect(judgement.verdict == .tooLittleData, "\(judgement.reasons)")
-        #expect(judgement.reasons.contains { $0.contains("suspected though it answered") }, "\(judgement.reasons)")
+        #expect(
+            judgement.reasons.contains { $0.contains("suspected though it kept answering") }, "\(judgement.reasons)")
     }
 
     @Test("An old master's late word is no order to fail over")
@@ -194,7 +195,7 @@ struct RecorderTroubleTests {
         let base = try Rehearsed.model(["cluster-node-timeout=15000"])
         let found = try Reconstruction(recording, base: base)
         #expect("\(found.model.conf.nodeTimeout)" == milliseconds && found.nodeTimeoutSource == .reckoned)
-        #expect(found.caveats.contains { $0.contains("do not tell cluster-node-timeout") })
+        #expect(found.caveats.contains { $0.contains("do not report cluster-node-timeout") })
         let replay = try RecordingReplay(
             recording, base: base, options: ReplayOptions(replications: 1000, seed: 2, jobs: 2))
         let judgement = Judgement([replay], Agreement([replay]))
@@ -226,7 +227,7 @@ extension Recording {
             .sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }.map(\.element)
     }
 
-    /// As if it had begun later: whoever answers then is asked for a whole view first.
+    /// Moves the recording's start. Each node that answers at that time gives a full view first.
     fileprivate mutating func begin(at time: Int64) {
         let observers = observers.filter { name in
             !entries.contains {

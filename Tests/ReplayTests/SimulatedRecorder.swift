@@ -136,7 +136,7 @@ struct SimulatedRecorder {
                     entries.append(.silence(ObservedSilence(interval: span, observer: name, kind: .answers)))
                     if isDead, case .server(var another)? = server(watch.beginning[observer]) {
                         (another.at, another.runID) = (span.before, "\(run)")
-                        // Where the others came to know it.
+                        // The address that the other nodes learned.
                         another.address =
                             watch.sights.last { $0.line.id == name && $0.observer != observer }?.line.address
                             ?? another.address
@@ -181,7 +181,7 @@ struct SimulatedRecorder {
             shown = isOk
             previous = time
         }
-        // A recorder's last word: it asked to the end, though nothing had changed.
+        // A final heartbeat: the recorder polled until the end, although nothing changed.
         if let previous, answer(observer, watch, at: horizon) == .answers {
             let span = ObservedInterval(after: recorded(previous), before: recorded(horizon))
             entries.append(.status(ObservedStatus(interval: span, observer: name, fields: [])))
@@ -190,7 +190,7 @@ struct SimulatedRecorder {
     }
 }
 
-/// The shipped model that recordings are made of and held against.
+/// The shipped model that recordings are made of and compared with.
 enum Rehearsed {
     static func path(_ name: String) -> String {
         URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../models/\(name)").path

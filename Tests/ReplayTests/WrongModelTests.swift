@@ -73,8 +73,8 @@ struct WrongModelTests {
     }
 
     /// One of two replicas lags, because its stream waits for TCP's next attempt after a cut, and the other dies with
-    /// their master: the dead one's rank still goes first, if it has told of its offset in time. That makes most
-    /// elections a second later, which several recordings tell.
+    /// their master: the dead one's rank still goes first, if it has announced its offset in time. That makes most
+    /// elections a second later, which several recordings reveal.
     @Test("A model that ignores ranks is noticed")
     func ignoredRanks() throws {
         let overrides = ["cluster-node-timeout=2000", "cluster.replicas-per-master=2", "environment.load=100"]

@@ -11,7 +11,7 @@ struct ScannerTests {
     private let keys = CommandKeys(
         .array([command("get", key: 1), command("set", key: 1), command("ping", key: 0), command("eval", key: 0)]))
 
-    /// The bytes in pieces of so many.
+    /// Passes the bytes in pieces of the given size.
     private func pieces(_ text: String, _ size: Int, _ body: (UnsafeRawBufferPointer) -> Void) {
         let bytes = Array(text.utf8)
         for start in stride(from: 0, to: bytes.count, by: size) {

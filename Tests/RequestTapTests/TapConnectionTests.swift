@@ -104,11 +104,11 @@ struct TapConnectionTests {
         close(ends.server)
     }
 
-    /// Both are gone while much of what the server had said is still to be sent: nobody is left to be told.
+    /// Both sides close while much of the server's output is still unsent, so there is no owner left to notify.
     @Test func aClientMayEndAfterItsServer() async throws {
         let ends = try await Ends()
         ends.write("+", to: ends.server)
-        // More than a socket holds, and less than the server is held up for.
+        // More than a socket holds, but less than the backlog at which the server is paused.
         let piece = [UInt8](repeating: UInt8(ascii: "x"), count: 1 << 16)
         for _ in 0..<10 { #expect(Glibc.write(ends.server, piece, piece.count) == piece.count) }
         close(ends.server)

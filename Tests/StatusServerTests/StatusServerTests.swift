@@ -65,7 +65,7 @@ struct StatusServerTests {
     @Test("With users only their passwords open the pages; whoever looks after the process needs none")
     func users() throws {
         var access = StatusAccess()
-        // Of "secret".
+        // The hash of "secret".
         access.users = ["prom": "$2y$05$abcdefghijklmnopqrstuuOQiyCxlgf/oeuTqixKmWdcYUh4Hjl0a"]
         let server = try Self.server(access)
         defer { server.stop() }

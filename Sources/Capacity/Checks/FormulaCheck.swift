@@ -1,10 +1,10 @@
 package import RedisCluster
 package import SystemModel
 
-/// A formula held against a real server: what was set up, what was measured, and what the formula says of it.
+/// A formula compared with a real server: the setup, the measured value and the formula's prediction.
 package struct FormulaCheck: Sendable {
     package let name: String
-    /// `keys`, bytes of a value, or what else tells the cases of one formula apart.
+    /// What distinguishes the cases of one formula, such as `keys` or the value size.
     package let setting: String
     package let unit: String
     package let measured: Double
@@ -21,8 +21,8 @@ package struct FormulaCheck: Sendable {
         self.formula = formula
     }
 
-    /// What was measured by `measure-capacity`, with what today's formulas say of it: memory on the measured server
-    /// that is nearest to a version, all else on the first.
+    /// The measurements of `measure-capacity`, with the current formulas' predictions. Memory cases come from the
+    /// measured server nearest to `version`, all other cases from the first server.
     package static func recorded(for version: ServerVersion) -> (server: String, checks: [FormulaCheck]) {
         let all = MeasuredOn.servers
         guard let first = all.first, let server = first.first?.server else { return ("", []) }
@@ -32,7 +32,8 @@ package struct FormulaCheck: Sendable {
         return ("\(other.name) (memory) and \(server.name) (all else)", (near + rest).map(\.check))
     }
 
-    /// Those of the same version; else of the newest version of the product that keeps keys alike, or is older.
+    /// The cases of the same version, else those of the product's newest version that has the same key layout or is
+    /// older.
     private static func nearest(to version: ServerVersion, among all: [[MeasuredCase]]) -> [MeasuredCase]? {
         let layout = StorageLayout(version)
         func newest(_ isNear: (ServerVersion) -> Bool) -> [MeasuredCase]? {
@@ -50,27 +51,28 @@ package struct FormulaCheck: Sendable {
     package static var all: [[FormulaCheck]] { MeasuredOn.servers.map { $0.map(\.check) } }
 }
 
-/// One measurement, by what was set up; its formula is computed when it is asked for.
+/// One measurement, identified by its setup. Its formula is evaluated on demand.
 package enum Measurement: Sendable {
-    /// Bytes of memory for each of so many keys of so many bytes.
+    /// Bytes of memory per key, for the given key count and sizes.
     case memory(kind: Demand.ValueClass.Kind, elements: Int, size: Int, keySize: Int, keys: Int, expiring: Bool)
     /// Bytes of the AOF for a SET.
     case appendOnly(keySize: Int, size: Int)
     /// Bytes of a snapshot for each key.
     case snapshot(keySize: Int, size: Int)
-    /// Messages a second that a node sends on the bus; their size is not measured.
+    /// Messages per second that a node sends on the bus; their size is not measured.
     case bus(nodes: Int, nodeTimeout: Double)
-    /// fsyncs a second under `everysec` at so many writes a second, which come at random or at even distances.
+    /// fsyncs per second under `everysec` at the given write rate, with random or evenly spaced writes.
     case commits(writes: Double, atRandom: Bool)
-    /// Bytes copied while a snapshot is taken of so many strings, with writes to random ones meanwhile.
+    /// Copy-on-write bytes during a snapshot of `keys` strings, while random keys are overwritten.
     case copied(keys: Int, writes: Int, size: Int)
     /// Bytes of memory of a connection in use.
     case connection
 
-    /// Slots in which the measured keys are, by tags in their names: each has as many as in a shard of millions.
+    /// The number of slots that hash tags confine the measured keys to, so each slot is as full as in a shard with
+    /// millions of keys.
     package static let slots = 256.0
 
-    /// Whether versions differ in it.
+    /// Only memory measurements differ between versions.
     var isMemory: Bool { if case .memory = self { true } else { false } }
 
     package func check(measured: Double, on server: MeasuredVersion) -> FormulaCheck {
@@ -117,7 +119,7 @@ package enum Measurement: Sendable {
         }
     }
 
-    /// With a digit after the point, where it is not 0.
+    /// Formats with one decimal, unless that digit is 0.
     private static func decimal(_ value: Double) -> String {
         let tenths = (value * 10).rounded() / 10
         return tenths == tenths.rounded() ? "\(Int(tenths))" : "\(tenths)"
@@ -138,7 +140,7 @@ package enum Measurement: Sendable {
     /// Bytes of a measured hash's field names.
     package static let fieldSize = 8.0
 
-    /// Bytes of memory for each key of `.memory`, what its slot has for itself included.
+    /// Bytes of memory per key for `.memory`, including the per-slot overhead.
     private func perKey(_ allocator: Allocator, _ layout: StorageLayout) -> Double {
         guard case .memory(let kind, let elements, let size, let keySize, let keys, let expiring) = self else {
             return 0
@@ -155,7 +157,7 @@ package enum Measurement: Sendable {
 
 /// A server on which formulas were measured.
 package struct MeasuredVersion: Sendable {
-    /// As INFO has it: `redis 7.0.15`.
+    /// As INFO reports it: `redis 7.0.15`.
     package let name: String
     package let version: ServerVersion
     /// The spacing of its allocator's smallest classes, bytes.

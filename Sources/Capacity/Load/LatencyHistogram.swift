@@ -1,6 +1,6 @@
 import Glibc
 
-/// Answer times in cells of 1.1 % of their value: quantiles of millions of requests in a few kilobytes.
+/// Latencies in cells of 1.1 % of their value: quantiles of millions of requests in a few kilobytes.
 package struct LatencyHistogram: Sendable, Equatable {
     private static let cellsPerDoubling = 64.0
     private var counts = [Int](repeating: 0, count: 4096)
@@ -8,14 +8,14 @@ package struct LatencyHistogram: Sendable, Equatable {
 
     package init() {}
 
-    /// Nanoseconds; negative ones count as none.
+    /// In nanoseconds; negative values count as zero.
     package mutating func add(_ nanoseconds: Int64) {
         let cell = nanoseconds < 1 ? 0 : Int(log2(Double(nanoseconds)) * Self.cellsPerDoubling) + 1
         counts[min(cell, counts.count - 1)] += 1
         count += 1
     }
 
-    /// Nanoseconds at a probability; 0 without observations. In the middle of its cell.
+    /// The quantile in nanoseconds, taken from the middle of its cell; 0 without observations.
     package func quantile(_ probability: Double) -> Double {
         let rank = Int((probability * Double(count)).rounded(.up))
         var seen = 0

@@ -11,17 +11,16 @@ struct LoadScale {
         highest * pow(Self.span, Double(step - Self.steps) / Double(Self.steps))
     }
 
-    /// What stands for a step that is met where the next one is not.
+    /// The load to report when `step` is met and the next step is not.
     func between(_ step: Int) -> Double {
         step == Self.steps ? highest : (load(step) * load(step + 1)).squareRoot()
     }
 
-    /// The last step that is met, where what is above one that isn't met isn't either; nil where not even the lowest
-    /// is.
+    /// The highest step that is met, assuming that all steps above a failing one also fail; nil if the lowest fails.
     ///
     /// - Parameter guess: where to begin; nil searches the whole scale.
     func last(near guess: Int?, isMet: (Double) -> Bool) -> Int? {
-        // From here on `low` is met and `high` is not; what is beyond the scale's ends is taken for granted.
+        // Invariant: `low` is met and `high` is not. This is assumed for steps beyond the ends of the scale.
         var (low, high) = (-1, Self.steps + 1)
         if let guess {
             var (step, width) = (guess, 1)

@@ -2,13 +2,13 @@ import DiscreteEvent
 package import RedisCluster
 package import SystemModel
 
-/// What a simulation of load needs to know: the busiest master, and everybody who shares its storage. Seconds, bytes.
+/// The input of a load simulation: the busiest master and all servers that share its storage. In seconds and bytes.
 package struct LoadSetup: Sendable {
-    /// A server, by what reaches it in a second.
+    /// A server and its load per second.
     package struct Server: Sendable, Equatable {
         package var reads: Double
         package var writes: Double
-        /// Servers with the same number share a disk where files are local.
+        /// Servers with the same number share a disk if files are local.
         package var host: Int
 
         package init(reads: Double, writes: Double, host: Int) {
@@ -18,7 +18,7 @@ package struct LoadSetup: Sendable {
         }
     }
 
-    /// The first is the one whose clients' answer times are told.
+    /// Client latency is reported for the first server.
     package var servers: [Server]
     package var pipelining: Double
     /// CPU time of a round trip, with its share for many connections, and of each command with its bytes.
@@ -30,16 +30,16 @@ package struct LoadSetup: Sendable {
     package var appendFsync: RedisConf.AppendFsync
     package var appendOnly: Bool
     package var onNFS: Bool
-    /// `everysec` counts from each server's last fsync on, not in seconds of the wall clock.
+    /// `everysec` counts from each server's last fsync instead of in wall-clock seconds.
     package var hasOwnSeconds = false
     package var environment: Environment
     package var hz: Double
     /// Bus messages that a server reads in a second.
     package var packetsPerSecond: Double
-    /// Servers that write a dataset to the storage all the time, and at which rate.
+    /// The number of servers that continuously write a dataset to storage, and their write rate.
     package var rewriting: Int
     package var snapshotRate: Double
-    /// What the container of each server may use; nil without a limit.
+    /// The CPU limit of each server's container, in cores; nil without a limit.
     package var coreLimit: Double?
 
     package init(
@@ -65,7 +65,7 @@ package struct LoadSetup: Sendable {
         self.coreLimit = coreLimit
     }
 
-    /// Work for the busiest server's thread, in seconds a second; 1 is all of it.
+    /// Utilisation of the busiest server's thread; 1 is fully busy.
     package func utilisation(factor: Double) -> Double {
         let server = servers[0]
         let trips = (server.reads + server.writes) / pipelining
@@ -79,18 +79,18 @@ package struct LoadSetup: Sendable {
     }
 }
 
-/// What one run of load gave.
+/// The result of one load run.
 package struct LoadOutcome: Sendable, Equatable {
     package var latency = LatencyHistogram()
-    /// Requests that had to wait longer than their clients do.
+    /// Requests that exceeded the client timeout.
     package var failed = 0
     /// Simulated seconds.
     package var seconds = 0.0
     /// Commits that reached the storage.
     package var commits = 0
-    /// The longest time for which the busiest master answered nobody, ns.
+    /// The longest time during which the busiest master answered no request, ns.
     package var longestFreeze: Int64 = 0
-    /// The share of the time in which the storage made something stable, 0 ... 1.
+    /// The share of time that the storage spent on commits, 0 ... 1.
     package var storageBusy = 0.0
 
     package var failedShare: Double { latency.count == 0 ? 0 : Double(failed) / Double(latency.count) }

@@ -5,20 +5,20 @@ import SystemModel
 
 /// Requests at the busiest master while all servers share the storage: an event loop each, queues, and the AOF.
 ///
-/// Requests arrive as they please (Poisson), in groups of the pipelining; a loop takes all that have come, works, makes
-/// the AOF as stable as `appendfsync` says, and answers. Under `everysec` the fsync runs beside the loop at each second
-/// of the wall clock, which all hosts share, or of the server's own (Redis 7.4, Valkey 8.0), and a write that finds one
-/// running for two seconds waits for its end (aof.c, flushAppendOnlyFile). Under `always` every loop with a write waits
-/// for its own.
+/// Requests arrive at random (Poisson), in pipelined groups; a loop takes all pending ones, executes them, syncs the
+/// AOF as `appendfsync` says, and answers. Under `everysec` the fsync runs beside the loop at each second of the wall
+/// clock, which all hosts share, or of the server's own (Redis 7.4, Valkey 8.0), and a write that finds one running for
+/// two seconds waits for its end (aof.c, flushAppendOnlyFile). Under `always` every loop with a write waits for its
+/// own.
 ///
-/// The dice of an arrival do not depend on the load: two loads see the same arrivals, only closer together.
+/// The random draws for an arrival do not depend on the load: two loads see the same arrivals, only closer together.
 struct LoadSimulation {
     private enum Event: BitwiseCopyable {
         /// A loop begins: something has arrived.
         case loop(Int32)
         /// A server whose loop is not simulated has written in a new second.
         case sync(Int32)
-        /// A child has written as much as it flushes at a time.
+        /// A child process has written one flush chunk.
         case chunk(Int32)
     }
 
@@ -31,7 +31,7 @@ struct LoadSimulation {
         var fsyncEnds: Int64 = 0
         var fsyncBegan: Int64 = 0
         var fsyncSecond: Int64 = 0
-        /// How much of a second has passed for it at time 0: nothing where all count those of the wall clock.
+        /// The offset of this server's seconds at time 0; zero if all servers use wall-clock seconds.
         var phase: Int64 = 0
         /// The second in which a write was first postponed; -1 where none is.
         var postponedSince: Int64 = -1
@@ -43,7 +43,7 @@ struct LoadSimulation {
 
     /// A child flushes what it wrote every 4 MiB (rdb.c and rio.c, `rdb-save-incremental-fsync`).
     private static let chunkBytes = 4_194_304.0
-    /// No group of requests and no tick takes longer, ns: absurd settings stay within 64 bits.
+    /// Upper bound for a request group or a tick, ns. It keeps extreme settings within 64 bits.
     private static let longestWork = 1e12
     private static let second: Int64 = 1_000_000_000
     private static let unit = Distribution.exponential(mean: 1e9)
@@ -54,7 +54,7 @@ struct LoadSimulation {
     private var servers: [Server]
     private var storage: SharedStorage
     private var outcome = LoadOutcome()
-    /// Of the present loop; kept to be used again.
+    /// Arrival times in the current loop iteration; the buffer is reused.
     private var arrivals: [Int64] = []
 
     /// - Parameters:
@@ -73,7 +73,7 @@ struct LoadSimulation {
         servers = setup.servers.enumerated().map { index, server in
             Server(
                 reads: server.reads * factor, writes: server.writes * factor, host: server.host,
-                // Children belong to the servers in turn, as `chunk` has it.
+                // Child processes are assigned to the servers in turn, as in `chunk`.
                 processor: ProcessorQuota(cores: setup.coreLimit, hasChild: index < setup.rewriting),
                 arrivals: stream(.client, index), work: stream(.workload, index), storage: stream(.storage, index))
         }
@@ -101,7 +101,7 @@ struct LoadSimulation {
         return outcome
     }
 
-    /// Under `everysec` only the first server's loop matters; what the others flush is known without.
+    /// Under `everysec` only the first server's loop is simulated; the others' flushes can be computed directly.
     private mutating func start(_ index: Int, _ events: inout EventList<Event>) {
         if index == 0 || waitsForEveryWrite {
             servers[index].nextTick = Int64(servers[index].work.uniform() * 1e9 / setup.hz)
@@ -120,7 +120,7 @@ struct LoadSimulation {
         events.schedule(.loop(Int32(index)), at: max(servers[index].nextArrival, events.now))
     }
 
-    /// False where nothing comes any more.
+    /// Returns false if there are no more arrivals.
     private mutating func drawArrival(_ index: Int, after time: Int64) -> Bool {
         let rate = (servers[index].reads + servers[index].writes) / setup.pipelining
         guard rate > 1e-6 else {
@@ -155,7 +155,7 @@ struct LoadSimulation {
         events.schedule(.loop(Int32(index)), at: max(end, servers[index].nextArrival))
     }
 
-    /// How many of a group's commands are writes: exact on average, and whole where groups are.
+    /// The number of writes in a group of commands: exact on average, and an integer if the group size is.
     private mutating func writesOfTrip(_ index: Int, _ share: Double) -> Double {
         if setup.pipelining < 2 { return servers[index].work.chance(share) ? setup.pipelining : 0 }
         let mean = setup.pipelining * share
@@ -163,7 +163,7 @@ struct LoadSimulation {
         return whole + (servers[index].work.chance(mean - whole) ? 1 : 0)
     }
 
-    /// serverCron, with the bus packets since the last one, has held up the loop that begins now.
+    /// serverCron, plus the bus packets since its last run, delays the loop iteration that begins now.
     private mutating func tick(_ index: Int, until begin: inout Int64) {
         let period = Int64(1e9 / setup.hz)
         let packets = setup.packetsPerSecond / setup.hz

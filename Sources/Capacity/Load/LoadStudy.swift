@@ -1,14 +1,14 @@
 package import Statistics
 package import SystemModel
 
-/// What users see of the busiest master at some load, and the largest load that still meets what they expect.
+/// Client latency at the busiest master for a given load, and the largest load that still meets the expectations.
 package struct LoadStudy {
     package let setup: LoadSetup
     package let expectations: Demand.Expectations
     package let seed: UInt64
     /// Independent runs, at least 1.
     package let replications: Int
-    /// Asked before each run; the study has no result then.
+    /// Checked before each run. A stopped study has no result.
     private let shouldStop: () -> Bool
 
     package init(
@@ -22,12 +22,12 @@ package struct LoadStudy {
         self.replications = max(1, replications)
     }
 
-    /// Answer times and freezes at a load. Times are ns.
+    /// Latencies and freezes at one load. Times are ns.
     package struct Answers: Sendable {
         package let quantiles: [(name: String, estimate: Estimate)]
         /// At the quantile that the expectations bound.
         package let expected: Estimate
-        /// Share of requests without an answer within the clients' patience.
+        /// Share of requests that exceed the client timeout.
         package let failed: Estimate
         package let commitsPerSecond: Double
         package let storageBusy: Double
@@ -65,12 +65,13 @@ package struct LoadStudy {
     }
 
     /// The largest multiple of today's reads and writes that meets the expectations: for each replication by a search
-    /// over loads that share their dice; the mean of the replications, with Student's interval. Nil without load.
+    /// over loads that share their random numbers; the mean of the replications, with Student's interval. Nil without
+    /// load.
     package func largestFactor() -> Estimate? {
         let one = setup.utilisation(factor: 1) - setup.housekeeping
         guard one > 0 else { return nil }
         let loads = LoadScale(highest: 1.2 * (1 - min(setup.housekeeping, 0.99)) / one)
-        // Replications hardly differ: each begins where the last one ended.
+        // Replications differ little, so each search starts from the previous result.
         var found: Int?
         return replicate { replication in
             found = loads.last(near: found) { meets(outcome(factor: $0, replication: replication)) }
@@ -79,7 +80,7 @@ package struct LoadStudy {
         .flatMap(Summary.init).map { bounded($0.meanEstimate(), 0, .infinity) }
     }
 
-    /// What each run gives; nil where it is to stop.
+    /// The result of each run; nil if the study is stopped.
     private func replicate<Result>(_ run: (Int) -> Result) -> [Result]? {
         var results: [Result] = []
         for replication in 0..<replications {
@@ -101,7 +102,7 @@ package struct LoadStudy {
         return simulation.run()
     }
 
-    /// Long enough to see the storage's bad seconds, short enough for 100,000 groups of requests a second.
+    /// Long enough to see the storage's bad seconds, short enough for 100,000 groups of requests per second.
     private func seconds(_ factor: Double) -> Double {
         let trips = max(factor * (setup.servers[0].reads + setup.servers[0].writes) / setup.pipelining, 1)
         return min(max(400_000 / trips, 20), 120, 2_500_000 / trips)

@@ -1,14 +1,15 @@
 /// The CPU time of a container with a limit. In each period of 100 ms its threads together may run for the limit's
-/// share of it; once they have, all of them stand still until the next one begins (kernel/sched/fair.c, throttle_cfs_rq
-/// and sched_cfs_period_timer; the kubelet leaves the period as it is). That a core hoards up to 5 ms is left out.
+/// share of it; once they have, all of them are throttled until the next one begins (kernel/sched/fair.c,
+/// throttle_cfs_rq and sched_cfs_period_timer; the kubelet leaves the period as it is). The up to 5 ms of quota that a
+/// core can hoard is not modelled.
 struct ProcessorQuota {
     static let period: Int64 = 100_000_000
-    /// The kubelet asks for no less, ns a period.
+    /// The smallest quota that the kubelet sets, ns per period.
     private static let least = 1e6
 
-    /// CPU time a period, ns; nil where the threads can't use it up.
+    /// CPU time a period, ns; nil if the threads can't use it up.
     private let quota: Int64?
-    /// A child of the server runs all the time, beside it.
+    /// Whether a child process runs continuously next to the server.
     private let hasChild: Bool
     /// The period that the server last ran in, and for how long in it.
     private var number: Int64 = 0
@@ -24,7 +25,7 @@ struct ProcessorQuota {
         }
     }
 
-    /// When the server's thread has done work of `length` ns that it begins at `time`.
+    /// The time at which the server's thread finishes `length` ns of work that starts at `time`.
     mutating func run(_ length: Int64, at time: Int64) -> Int64 {
         guard let quota else { return time + length }
         var now = max(time, ended)

@@ -2,14 +2,14 @@ import DiscreteEvent
 import Randomness
 import SystemModel
 
-/// The storage that makes the servers' files stable: one NFS server, or each host's disk.
+/// The storage that the servers' files are synced to: one NFS server, or each host's disk.
 struct SharedStorage {
     /// Time to take in a byte: 1 MiB without an fsync's round trips took 3.8 ms on a real NFS server (measured).
     static let nanosecondsPerByte = 3.3
-    /// What leaves in one round trip of a large write (measured there as well).
+    /// Bytes sent per round trip of a large write (measured on the same server).
     static let windowBytes = 640.0 * 1024
 
-    /// No request takes longer, ns: absurd settings stay within 64 bits.
+    /// Upper bound for one request, ns. It keeps extreme settings within 64 bits.
     private static let longest = 1e13
 
     private let onNFS: Bool
@@ -29,7 +29,7 @@ struct SharedStorage {
 
     var diskCount: Int { disks.count }
 
-    /// When `bytes` that a server of `host` flushes at `time` are stable, ns.
+    /// The time at which `bytes`, flushed by a server on `host` at `time`, are durable, ns.
     mutating func flush(_ bytes: Double, host: Int, at time: Int64, _ dice: inout RandomStream) -> Int64 {
         commits += 1
         guard onNFS else {

@@ -22,7 +22,8 @@ package struct Allocator: Sendable, Equatable {
         return (bytes / spacing).rounded(.up) * spacing
     }
 
-    /// A string of its own: an empty one can grow, and so has the header of longer ones (sds.c, sdsnewlen).
+    /// Bytes of a separately allocated string. An empty one can grow, so it gets the header of longer strings (sds.c,
+    /// sdsnewlen).
     package func string(_ length: Double) -> Double { usable(length < 1 ? 4 : Self.text(length)) }
 
     /// A string of Redis's (sds.h): a header that grows with the length, the text, a zero byte.

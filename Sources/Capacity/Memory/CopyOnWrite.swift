@@ -14,12 +14,12 @@ package struct CopyOnWrite: Sendable {
     /// Duplicated without any write: stacks, allocator and client structures. Measured on 7.0.15 as `rdb_last_cow_size`
     /// of a snapshot without writes.
     static let idle = 560_000.0
-    /// What a write of an element of a larger value touches of it.
+    /// Pages touched by a write to one element of a larger value.
     private static let pagesOfElement = 2.0
 
     /// Allocations of one class.
     private struct Pool {
-        /// Bytes of an allocation; nil for what lies in no class of its own.
+        /// Bytes of one allocation; nil for memory that has no size class of its own.
         var allocation: Double?
         var bytesPerKey: Double
         /// Pages that a write touches on average.
@@ -55,7 +55,7 @@ package struct CopyOnWrite: Sendable {
             }
         }
         guard demand.expiring > 0 else { return }
-        // An expiry is removed and entered anew: an entry, and two buckets of a table that is three quarters full.
+        // An expiry is removed and inserted again: an entry, and two buckets of a table that is three quarters full.
         if layout.keyspace == .entries { add(allocator.usable(24), perKey: demand.expiring, touched: demand.expiring) }
         pools.append(
             Pool(allocation: nil, bytesPerKey: 8 / 0.75 * demand.expiring, touches: 2 * demand.expiring))
@@ -88,8 +88,8 @@ package struct CopyOnWrite: Sendable {
     }
 
     /// Pages that an allocation of a class touches, averaged over the places of the class, which lie one after another
-    /// from the beginning of a page on (jemalloc, slabs). They begin at every multiple of what page and class have in
-    /// common.
+    /// from the beginning of a page on (jemalloc, slabs). They begin at every multiple of the greatest common divisor
+    /// of page size and class size.
     static func pages(of allocation: Double) -> Double {
         let bytes = Int(max(1, min(allocation, 1e15)))
         // The page is a power of two: the largest one that divides both is the class's lowest bit, or the page.

@@ -7,17 +7,17 @@ struct KeyMemory {
 
     /// `robj`: type, encoding, clock, references, and a pointer to the value.
     static let object = 16.0
-    /// When it expires.
+    /// Bytes of an expiry time.
     private static let time = 8.0
     /// Names of this length have room for a time, whether they expire or not (object.c,
     /// KEY_SIZE_TO_INCLUDE_EXPIRE_THRESHOLD).
     private static let longName = 128.0
 
-    /// A name with the object of its value, which is elsewhere.
+    /// Bytes of a key name plus its value's object header; the value is allocated separately.
     func name(_ length: Double, expires: Bool) -> Double {
         switch layout.names {
         case .apart: return allocator.string(length) + allocator.usable(Self.object)
-        // With its entry: see `TableMemory`, which is given none.
+        // Includes the dictionary entry, so `TableMemory` is given no entry size.
         case .inEntry: return allocator.usable(layout.entry + Allocator.text(length)) + allocator.usable(Self.object)
         case .inObject:
             let time = expires || length >= Self.longName ? Self.time : 0
@@ -27,7 +27,7 @@ struct KeyMemory {
 
     /// A name with a string, its object included.
     func string(_ length: Double, name: Double, expires: Bool) -> Double {
-        // As it is embedded: header, text, a zero byte.
+        // The embedded size: header, text, a zero byte.
         let value = 3 + length + 1
         guard case .inObject(let room, let overPointer) = layout.names else {
             // Up to 44 bytes share one allocation with the object (OBJ_ENCODING_EMBSTR_SIZE_LIMIT).
@@ -49,8 +49,8 @@ struct KeyMemory {
     static func tree(of keys: Double, in slots: Double, allocator: Allocator) -> Double {
         guard keys > 0, slots > 0 else { return 0 }
         let mean = keys / slots
-        // Its end, the digits before it, and its branch. A node that several names have in common, where ten digits
-        // part them, is a branch itself.
+        // A name needs its leaf, the digits before it, and its branch. A node shared by several names, which splits on
+        // ten digits, is itself a branch.
         let name = allocator.usable(4) + allocator.usable(16) + 9
         var (common, nodes) = (0.0, 1.0)
         while mean / nodes > 0.01 {

@@ -7,8 +7,8 @@ package struct KeyspaceMemory: Sendable, Equatable {
     package var keys: Double
     package var tables: Double
     package var expiries: Double
-    /// What the main table's next doubling takes on top, while old and new table exist: next to nothing where each slot
-    /// has a table of its own.
+    /// Extra memory during the main table's next doubling, while the old and the new table coexist. Negligible if each
+    /// slot has its own table.
     package var nextDoubling: Double
 
     package var total: Double { values + keys + tables + expiries }
@@ -20,7 +20,7 @@ package struct KeyCosts: Sendable {
     package let layout: StorageLayout
     package let value: Double
     package let name: Double
-    /// What a key takes more because it expires, besides the table of those.
+    /// Extra bytes of a key that expires, excluding the expiry table.
     private let time: Double
     /// Share of keys that expire.
     package let expiring: Double
@@ -49,7 +49,7 @@ package struct KeyCosts: Sendable {
         expiries = TableMemory(layout.keyspace, allocator)
     }
 
-    /// The memory of so many keys in one server that has so many slots.
+    /// The memory of `keys` keys in a server that owns `slots` slots.
     package func keyspace(of keys: Double, in slots: Double) -> KeyspaceMemory {
         let doubling = layout.slot == nil ? table.nextDoubling(of: keys) : 0
         if let measured {

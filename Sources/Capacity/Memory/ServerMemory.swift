@@ -25,7 +25,7 @@ package struct MemoryStack: Sendable, Equatable {
 
 /// The memory of one server from what it holds and does. Bytes and seconds.
 ///
-/// Constants are of 7.0.15 in cluster mode, measured by `measure-capacity`; the report shows how they fare.
+/// Constants are for 7.0.15 in cluster mode, measured by `measure-capacity`; the report shows their errors.
 package struct ServerMemory: Sendable {
     /// The histogram of a command's latencies, which its first call makes (server.c, `latency-tracking`), and how many
     /// different commands applications use.
@@ -48,7 +48,7 @@ package struct ServerMemory: Sendable {
     package var slotTables: Double
     package var fragmentation: Double
     package var connections: Double
-    /// Requests a second on each connection.
+    /// Requests per second on each connection.
     package var requestsPerConnection: Double
     package var peers: Double
     package var backlog: Double
@@ -74,7 +74,7 @@ package struct ServerMemory: Sendable {
     /// replicas beyond it don't (evict.c, freeMemoryGetNotCountedMemory).
     package var used: Double { fixed + slotTables + keyspace.total + clients + backlog }
 
-    /// What it holds without keys and clients.
+    /// Memory without keys and clients.
     private var fixed: Double { empty + Self.histogram * Self.commandsInUse + peers * Self.peer }
 
     /// Resident bytes that a fork shares.

@@ -1,7 +1,6 @@
 import Glibc
 
-/// What a server keeps for each slot that has keys, besides these: since Redis 7.4 and Valkey 8.0 each has a table of
-/// its own (kvstore.c).
+/// Per-slot overhead for slots that have keys. Since Redis 7.4 and Valkey 8.0 each slot has its own table (kvstore.c).
 package struct SlotTables: Sendable {
     private let slot: Double
     private let expiries: Double
@@ -11,7 +10,7 @@ package struct SlotTables: Sendable {
         expiries = layout.slot.map { allocator.usable($0.expiries) } ?? 0
     }
 
-    /// Of so many keys in so many slots: where keys are few, some slots have none.
+    /// The overhead for `keys` keys in `slots` slots. With few keys, some slots are empty.
     package func bytes(keys: Double, expiring: Double, slots: Double) -> Double {
         guard slots > 0 else { return 0 }
         return slots * (slot * (1 - exp(-keys / slots)) + expiries * (1 - exp(-expiring / slots)))

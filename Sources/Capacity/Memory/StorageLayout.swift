@@ -1,15 +1,16 @@
 package import RedisCluster
 
-/// How a server lays keys and values out in memory, as far as versions differ in it: each rule with the file of the
-/// server's sources that has it. Bytes, as the server asks the allocator for them.
+/// The version-dependent memory layout of keys and values. Each rule names the server's source file. Sizes are the
+/// bytes requested from the allocator.
 package struct StorageLayout: Sendable, Equatable {
     /// What a hash table keeps besides its elements.
     package enum Table: Sendable, Equatable {
         /// A pointer for each bucket, and an entry for each element (dict.c, dictEntry).
         case entries
-        /// The same, but elements that have no other behind them in their bucket need no entry (dict.c, `no_value`).
+        /// Like `entries`, but the last element in each bucket needs no entry (dict.c, `no_value`).
         case keys
-        /// Buckets of 64 bytes that hold seven elements, or six and the way to a further bucket (Valkey, hashtable.c).
+        /// Buckets of 64 bytes that hold seven elements, or six and a pointer to a further bucket (Valkey,
+        /// hashtable.c).
         case buckets
     }
 
@@ -19,8 +20,8 @@ package struct StorageLayout: Sendable, Equatable {
         case apart
         /// At the end of its dictionary entry (Valkey 8.0, dict.c, dictEntryEmbedded).
         case inEntry
-        /// In the key's object, and a string with it where all of them have room in so many bytes (object.c). Strings
-        /// may take the place of the object's pointer.
+        /// In the key's object, together with a string value if everything fits in `room` bytes (object.c). The string
+        /// may reuse the space of the object's pointer.
         case inObject(room: Double, overPointer: Bool)
     }
 
@@ -32,11 +33,11 @@ package struct StorageLayout: Sendable, Equatable {
     /// An entry of the keyspace's dictionary: two more pointers make a list of the slot's keys (7.0, cluster.h,
     /// clusterDictEntryMetadata).
     package private(set) var entry = 40.0
-    /// Before 7.0 the names stand once more in a radix tree, by slot (cluster.c, slotToKeyUpdateKey).
+    /// Before 7.0 the names are also stored in a radix tree, by slot (cluster.c, slotToKeyUpdateKey).
     package private(set) var hasSlotTree = false
-    /// What each slot that has keys, or keys that expire, has for itself (kvstore.c): nil where all share a table.
+    /// The overhead of each slot that has keys or expiring keys (kvstore.c); nil if all slots share a table.
     package private(set) var slot: Slot?
-    /// A hash table's own structure, of sets and sorted sets, and of hashes.
+    /// The size of the hash table structure: for sets and sorted sets, and for hashes.
     package private(set) var dictionary = 56.0
     package private(set) var hashDictionary = 56.0
     /// Header and end mark of small values in one piece (listpack.c; before 7.0 ziplist.c).
@@ -45,7 +46,7 @@ package struct StorageLayout: Sendable, Equatable {
     package private(set) var packsAll = false
     /// A hash's field and value are one allocation of 128 bytes at most (entry.c, EMBED_VALUE_MAX_ALLOC_SIZE).
     package private(set) var joinsFields = false
-    /// A sorted set's element is in its node of the skip list: with so many bytes before it; nil where it is apart.
+    /// Bytes before a sorted set's element if it is embedded in its skip list node; nil if it is allocated separately.
     package private(set) var elementMark: Double?
     package private(set) var quicklist = 40.0
     package private(set) var quicklistNode = 40.0
@@ -53,13 +54,13 @@ package struct StorageLayout: Sendable, Equatable {
     package private(set) var empty = 1_600_200.0
 
     package struct Slot: Sendable, Equatable {
-        /// The structure of its table of keys, and of its table of those that expire.
+        /// The size of the slot's key table structure, and of its expiry table structure.
         package var keys: Double
         package var expiries: Double
     }
 
-    /// Of the first numbers of a key's sizes by type that each slot had from Redis 8.0 to 8.6 (`INFO keysizes`): five
-    /// types in 60 classes of eight bytes.
+    /// Bytes of the per-slot key size histograms in Redis 8.0 to 8.6 (`INFO keysizes`): five types in 60 classes of
+    /// eight bytes.
     private static let keySizes = 5.0 * 60 * 8
 
     package init(_ version: ServerVersion) {
@@ -90,7 +91,7 @@ package struct StorageLayout: Sendable, Equatable {
     }
 
     private mutating func followValkey(_ since: (Int, Int) -> Bool) {
-        // Their value, their neighbour, and how long the name's header is.
+        // An entry holds a value pointer, a next pointer and the length of the name's header.
         if since(8, 0) { (names, entry, slot) = (.inEntry, 8 + 8 + 1, Slot(keys: 56 + 8, expiries: 56 + 8)) }
         if since(8, 1) {
             (names, joinsFields) = (.inObject(room: 64, overPointer: false), true)

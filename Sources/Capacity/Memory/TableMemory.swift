@@ -7,7 +7,7 @@ package struct TableMemory: Sendable {
     /// The allocation of an entry, if each element has one.
     private let entry: Double
 
-    /// - Parameter entry: bytes of a dictionary entry, where each element has one; nil where it counts elsewhere.
+    /// - Parameter entry: bytes of a dictionary entry, if each element has one; nil if it is counted elsewhere.
     package init(_ kind: StorageLayout.Table, _ allocator: Allocator, entry: Double? = 24) {
         (self.kind, self.allocator) = (kind, allocator)
         self.entry = entry.map(allocator.usable) ?? 0
@@ -17,13 +17,13 @@ package struct TableMemory: Sendable {
     private var perBucket: Double { kind == .buckets ? 7 : 1 }
     private var leastBuckets: Double { kind == .buckets ? 1 : 4 }
 
-    /// A table of so many elements.
+    /// Bytes of a table with `count` elements.
     package func bytes(of count: Double) -> Double {
         guard count > 0 else { return 0 }
         return bytes(of: count, buckets: max(leastBuckets, exp2(log2(count / perBucket).rounded(.up))))
     }
 
-    /// What a doubling of such a table takes on top, while old and new one exist.
+    /// Extra bytes while such a table doubles and the old and the new one coexist.
     package func nextDoubling(of count: Double) -> Double {
         let buckets = max(leastBuckets, exp2(log2(max(count, 1) / perBucket).rounded(.up)))
         return allocator.usable((kind == .buckets ? 64 : 8) * 2 * buckets)
@@ -40,7 +40,7 @@ package struct TableMemory: Sendable {
         }
     }
 
-    /// Buckets behind each bucket of a table: the eighth element makes one, and every sixth after it.
+    /// Overflow buckets per bucket: the eighth element adds one, and so does every sixth after it.
     private static func furtherBuckets(_ count: Double, _ buckets: Double) -> Double {
         guard buckets > 1 else { return 0 }
         var share = pow(1 - 1 / buckets, count)
@@ -55,8 +55,8 @@ package struct TableMemory: Sendable {
 
     // MARK: A table for each slot
 
-    /// Tables of so many slots, among which the keys are spread as their hashes are: each table doubles when its own
-    /// slot is full, not all at once.
+    /// Bytes of the tables of `slots` slots, with keys spread by hash. Each table doubles when its own slot is full,
+    /// not all at once.
     package func bytes(of keys: Double, in slots: Double) -> Double {
         guard keys > 0, slots > 0 else { return 0 }
         let mean = keys / slots
@@ -79,7 +79,7 @@ package struct TableMemory: Sendable {
     /// The share of slots with no more than `count` keys where all have `mean` on average (Poisson's distribution).
     private static func share(upTo count: Double, mean: Double) -> Double {
         guard count >= 0 else { return 0 }
-        // From here on a normal distribution is as good.
+        // Above this mean the normal approximation is accurate enough.
         if mean > 60 { return 0.5 * erfc((mean - count - 0.5) / (2 * mean).squareRoot()) }
         var (term, sum, number) = (exp(-mean), 0.0, 0.0)
         while number <= count, number <= mean + 80 {

@@ -14,7 +14,7 @@ package struct ValueMemory: Sendable {
         (self.allocator, self.layout, self.directives) = (allocator, layout, directives)
     }
 
-    /// What a key takes besides a value that is no string.
+    /// Bytes of a key with a non-string value, excluding the value.
     package func name(_ length: Double) -> Double { keys.name(length, expires: false) }
 
     var keys: KeyMemory { KeyMemory(layout: layout, allocator: allocator) }
@@ -30,7 +30,7 @@ package struct ValueMemory: Sendable {
         } / Double(names.count)
     }
 
-    /// Mean bytes of a value that is no string, without its object.
+    /// Mean bytes of a non-string value, without its object.
     package func collection(_ value: Demand.ValueClass) -> Double {
         switch value.kind {
         case .string: 0
@@ -41,7 +41,7 @@ package struct ValueMemory: Sendable {
         }
     }
 
-    /// What a value takes whose elements are all in one piece while none of them is too long, and not too many.
+    /// Bytes of a value that stays packed as long as its elements are short and few enough.
     private func packed(
         _ value: Demand.ValueClass, entries: Double, fits: Double, element: Double, else spread: Double
     ) -> Double {

@@ -2,7 +2,7 @@ import DiscreteEvent
 import RedisCluster
 package import SystemModel
 
-/// All limits that formulas know of, at an amount of the demand. Each name stands for the worst of its kind.
+/// All limits that formulas can compute for a given demand. Each name reports the worst case of its kind.
 extension CapacityModel {
     package func limits(_ amounts: Demand) -> [LimitUse] { LimitGroup.allCases.flatMap { limits(amounts, $0) } }
 
@@ -22,7 +22,7 @@ extension CapacityModel {
     }
 
     private func worst(_ limits: [LimitUse]) -> [LimitUse] {
-        // The first of equals, so that the order of servers decides and nothing else.
+        // On a tie the first wins, so the result depends only on the order of servers.
         guard let first = limits.first else { return [] }
         return [limits.dropFirst().reduce(first) { $1.ratio > $0.ratio ? $1 : $0 }]
     }
@@ -37,7 +37,7 @@ extension CapacityModel {
                     LimitUse(
                         name: "memory.limit",
                         subject: "memory limit of \(use.server.name) (\(use.largest.state.rawValue))",
-                        consequence: "the kernel kills the container (OOMKilled)", kind: .hard, unit: .bytes,
+                        consequence: "the container is OOM-killed", kind: .hard, unit: .bytes,
                         use: use.largest.resident, capacity: limit)
                 })
         }
@@ -66,7 +66,7 @@ extension CapacityModel {
             uses.map { use in
                 LimitUse(
                     name: "cpu.thread", subject: "one thread of \(use.server.name)",
-                    consequence: "requests queue without end", kind: .hard, unit: .share, use: use.thread,
+                    consequence: "the request queue keeps growing", kind: .hard, unit: .share, use: use.thread,
                     capacity: min(1, site.coreShare))
             })
         return limits + resyncLimit(uses)
@@ -87,7 +87,7 @@ extension CapacityModel {
                 guard capacity.isFinite else { return nil }
                 return LimitUse(
                     name: "resync.buffer", subject: "output buffer of \(use.server.name) for a replica's full copy",
-                    consequence: "the copy is broken off and begins again, for ever", kind: .hard, unit: .bytes,
+                    consequence: "the full sync aborts and restarts in an endless loop", kind: .hard, unit: .bytes,
                     use: use.memory.resyncBuffer, capacity: capacity)
             })
     }
@@ -141,7 +141,7 @@ extension CapacityModel {
             LimitUse(
                 name: name, subject: subject,
                 consequence: site.isBare
-                    ? "the kernel kills a server" : "the kubelet evicts pods, or the kernel kills a server",
+                    ? "a server is OOM-killed" : "pods are evicted, or a server is OOM-killed",
                 kind: .hard, unit: .bytes, use: use, capacity: max(1, limit - worker.requestedByOthers))
         ]
     }
@@ -168,15 +168,15 @@ extension CapacityModel {
             })
     }
 
-    /// What becomes of a master that can't write its files.
+    /// What happens to a master that can't write its files.
     private var withoutRoom: String {
         if model.conf.appendOnly, model.conf.appendFsync == .always {
-            return "its master ends, as appendfsync always has it"
+            return "its master exits, because of appendfsync always"
         }
         if model.conf.appendOnly || model.conf.stopsWritesOnSaveError {
             return "its master refuses writes (MISCONF) and stays master: no replica takes over"
         }
-        return "snapshots fail, and nobody is told (stop-writes-on-bgsave-error no)"
+        return "snapshots fail silently (stop-writes-on-bgsave-error no)"
     }
 
     private func fileLimits(_ uses: [ServerUse]) -> [LimitUse] {
@@ -197,7 +197,7 @@ extension CapacityModel {
         let written = uses.reduce(0) { $0 + $1.files.written }
         var limits = [
             LimitUse(
-                name: "storage.bandwidth", subject: "wire of the NFS server, all servers together",
+                name: "storage.bandwidth", subject: "network link of the NFS server, all servers together",
                 consequence: "every server's files wait", kind: .hard, unit: .bytesPerSecond, use: written,
                 capacity: min(demand.hardware.storageBandwidth, 1e9 / SharedStorage.nanosecondsPerByte))
         ]
@@ -212,9 +212,9 @@ extension CapacityModel {
         return limits
     }
 
-    /// Commits a second that all servers together ask of their storage: for their AOFs what `appendfsync` says, and one
-    /// for each 4 MiB that a child writes. Under `always` about: commits that wait for those of other servers take
-    /// longer than is counted here, but never are there more than the disks can make.
+    /// Commits per second that all servers request from storage: those that `appendfsync` requires, plus one for each 4
+    /// MiB that a child writes. Approximate under `always`: commits that queue behind other servers take longer than
+    /// counted here, but the result never exceeds what the disks can do.
     package func commitsPerSecond(_ uses: [ServerUse]) -> Double {
         let children = uses.reduce(0) { $0 + ($1.files.written - $1.files.growth) / 4_194_304 }
         guard model.conf.appendOnly else { return children }
@@ -232,7 +232,7 @@ extension CapacityModel {
         }
     }
 
-    /// How long a commit takes, and for how much of that nothing else is made stable; seconds.
+    /// The duration of a commit, and the part of it that blocks other commits; seconds.
     private var commitSeconds: (whole: Double, work: Double) {
         let environment = model.environment
         guard site.onNFS else { return (environment.disk.sync.mean / 1e9, environment.disk.sync.mean / 1e9) }

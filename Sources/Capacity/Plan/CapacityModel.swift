@@ -1,15 +1,15 @@
 import RedisCluster
 package import SystemModel
 
-/// What a system needs at a demand, by formulas; what takes a simulation is in `LoadStudy`.
+/// What a system needs for a demand, computed by formulas. `LoadStudy` covers what needs simulation.
 package struct CapacityModel: Sendable {
     package let model: SystemModel
     package let directives: SizingDirectives
-    /// Bytes of each server's volume; nil where nobody says.
+    /// Bytes of each server's volume; nil if unknown.
     package let volumeBytes: Double?
     package let site: ClusterSite
     package let demand: Demand
-    /// What does not depend on how much there is.
+    /// Per-key costs, which do not depend on the number of keys.
     package let costs: KeyCosts
     private let slotTables: SlotTables
     package let copyOnWrite: CopyOnWrite
@@ -35,15 +35,15 @@ package struct CapacityModel: Sendable {
             extensionBytes: model.engine.rules.pingExtensionBytes)
     }
 
-    /// The share of the keys of each shard: its slots', the busiest one's as much larger as the demand says.
+    /// Each shard's share of the keys: proportional to its slots, with the busiest shard scaled up as the demand says.
     package var shardShares: [Double] { shares(busiestBy: demand.hottestShard) }
 
-    /// The same of the load: a shard that is asked more often has no more keys for that.
+    /// Each shard's share of the load. A shard with more requests does not necessarily have more keys.
     private var loadShares: [Double] { shares(busiestBy: demand.hottestLoad ?? demand.hottestShard) }
 
     private func shares(busiestBy factor: Double) -> [Double] {
         let shares = site.shardShares
-        // One that owns all slots has no others to take keys from.
+        // A shard that owns all slots can't take keys from others.
         guard let busiest = shares.indices.max(by: { shares[$0] < shares[$1] }), shares[busiest] < 1 else {
             return shares
         }
@@ -52,13 +52,13 @@ package struct CapacityModel: Sendable {
         return shares.indices.map { $0 == busiest ? largest : shares[$0] * scale }
     }
 
-    /// Every server's use at an amount of this demand, without one of the workers or with all.
+    /// Every server's resource use at the given demand, with all workers or with one lost.
     package func uses(_ amounts: Demand, without lost: Int? = nil) -> [ServerUse] {
         let (shares, loads) = (shardShares, loadShares)
         let servers = site.servers(without: lost)
         var replicas = [Int](repeating: 0, count: shares.count)
         for server in servers where !server.isMaster { replicas[server.shard] += 1 }
-        // What one of a kind does all of it do: computed once, which in a large cluster is nearly never.
+        // Servers of one kind have the same use, so it is computed once per kind. Large clusters have few kinds.
         var known: [ServerKind: ServerUse] = [:]
         return servers.map { server in
             let kind = ServerKind(
@@ -77,12 +77,12 @@ package struct CapacityModel: Sendable {
 
     /// All that the use of a server depends on besides the demand.
     private struct ServerKind: Hashable {
-        /// Of the keys, and of reads and writes.
+        /// The server's share of the keys, and of reads and writes.
         var share: Double
         var load: Double
         var slots: Double
         var isMaster: Bool
-        /// Its shard's.
+        /// The number of replicas in its shard.
         var replicas: Int
     }
 
@@ -119,7 +119,7 @@ package struct CapacityModel: Sendable {
             backlogSeconds: stream > 0 ? Double(model.conf.replicationBacklogBytes) / stream : .infinity)
     }
 
-    /// Of its shard's reads those that a server answers: replicas share theirs.
+    /// The part of its shard's reads that a server answers. Replicas split their part evenly.
     private func reads(_ all: Double, _ server: ClusterSite.Server, replicas: Int) -> Double {
         let share = replicas > 0 ? demand.replicaReads : 0
         return server.isMaster ? all * (1 - share) : all * share / Double(max(1, replicas))
@@ -151,7 +151,7 @@ package struct CapacityModel: Sendable {
 
     // MARK: The thread
 
-    /// CPU time of a round trip: more connections make it dearer, evenly, up to twice at `connectionsAtHalf`.
+    /// CPU time of a round trip. It grows linearly with the connections, and doubles at `connectionsAtHalf`.
     package func requestTime(connections: Double) -> Double {
         demand.server.requestTime * (1 + connections / demand.server.connectionsAtHalf)
     }
@@ -172,7 +172,7 @@ package struct CapacityModel: Sendable {
         return setup.housekeeping + writes * writeTime + requests
     }
 
-    /// For a simulation of load at the busiest master of those left.
+    /// The setup for a load simulation at the busiest surviving master.
     package func loadSetup(_ amounts: Demand, without lost: Int? = nil, rewriting: Int = 0) -> LoadSetup? {
         let shares = loadShares
         let servers = site.servers(without: lost)

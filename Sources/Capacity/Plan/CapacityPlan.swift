@@ -1,32 +1,32 @@
 import Statistics
 import SystemModel
 
-/// Everything that the sizing of a system says: what a report is made of.
+/// The complete sizing result for a system, from which the report is built.
 package struct CapacityPlan: Sendable {
     package let model: CapacityModel
     package let now: [ServerUse]
     package let workers: [WorkerUse]
-    /// All limits, the nearest first; equals in their declared order.
+    /// All limits, nearest first; ties keep their declared order.
     package let limits: [LimitForecast]
-    /// Answer times today, while one child writes a snapshot, and while all do; nil without load.
+    /// Latencies today, while one child writes a snapshot, and while all do; nil without load.
     package let answers: [(situation: String, answers: LoadStudy.Answers)]
     /// Empty for bare processes.
     package let fits: [PodFit]
-    /// Commits and bytes a second that all servers together send to the storage.
+    /// Commits and bytes per second that all servers together send to the storage.
     package let commitsPerSecond: Double
     package let bytesToStorage: Double
     package let seed: UInt64
     package let replications: Int
 
-    /// What of the machines under the servers nobody states.
+    /// Machine properties that the model does not state.
     package let unknown: [Unknown]
 
     package enum Unknown: String, Sendable { case memory, cores, disk }
 
-    /// False where it was to stop: then only the formulas' results are all there.
+    /// False if the run was stopped: then only the formula results are complete.
     package let isComplete: Bool
 
-    /// Simulates and searches: some seconds where the load is large.
+    /// Runs the simulations and searches, which takes a few seconds for a large load.
     package init(
         _ model: CapacityModel, seed: UInt64, replications: Int, shouldStop: @escaping () -> Bool = { false }
     ) {
@@ -67,7 +67,7 @@ package struct CapacityPlan: Sendable {
     private static func unknown(_ model: CapacityModel, _ now: [ServerUse]) -> [Unknown] {
         let machines = model.usedWorkers(now).map { model.site.workers[$0] }
         var unknown: [Unknown] = []
-        // Whatever a worker has, a pod on it has what it requested.
+        // A pod always gets what it requested, whatever the size of the worker.
         let memory = now.map(\.largest.resident).max() ?? 0
         let cores = now.map(\.thread).max() ?? 0
         if machines.contains(where: { $0.memoryBytes == nil }), memory > model.site.memoryRequest ?? 0 {
@@ -81,7 +81,7 @@ package struct CapacityPlan: Sendable {
 
     /// The first limit to be reached.
     package var first: LimitForecast? { limits.first }
-    /// False where a hard limit is exceeded today; nil where none is, as far as it is known what there is.
+    /// False if a hard limit is exceeded today; nil if none is known to be, but some capacities are unknown.
     package var isEnough: Bool? {
         if limits.contains(where: { $0.limit.kind == .hard && $0.isExceeded }) { return false }
         return unknown.isEmpty ? true : nil
@@ -93,7 +93,7 @@ package struct CapacityPlan: Sendable {
         let name = percent == percent.rounded() ? "p\(Int(percent))" : "p\(percent)"
         return LimitUse(
             name: "expectation.latency", subject: "answers of the busiest master within the expectation (\(name))",
-            consequence: "users wait longer than they are to, or are not answered in time", kind: .hard, unit: .seconds,
+            consequence: "latency exceeds the expectation, or requests time out", kind: .hard, unit: .seconds,
             use: answers.expected.value / 1e9, capacity: expected.latency)
     }
 }

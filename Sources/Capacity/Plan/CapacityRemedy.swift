@@ -1,30 +1,30 @@
 import Kubernetes
 package import SystemModel
 
-/// More of what runs out first, and how much larger the demand may be then.
+/// A change that raises the first limit to be reached, and how much more demand fits afterwards.
 package struct CapacityRemedy: Sendable {
     /// "maxmemory 9216mb instead of 6144mb".
     package let title: String
     /// Lines of redis.conf or YAML.
     package let apply: [String]
-    /// The same for the model's files.
+    /// The same change, applied to the model's files.
     package let files: FileChange
     /// Multiples of today's keys, reads and writes up to which no hard limit is exceeded.
     package let before: Double
     package let after: Double
 
-    /// Nil where what runs out first is nothing that a setting gives, and where more of it helps nothing.
+    /// Nil if no setting controls the first limit, or if raising it does not help.
     package init?(_ plan: CapacityPlan) {
         let hard = plan.limits.filter { $0.limit.kind == .hard }
         guard let first = hard.first, first.factor.isFinite else { return nil }
         let model = plan.model
-        // What all pods of a worker may take together, it must have.
+        // A worker must have enough memory for the limits of all its pods.
         let most = model.site.memoryForEachServer.map(CapacityRemedy.mebibytes) ?? .max
         var directives = model.directives
         var system = model.model
         switch first.limit.name {
         case "memory.maxmemory":
-            // What a server needs beside its data grows with them; a quarter of the limit is left to it.
+            // A server's overhead grows with its data, so a quarter of the limit is reserved for it.
             let room = model.site.memoryLimit.map { $0 * 0.75 } ?? .infinity
             let needed = CapacityRemedy.growth(first) * directives.maxMemory
             let isWithin = room >= needed || room > 1.1 * directives.maxMemory && first.factor >= 1
@@ -80,7 +80,7 @@ package struct CapacityRemedy: Sendable {
 }
 
 extension ClusterSite {
-    /// Bytes of the worker that has least for each of its servers; nil where nobody says.
+    /// Bytes per server on the worker where that is smallest; nil if unknown.
     fileprivate var memoryForEachServer: Double? {
         workers.indices.compactMap { index -> Double? in
             let count = servers.count { $0.worker == index }

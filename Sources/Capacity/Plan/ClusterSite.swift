@@ -2,15 +2,15 @@ import Kubernetes
 import RedisCluster
 package import SystemModel
 
-/// Where the servers are, who has which role there, and what machines and pods may use.
+/// The placement and roles of the servers, and the resources of machines and pods.
 package struct ClusterSite: Sendable {
     package struct Worker: Sendable, Equatable {
         package var name: String
-        /// What pods may use, and what other pods have requested of it; nil where nobody says.
+        /// What pods may use, and what other pods have requested of it; nil if unknown.
         package var memoryBytes: Double?
         package var cores: Double?
         package var requestedByOthers: Double
-        /// Under the files of all its servers; nil where they have volumes, or nobody says.
+        /// The size of the disk shared by its servers; nil if they have volumes, or if it is unknown.
         package var diskBytes: Double?
     }
 
@@ -20,24 +20,24 @@ package struct ClusterSite: Sendable {
         package var isMaster: Bool
         /// Index into `workers`; nil for a pod that no worker takes.
         package var worker: Int?
-        /// The other workers where it can be made anew; none for a process.
+        /// The other workers on which the pod can be recreated; empty for a bare process.
         package var refuges: Set<Int> = []
-        /// No two of its kind share a worker: only one of those that look for another comes to each.
+        /// Pods of this kind never share a worker, so each worker takes at most one displaced pod.
         package var isApart = false
     }
 
     package let workers: [Worker]
     /// As the cluster was created.
     package let servers: [Server]
-    /// Bytes and cores of a pod, where its manifest says; of several StatefulSets the least.
+    /// A pod's bytes and cores, if its manifest states them; the smallest of several StatefulSets.
     package let memoryRequest: Double?
     package let memoryLimit: Double?
     package let coreRequest: Double?
     package let coreLimit: Double?
-    /// What a server's thread gets of a core for as long as it has work: by that limit, and beside busy neighbours.
+    /// The share of a core that a busy server thread gets, given that limit and busy neighbours.
     package let coreShare: Double
     package let onNFS: Bool
-    /// The servers are processes of hosts: nobody makes them anew elsewhere.
+    /// The servers are bare processes, which are never recreated elsewhere.
     package let isBare: Bool
     /// The share of the slots of each shard.
     package let shardShares: [Double]
@@ -106,7 +106,8 @@ package struct ClusterSite: Sendable {
             })
     }
 
-    /// Which nodes can mount a claim's volume: the one that it has, or gets where its pod is on `node`. Nil for all.
+    /// The nodes that can mount a claim's volume: the bound one, or the one it gets if its pod runs on `node`. Nil
+    /// means all nodes.
     private static func tie(
         of claim: PersistentVolumeClaim, on node: KubernetesNode, _ objects: ClusterObjects
     ) -> [NodeSelectorTerm]? {
@@ -130,13 +131,13 @@ package struct ClusterSite: Sendable {
             pod.nodeName == node.name && !pod.isFinished && !deployment.roster.owns(pod)
         }
         let requested = others.reduce(0.0) { $0 + Double($1.spec.requests(deployment.version).memoryBytes) }
-        // What an assumed worker has is invented: enough for its pods.
+        // An assumed worker's resources are made up: just enough for its pods.
         return Worker(
             name: node.name, memoryBytes: node.isAssumed ? nil : Double(node.allocatable.memoryBytes),
             cores: node.isAssumed ? nil : Double(node.allocatable.cpuMilli) / 1000, requestedByOthers: requested)
     }
 
-    /// The servers that are left without a worker, with the roles that failovers give them. With nobody lost, all.
+    /// The servers that survive the loss of a worker, with their roles after failover. All servers if `lost` is nil.
     package func servers(without lost: Int?) -> [Server] {
         guard let lost else { return servers }
         var left = servers.filter { $0.worker != lost }
@@ -149,7 +150,7 @@ package struct ClusterSite: Sendable {
         return left
     }
 
-    /// Shards that have no server left without a worker.
+    /// The number of shards that lose all their servers with this worker.
     package func shardsLost(without lost: Int) -> Int {
         var isLeft = [Bool](repeating: false, count: shardShares.count)
         for server in servers where server.worker != lost { isLeft[server.shard] = true }
@@ -158,6 +159,6 @@ package struct ClusterSite: Sendable {
 }
 
 extension KubernetesDeployment {
-    /// Of the servers' containers, the least; nil where none has a limit.
+    /// The smallest CPU limit of the servers' containers; nil if none has one.
     package var coreLimit: Double? { containers.compactMap(\.limits.cpuMilli).min().map { Double($0) / 1000 } }
 }

@@ -6,12 +6,12 @@ package struct LimitForecast: Sendable {
     package let limit: LimitUse
     /// The multiple of today's keys, reads and writes that reaches it; infinite beyond a million.
     package let factor: Double
-    /// For what was found by simulation, the interval of the factor.
+    /// The confidence interval of the factor, for limits found by simulation.
     package let factorInterval: Interval?
-    /// Months at the stated growth; 0 where it is reached already, nil where it is not within 50 years.
+    /// Months at the stated growth; 0 if it is reached already, nil if it is not within 50 years.
     package let months: Double?
 
-    /// What is left, as a share of today's load: 0.5 is half as much again; negative where it is exceeded.
+    /// What is left, as a share of today's load: 0.5 is half as much again; negative if it is exceeded.
     package var headroom: Double { factor - 1 }
     package var isExceeded: Bool { factor < 1 }
 
@@ -25,7 +25,7 @@ package struct LimitForecast: Sendable {
         }
     }
 
-    /// Of a formula.
+    /// A limit computed by a formula.
     private init(_ limit: LimitUse, of model: CapacityModel, in group: CapacityModel.LimitGroup) {
         self.limit = limit
         factorInterval = nil
@@ -39,7 +39,7 @@ package struct LimitForecast: Sendable {
         months = Self.crossing(from: 0, to: Self.longest, onScale: .linear) { exceeds(model.demand.after(months: $0)) }
     }
 
-    /// Of a simulation that multiplied reads and writes.
+    /// A limit found by a simulation that scaled reads and writes.
     init(_ limit: LimitUse, factor: Estimate, of demand: Demand) {
         self.limit = limit
         self.factor = factor.value
@@ -53,8 +53,8 @@ package struct LimitForecast: Sendable {
 
     private enum Scale { case linear, logarithmic }
 
-    /// Where a condition becomes true: `low` where it already is there, whatever becomes of it (a demand that shrinks
-    /// may end what is exceeded today); nil where it is not even at `high`.
+    /// The point at which a condition becomes true. Returns `low` if it already holds there, even if a shrinking demand
+    /// ends it later, and nil if it does not hold at `high`.
     private static func crossing(
         from low: Double, to high: Double, onScale scale: Scale, _ holds: (Double) -> Bool
     ) -> Double? {

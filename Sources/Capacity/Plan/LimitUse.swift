@@ -3,14 +3,14 @@ package struct LimitUse: Sendable, Equatable {
     package enum Unit: String, Sendable { case bytes, bytesPerSecond, share, seconds }
 
     package enum Kind: String, Sendable {
-        /// The system fails, or does what it must not, beyond it.
+        /// Beyond this limit the system fails or misbehaves.
         case hard
-        /// Stated or asked for, and enforced by nobody: an NFS export does not know its volume's size, and a pod may
-        /// use more memory than it requested.
+        /// Declared or requested, but not enforced: an NFS export does not know its volume's size, and a pod may use
+        /// more memory than it requested.
         case agreed
     }
 
-    /// Stable: `memory.worker`.
+    /// A stable identifier, such as `memory.worker`.
     package let name: String
     /// In words, with the place: "memory of node1 while all its pods rewrite".
     package let subject: String

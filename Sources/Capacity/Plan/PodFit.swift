@@ -4,10 +4,10 @@ package import SystemModel
 /// How many pods of the StatefulSets' shapes the workers take, by the scheduler itself, one pod after another.
 package struct PodFit: Sendable, Equatable {
     package struct Count: Sendable, Equatable {
-        /// Fewest and most over the deployments tried: the scheduler's coin flips may matter.
+        /// Minimum and maximum over the deployments tried: the scheduler breaks ties at random.
         package let least: Int
         package let most: Int
-        /// Why the next one stays pending, in the scheduler's words; nil where none did up to `PodFit.most`.
+        /// Why the next one stays pending, in the scheduler's words; nil if none did up to `PodFit.most`.
         package let reason: String?
     }
 
@@ -17,9 +17,9 @@ package struct PodFit: Sendable, Equatable {
     /// The same if there were as many volumes as pods.
     package let podsWithVolumes: Count
 
-    /// Pods asked for at most.
+    /// The maximum number of pods to try.
     package static let most = 500
-    /// Workers whose loss is tried: beyond that many one more or less hardly matters.
+    /// The maximum number of workers whose loss is tried: with more, a single worker hardly matters.
     static let mostWorkers = 12
     private static let trials = 5
 
@@ -30,15 +30,15 @@ package struct PodFit: Sendable, Equatable {
 
     private static func fit(_ deployment: KubernetesDeployment, without lost: String?, seed: UInt64) -> PodFit {
         var objects = deployment.objects
-        // Its Node stays, and with it its zone, over which pods may have to be spread.
+        // The Node object stays, and so does its zone, which topology spread constraints still count.
         for index in objects.nodes.indices where objects.nodes[index].name == lost {
             objects.nodes[index].unschedulable = true
             // Pods may tolerate a cordon.
             objects.nodes[index].allocatablePods = 0
         }
         var roster = deployment.roster
-        // Beyond what the nodes admit nothing fits, whatever the scheduler thinks.
-        // Of workers that are assumed nobody knows how much room there is besides.
+        // No more pods fit than the nodes admit, whatever the scheduler says. The spare room of assumed workers is
+        // unknown.
         let isKnown = objects.nodes.contains { !$0.isAssumed }
         let admitted = isKnown ? objects.nodes.reduce(0) { $0 + ($1.name == lost ? 0 : $1.allocatablePods) } : 0
         let present = roster.count
@@ -52,7 +52,7 @@ package struct PodFit: Sendable, Equatable {
     private static func count(
         _ roster: PodRoster, _ objects: ClusterObjects, _ version: KubernetesVersion, _ seed: UInt64
     ) -> Count {
-        // Masters may stand first; pods are created by their ordinals.
+        // The roster may list masters first, but pods are created in ordinal order.
         var serial = PodRoster(
             roster.sets, order: roster.seats.sorted { ($0.ordinal, $0.set) < ($1.ordinal, $1.set) })
         // One by one, so that the first that fits nowhere ends its set.

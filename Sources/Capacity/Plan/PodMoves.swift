@@ -2,12 +2,12 @@ import Kubernetes
 import SystemModel
 
 /// Where the scheduler lets the pods of a lost worker go, by its own filters: required affinity, taints, selectors,
-/// ports, requests. Volumes are another question: they differ from pod to pod, the rest from set to set.
+/// ports, requests. Volumes are handled separately: they differ per pod, while the rest differs per set.
 struct PodMoves {
     private let deployment: KubernetesDeployment
     private let places: [String?]
     private let nodes: [KubernetesNode]
-    /// By set and worker, and by set: what one pod of a kind may, all of it may.
+    /// Caches by set and worker, and by set: all pods of a set have the same constraints.
     private var known: [Lost: Set<Int>] = [:]
     private var apart: [Int: Bool] = [:]
 
@@ -25,7 +25,7 @@ struct PodMoves {
         self.nodes = nodes
     }
 
-    /// The workers that take a pod once its own is gone, were the pod the only one to look for another.
+    /// The workers that can take a pod after its own is lost, assuming that no other pod has to move.
     mutating func targets(of pod: Int, from worker: Int) -> Set<Int> {
         let lost = Lost(set: deployment.roster.seats[pod].set, worker: worker)
         if let targets = known[lost] { return targets }
@@ -47,7 +47,7 @@ struct PodMoves {
         return isApart
     }
 
-    /// Names of the nodes that take a pod of this one's kind, while others run where it says.
+    /// Names of the nodes that can take a pod like this one, given the placement of `others`.
     private func takers(of pod: Int, beside others: [(pod: Int, node: String?)], without lost: String?) -> [String] {
         var objects = deployment.objects
         objects.nodes.removeAll { $0.name == lost }

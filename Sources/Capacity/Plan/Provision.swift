@@ -4,16 +4,16 @@ package import SystemModel
 /// What to ask for so that a later demand fits, and still does with a worker lost. Bytes and cores.
 package struct Provision: Sendable {
     package let months: Double
-    /// As it is by then.
+    /// The demand at that time.
     package let demand: Demand
     package let shards: Int
     package let servers: Int
-    /// Of each server: what it has in use at its largest, and what holds even if a child's writes copy every page.
+    /// Per server: the request covers peak use, and the limit holds even if copy-on-write duplicates every page.
     package let memoryRequest: Double
     package let memoryLimit: Double
-    /// Nil where redis.conf sets none today.
+    /// Nil if redis.conf sets none today.
     package let maxMemory: Double?
-    /// Its files at their largest; nil where it writes none.
+    /// Its files at their largest; nil if it writes none.
     package let volume: Double?
     package let cores: Double
     /// For the servers alone.
@@ -21,15 +21,15 @@ package struct Provision: Sendable {
     package let workerMemory: Double
     package let workerCores: Double
 
-    /// A thread that is busier than this has queues that its clients feel.
+    /// Above this thread utilisation, clients notice the queueing.
     private static let mostThread = 0.7
     /// A larger server stops for 0.4 s whenever it forks, and needs minutes for each full copy.
     private static let largestServer = 32 * 0x1p30
     private static let mostShards = 1000
-    /// Beyond these there are more workers, not larger ones; the memory where nobody says what today's have.
+    /// Above these sizes, workers are added instead of enlarged. The memory bound applies if today's size is unknown.
     private static let largestWorker = 256 * 0x1p30
     private static let mostCores = 32.0
-    /// What is left free of what is bought.
+    /// The safety margin on provisioned resources.
     private static let margin = 1.1
 
     /// Nil without keys and without load, or where no number of shards is enough.
@@ -43,7 +43,7 @@ package struct Provision: Sendable {
             let memory = (uses.map(\.largest.resident).max() ?? 0) / Self.largestServer
             let excess = max(thread, memory)
             guard excess > 1 else { break }
-            // What a server needs without keys and load does not shrink with its share: then another step is due.
+            // A server's base needs do not shrink with its share, so another iteration may be needed.
             shards = max(shards + 1, Int((Double(shards) * excess).rounded(.up)))
             guard shards <= Self.mostShards else { return nil }
             uses = model.uses(then.scaled(by: Double(today) / Double(shards)))
@@ -61,7 +61,7 @@ package struct Provision: Sendable {
         let files = uses.map(\.files.peak).max() ?? 0
         volume = files > 0 && files.isFinite ? Self.whole(files * Self.margin) : nil
         cores = max(0.1, ((uses.map(\.thread).max() ?? 0) * 10).rounded(.up) / 10)
-        // The others carry the pods of a lost one, as evenly as they come; and a child writes beside them.
+        // The remaining workers take a lost worker's pods as evenly as possible, while one child process writes.
         let (servers, request, each) = (servers, memoryRequest, cores)
         let room = max(model.site.workers.compactMap(\.memoryBytes).max() ?? Self.largestWorker, 2 * request)
         func crowd(_ machines: Int) -> Double { (Double(servers) / Double(max(1, machines - 1))).rounded(.up) }
@@ -74,7 +74,7 @@ package struct Provision: Sendable {
         workerCores = (crowd(machines) * each).rounded(.up) + 1
     }
 
-    /// Sizes as people ask for them: eighths of the power of two below.
+    /// Rounds to a conventional size: a multiple of an eighth of the next lower power of two.
     private static func whole(_ bytes: Double) -> Double {
         let step = max(0x1p20, exp2(floor(log2(max(bytes, 1)))) / 8)
         return (bytes / step).rounded(.up) * step

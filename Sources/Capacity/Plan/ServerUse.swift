@@ -1,23 +1,23 @@
-/// What one server uses at some demand. Bytes, and bytes a second.
+/// What one server uses at some demand. Bytes, and bytes per second.
 package struct ServerUse: Sendable {
     package var server: ClusterSite.Server
     package let keys: Double
     package let reads: Double
-    /// Those of clients at a master, of the replication stream at a replica.
+    /// Client writes at a master, replicated writes at a replica.
     package let writes: Double
     package let memory: ServerMemory
     /// Resident bytes at rest, and the state in which it is largest.
     package let steady: Double
     package let largest: MemoryStack
     package let files: FileUse
-    /// Of its one thread, 0 ... 1 and beyond.
+    /// Utilisation of its single thread; can exceed 1.
     package let thread: Double
     package let network: Network
     /// Seconds: the pause of a fork, and what a replica may miss before it needs a full copy.
     package let forkPause: Double
     package let backlogSeconds: Double
 
-    /// Bytes a second in and out of a server, without its storage.
+    /// Bytes per second in and out of a server, without its storage.
     package struct Network: Sendable, Equatable {
         package var clientsIn = 0.0
         package var clientsOut = 0.0
@@ -31,7 +31,7 @@ package struct ServerUse: Sendable {
 
     package func stacks() -> [MemoryStack] { Self.stacks(memory, isMaster: server.isMaster) }
 
-    /// In every state that a server of that role can be in; at rest first.
+    /// The memory stack for every state that a server of this role can be in, steady state first.
     static func stacks(_ memory: ServerMemory, isMaster: Bool) -> [MemoryStack] {
         MemoryState.allCases.filter { $0 != .resync || isMaster }.map(memory.stack)
     }

@@ -1,25 +1,25 @@
 import SystemModel
 
 extension CapacityPlan {
-    /// A worker's memory, threads and wire.
+    /// A worker's memory, CPU and network use.
     package struct WorkerUse: Sendable {
         package let name: String
         package let memoryBytes: Double?
         package let cores: Double?
-        /// With all workers there first; then, one after the other, with each other one lost that has servers.
+        /// First with all workers present, then with each other worker that has servers lost in turn.
         package let situations: [Situation]
 
-        /// What a worker carries; bytes, bytes a second, and 1 for all of a thread.
+        /// What a worker carries; bytes, bytes per second, and 1 for all of a thread.
         package struct Situation: Sendable {
             /// Nil with all workers there.
             package let lost: String?
-            /// Of this worker's own pods that are left.
+            /// The number of this worker's own pods.
             package let pods: Int
             package let masters: Int
             /// Resident bytes at rest, and with every pod in its largest state.
             package let steady: Double
             package let largest: Double
-            /// The latter with the lost worker's pods made anew here; the same where none is lost.
+            /// `largest` plus the lost worker's pods that are recreated here; equal to `largest` if none is lost.
             package let largestWithAll: Double
             package let threads: Double
             /// To and from clients, other servers and the storage.
@@ -57,8 +57,8 @@ extension CapacityModel {
         }
     }
 
-    /// Bytes of a lost worker's pods that are made anew on another one: they share out equally among those that can
-    /// take them. Those that the scheduler lets go nowhere stay Pending, and crowd nobody.
+    /// Bytes of a lost worker's pods that are recreated on `worker`. Pods spread evenly over the workers that can take
+    /// them. Unschedulable pods stay Pending and use no memory.
     private func arriving(_ homeless: [ServerUse], at worker: Int) -> Double {
         let movable = homeless.filter { $0.server.refuges.contains(worker) }
         let places = movable.map(\.server.refuges.count).min() ?? 1

@@ -1,28 +1,28 @@
 import Glibc
 
-/// How often a server makes its AOF stable: commits a second.
+/// How often a server syncs its AOF, in commits per second.
 package enum AppendOnlyCommits {
-    /// Under `everysec`, of so many writes a second that come at random (Poisson).
+    /// Under `everysec`, with `writes` random (Poisson) writes per second.
     ///
-    /// The first write in a second is made stable at once, if nothing was in that second. What is written after it
-    /// waits for the first turn of the loop in the next second, whether anything is written then or not (aof.c,
-    /// flushAppendOnlyFile). So what a second does depends on whether the one before it left something over.
+    /// The first write in a second is synced at once, unless that second already had a sync. Later writes wait for the
+    /// first loop iteration of the next second, whether or not anything is written then (aof.c, flushAppendOnlyFile).
+    /// So each second depends on whether the previous one left unsynced data.
     package static func everySecond(atRandom writes: Double) -> Double {
         let none = exp(-writes)
         let one = writes * none
-        // Something is left over by a second that began so and has a write, and by another that has two.
+        // A second leaves unsynced data if it started with some and has a write, or started without and has two.
         let leftOver = (1 - none - one) / (1 - one)
         return leftOver + (1 - leftOver) * (1 - none)
     }
 
-    /// The same of writes that come at even distances: each second that has one has one commit.
+    /// Under `everysec`, with evenly spaced writes: each second with a write has one commit.
     package static func everySecond(evenly writes: Double) -> Double { min(1, writes) }
 
     /// Under `always`: a turn of the loop waits for the commit of its own writes, and what comes meanwhile shares the
     /// next one.
     ///
     /// - Parameters:
-    ///   - groups: arrivals a second that hold a write; those of a pipeline come together.
+    ///   - groups: arrivals per second that hold a write; those of a pipeline come together.
     ///   - seconds: how long a commit takes.
     package static func always(groups: Double, seconds: Double) -> Double {
         groups > 0 ? 1 / (seconds + exp(-groups * seconds) / groups) : 0

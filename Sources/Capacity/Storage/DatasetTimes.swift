@@ -2,9 +2,9 @@ package import DiscreteEvent
 package import RedisCluster
 package import SystemModel
 
-/// How long servers are busy with a dataset when they start or copy it: that of the average shard of a demand.
+/// How long servers take to load or copy a dataset, for the average shard of a demand.
 package struct DatasetTimes: Sendable, Equatable {
-    /// Reading it at a start: the AOF where there is one, else the last snapshot, and nothing where there is neither
+    /// Reading it at a start: the AOF if there is one, else the last snapshot, and nothing if there is neither
     /// (server.c, loadDataFromDisk). An AOF is anywhere between two rewrites.
     package let loading: Distribution
     /// A full copy for a replica.
@@ -12,11 +12,11 @@ package struct DatasetTimes: Sendable, Equatable {
     /// Freeing what a replica had before a copy.
     package let emptying: Distribution
 
-    /// Nothing is waited for longer, ns: as environment files have it, a day.
+    /// Upper bound for any wait, ns: one day, as in environment files.
     private static let longest = 86_400e9
 
     /// - Parameters:
-    ///   - freeing: what a key takes that is freed, ns.
+    ///   - freeing: the time to free one key, ns.
     ///   - cores: the limit of the servers' containers; nil for none.
     package init(
         _ demand: Demand, masters: Int, conf: RedisConf, directives: SizingDirectives, freeing: Double = 0,

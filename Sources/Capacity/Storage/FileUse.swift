@@ -5,26 +5,26 @@ package import SystemModel
 package struct FileUse: Sendable, Equatable {
     /// A snapshot of the dataset, and the AOF's base after a rewrite.
     package let snapshot: Double
-    /// The AOF when its rewrite begins: its largest at rest; infinite where it is never rewritten.
+    /// The AOF when its rewrite begins: its largest at rest; infinite if it is never rewritten.
     package let largestAppendOnly: Double
-    /// The snapshot that lies beside it.
+    /// The snapshot file kept next to the AOF.
     package let kept: Double
     /// While the AOF is rewritten: old base and increments, new base, what is written meanwhile.
     package let rewritePeak: Double
     /// While a snapshot is written or, on a replica, received: the old one and the new.
     package let snapshotPeak: Double
-    /// Bytes of the AOF a second.
+    /// Bytes of the AOF per second.
     package let growth: Double
-    /// 0 where nothing is rewritten.
+    /// 0 if nothing is rewritten.
     package let rewritesPerDay: Double
     package let snapshotsPerDay: Double
-    /// Bytes a second to the storage on average, rewrites and snapshots counted in.
+    /// Bytes per second to the storage on average, rewrites and snapshots counted in.
     package let written: Double
 
     package var peak: Double { max(rewritePeak, snapshotPeak) }
 
     /// - Parameters:
-    ///   - stream: bytes of writes a second; writes: their number.
+    ///   - stream: bytes of writes per second; writes: their number.
     ///   - receivesCopies: replicas get full copies as a file, and keep it.
     package init(
         snapshot: Double, stream: Double, writes: Double, conf: RedisConf, directives: SizingDirectives,

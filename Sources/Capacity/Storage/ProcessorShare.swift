@@ -2,19 +2,19 @@ import Kubernetes
 import Randomness
 package import SystemModel
 
-/// A worker whose pods want more of its processors than there is, as one thread meets it that has work all the time:
-/// that of a server which loads its dataset, or of its child which writes one.
+/// A worker whose pods want more CPU than it has, as seen by one always-busy thread: a server that loads its dataset,
+/// or a child that writes one.
 ///
-/// Who has work gets its weight's part of a full machine, cgroup by cgroup, and what others leave (kernel/sched/fair.c,
-/// calc_group_shares).
+/// On a saturated machine each busy cgroup gets a share proportional to its weight, plus what the others leave unused
+/// (kernel/sched/fair.c, calc_group_shares).
 struct CrowdedWorker {
     /// All that pods can request, in thousandths of a core.
     let allocatableMilli: Int
     let version: KubernetesVersion
-    /// By all its pods together.
+    /// The total request of its pods.
     private(set) var requested = 0
     private var pods = 0
-    /// Of the pods in the cgroup of their class.
+    /// Totals of the pods in each QoS class's cgroup.
     private var burstable = (requested: 0, weight: 0)
     private var bestEffortWeight = 0
     private var guaranteedWeight = 0
@@ -37,7 +37,7 @@ struct CrowdedWorker {
         }
     }
 
-    /// Pods that nobody has listed have requested all that is left.
+    /// Assumes that unlisted pods have requested all remaining CPU.
     mutating func fill() {
         let left = allocatableMilli &- requested
         if left > 0 { add(request: left, .burstable) }
@@ -65,7 +65,7 @@ struct CrowdedWorker {
 }
 
 extension KubernetesDeployment {
-    /// The part of a core that a server gets for as long as it has work, of all servers the one that gets least.
+    /// The share of a core that the worst-off server gets while it is busy.
     ///
     /// - Parameter busy: how much of the workers' processors the other pods want, 0 ... 1.
     package func coreShare(besideBusy busy: Double) -> Double {
@@ -90,14 +90,14 @@ extension KubernetesDeployment {
         }.min() ?? 1
     }
 
-    /// Whether the files show any pods but the cluster's own: they often are one namespace's.
+    /// Whether the files list any pods besides the cluster's own. They often cover only one namespace.
     package var listsOthers: Bool { objects.pods.contains { !$0.isFinished && $0.nodeName != nil && !roster.owns($0) } }
 
-    /// Pods × pods × nodes beyond which nobody wants to wait for a placement.
+    /// The value of pods × pods × nodes above which computing a placement takes too long.
     private static let mostWork = 2_000_000
 
-    /// The node of each pod: as the model pins it, else where the scheduler puts it the first time, for alike workers
-    /// are as crowded. Nil where that takes long: then the servers are taken to be spread evenly.
+    /// The node of each pod: as the model pins it, else the scheduler's first placement, since identical workers are
+    /// equally crowded. Nil if that would take too long; the servers are then assumed to be spread evenly.
     fileprivate var usualPlaces: [String?]? {
         if let placement { return placement }
         guard roster.seats.count * roster.seats.count * objects.nodes.count <= Self.mostWork else { return nil }
@@ -127,10 +127,9 @@ extension KubernetesDeployment {
     }
 }
 
-/// What to write as cpu of the servers' containers, so that a server loads as fast as one thread can, or as nearly so
-/// as their workers have room for.
+/// The CPU setting that lets a server load at full single-thread speed, or as close to it as the workers have room for.
 package struct ProcessorRise: Sendable {
-    /// In thousandths of a core, now and then; nil where it may stay.
+    /// The current and the proposed value, in millicores; nil if no change is needed.
     package typealias Change = (now: Int, then: Int)
 
     package private(set) var limit: Change?
@@ -140,15 +139,15 @@ package struct ProcessorRise: Sendable {
     package private(set) var cores: Double
 
     private static let core = 1000
-    /// Requests are tried in steps that people write.
+    /// Requests are tried in round steps.
     private static let step = 100
 
-    /// Nil where a server has a core already, or nothing gives it more.
+    /// Nil if a server has a core already, or nothing gives it more.
     ///
     /// - Parameter busy: how much of the workers' processors the other pods want, 0 ... 1.
     package init?(_ deployment: KubernetesDeployment, besideBusy busy: Double) {
         self.deployment = deployment
-        // Looked for once: its pods stay where they are.
+        // The placement is computed once: the pods stay where they are.
         if busy > 0 { self.deployment.placement = deployment.usualPlaces }
         let before = self.deployment.cores(besideBusy: busy)
         if let least = deployment.containers.compactMap(\.limits.cpuMilli).min(), least < Self.core {
@@ -182,7 +181,7 @@ extension KubernetesDeployment {
         min(coreLimit ?? 1, coreShare(besideBusy: busy))
     }
 
-    /// Changes the container in which the server runs, of each set.
+    /// Changes the server's container in each set.
     fileprivate mutating func changeServers(_ change: (inout Container) -> Void) {
         let servers = zip(roster.sets, containers).map { (set: $0.name, container: $1.name) }
         for index in containers.indices { change(&containers[index]) }
@@ -199,7 +198,7 @@ extension KubernetesDeployment {
 }
 
 extension Container {
-    /// A request that is left out is the limit (API defaulting): it stays what it was.
+    /// An omitted request defaults to the limit (API defaulting), so its old value is kept.
     fileprivate mutating func limitToCore() {
         guard let limit = limits.cpuMilli, limit < 1000 else { return }
         requests.cpuMilli = requests.cpuMilli ?? limit

@@ -7,7 +7,7 @@ package enum SnapshotBytes {
         if let measured = demand.server.snapshotPerKey { return measured }
         let key = demand.keySize.mean(of: text)
         let value = demand.values.reduce(0) { $0 + $1.share * bytes(of: $1) }
-        // With its type.
+        // The extra byte is the type.
         return (1 + key + value) * demand.server.compression + expiry * demand.expiring
     }
 
@@ -22,7 +22,7 @@ package enum SnapshotBytes {
         }
     }
 
-    /// What expires has a mark and 8 bytes of time.
+    /// An expiring key has a marker and an 8-byte time.
     package static let expiry = 9.0
 
     package static func text(_ bytes: Double) -> Double { length(bytes) + bytes }

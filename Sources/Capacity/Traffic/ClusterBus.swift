@@ -6,9 +6,9 @@ package struct ClusterBus: Sendable, Equatable {
     package let nodes: Int
     /// How old the last pong of a peer may be before it is pinged, seconds.
     private let pongPatience: Double
-    /// What a ping or pong has behind its gossip.
+    /// Bytes of the extensions that follow the gossip section of a ping or pong.
     package let extensionBytes: Int
-    /// Nodes that a ping or pong tells of.
+    /// The number of gossip entries in a ping or pong.
     private let told: Int
 
     /// - Parameters:
@@ -44,10 +44,10 @@ package struct ClusterBus: Sendable, Equatable {
         let told: Int
     }
 
-    /// Sizing asks for the same cluster's again and again.
+    /// A cache: sizing asks for the same cluster's rate many times.
     private static let known = Mutex<[Question: Double]>([:])
 
-    /// Bytes a second that a node sends, and receives: its pings and its answers to those of others.
+    /// Bytes per second that a node sends, and receives: its pings and its answers to those of others.
     package var bytesPerSecond: Double { 2 * pingsPerSecond * messageBytes }
 
     /// Messages that a node sends in a second, and reads.

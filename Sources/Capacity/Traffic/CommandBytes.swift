@@ -14,7 +14,7 @@ package struct CommandBytes: Sendable, Equatable {
     package init(_ demand: Demand) {
         let key = demand.keySize.mean(of: Self.argument)
         let write = demand.values.reduce(0) { $0 + $1.share * Self.write($1, key: key) }
-        // What a live cluster's masters pass on is what clients sent them.
+        // On a live cluster, the bytes that masters replicate are the bytes that clients sent.
         self.write = demand.server.bytesPerWrite ?? write
         // SET with a time to live is logged with its absolute end: PXAT and 13 digits.
         let strings = demand.values.reduce(0) { $0 + ($1.kind == .string ? $1.share : 0) }

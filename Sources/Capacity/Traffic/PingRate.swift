@@ -1,17 +1,17 @@
 import Randomness
 
-/// How often servers at rest ping each other, found by letting them do it.
+/// How often servers at rest ping each other, found by simulation.
 ///
 /// A server pings a peer whose last pong is half the node timeout old, and once a second the one of five whose pong is
-/// the oldest (clusterCron). Each ping and pong tells of others' pongs too, in whole seconds, and a server that hears
-/// of a later one puts its own ping off (clusterProcessGossipSection). So in a large cluster far fewer are needed than
-/// one for each pair of servers; and they come in waves, for all who have heard of the same pong wait until the same
-/// moment. What that comes to has no formula.
+/// the oldest (clusterCron). Each ping and pong also gossips other nodes' pong times, in whole seconds, and a server
+/// that hears of a later one postpones its own ping (clusterProcessGossipSection). So in a large cluster far fewer are
+/// needed than one for each pair of servers; and they come in waves, because all servers that heard of the same pong
+/// wait until the same moment. There is no formula for the resulting rate.
 struct PingRate: ~Copyable {
     private let nodes: Int
     /// Seconds, as all times here.
     private let patience: Float
-    /// Peers that a message tells of.
+    /// The number of gossip entries in a message.
     private let told: Int
     /// By server and peer: when the latest pong came that the server knows of.
     private let pongs: UnsafeMutablePointer<Float>
@@ -20,13 +20,12 @@ struct PingRate: ~Copyable {
     private var due: [Int] = []
     private var dice = RandomStream(key: 1)
 
-    /// Between two ticks, which take half a millisecond.
+    /// The time between two ticks, including the half millisecond that a tick takes.
     private static let tick: Float = 0.1005
-    /// Pings find their rhythm in that time, and are counted for as long, in seconds. Each costs the square of the
-    /// servers' number, and of many servers fewer seconds give the same mean.
+    /// The warm-up time in seconds; pings are then counted for equally long. Each second costs the square of the server
+    /// count, and large clusters need fewer seconds for the same mean.
     private var settling: Float { max(nodes > 400 ? 10 : 30, 4 * patience) }
-    /// A longer patience is taken for this one, in seconds: by then most pings are those that a server sends once a
-    /// second anyway.
+    /// The cap on `patience`, in seconds: beyond it most pings are the once-per-second random pings anyway.
     private static let longestPatience: Float = 60
 
     init(nodes: Int, pongPatience: Double, told: Int) {

@@ -2,8 +2,8 @@ import RequestTap
 
 /// What a fault did to an application's requests. Times are ns.
 package struct ApplicationOutcome: Sendable, Equatable {
-    /// The longest time without an answer for the keys of one shard: from when after the fault on, which may be before
-    /// it, and how long.
+    /// The longest time without an answer for one shard's keys: its start relative to the fault, which may be negative,
+    /// and its length.
     package struct Pause: Sendable, Equatable {
         /// The process that was the shard's master.
         package var master: Int
@@ -11,7 +11,7 @@ package struct ApplicationOutcome: Sendable, Equatable {
         package var length: Int64
         /// It had not ended when the trial did.
         package var isOpen: Bool
-        /// The longest before the fault.
+        /// The longest pause before the fault.
         package var usual: Int64
     }
 
@@ -24,7 +24,7 @@ package struct ApplicationOutcome: Sendable, Equatable {
     /// Requests that were answered, and those that were not, by the reason, most frequent first.
     package var answered: Int
     package var failures: [Failure]
-    /// By shard, the longest first; those that it had no request for are missing.
+    /// One per shard, longest first. Shards that got no request are omitted.
     package var pauses: [Pause]
     /// The command ended by itself before the trial did.
     package var hasEnded: Bool
@@ -38,7 +38,7 @@ package struct ApplicationOutcome: Sendable, Equatable {
         failures = reasons.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map {
             Failure(reason: $0.key, count: $0.value)
         }
-        // Who asks for nothing any more misses nothing.
+        // An application that has exited has no pauses.
         pauses = zip(masters, closed.parts).compactMap { master, part in
             guard !hasEnded, let pause = part.pause, let fault = closed.fault else { return nil }
             return Pause(

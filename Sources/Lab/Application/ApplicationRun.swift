@@ -2,9 +2,9 @@ import Glibc
 import RedisClient
 import RequestTap
 
-/// An application at work on one cluster, seen on its connections.
+/// An application running against one cluster, observed on its connections.
 ///
-/// `close` must be called; should this process end without it, the directory's keeper ends the program too.
+/// `close` must be called. If this process exits without it, the directory's keeper kills the program.
 final class ApplicationRun: Sendable {
     private let tap: RequestTap
     private let process: ChildProcess
@@ -16,10 +16,10 @@ final class ApplicationRun: Sendable {
     /// fault, so that its usual pauses are known.
     private static let patience = Duration.seconds(60)
     private static let lead = Duration.seconds(3)
-    /// What it is given to end by itself when it is told to.
+    /// The time it gets to exit after SIGTERM.
     private static let grace = Duration.seconds(5)
 
-    /// Starts it, and returns once it is at work.
+    /// Starts it, and returns once it is using the cluster.
     ///
     /// - Parameter output: what it prints goes there.
     static func begin(
@@ -55,12 +55,12 @@ final class ApplicationRun: Sendable {
     private func awaitWork() async throws {
         var patience = Patience(ApplicationRun.patience)
         while try await tap.ledger.parts.allSatisfy({ $0.answered == 0 }) {
-            if process.reap() { throw failure("it ended before the cluster answered it") }
-            if patience.isOver() { throw failure("it asked the cluster for no key within 60 s") }
+            if process.reap() { throw failure("it exited before the cluster answered it") }
+            if patience.isOver() { throw failure("it did not request any key within 60 s") }
             try await Task.sleep(for: .milliseconds(50))
         }
         try await Task.sleep(for: ApplicationRun.lead)
-        if process.reap() { throw failure("it ended before the fault") }
+        if process.reap() { throw failure("it exited before the fault") }
     }
 
     private func failure(_ why: String) -> LabError {
@@ -78,7 +78,7 @@ final class ApplicationRun: Sendable {
         for address in await cluster.addresses { try await tap.stand(inFor: address.host) }
     }
 
-    /// Waits until the keys of each shard are answered for again, for so long at most, and says how it went.
+    /// Waits up to `limit` until every shard answers again, and returns the outcome.
     func outcome(within limit: Duration) async throws -> ApplicationOutcome {
         var patience = Patience(limit)
         let asked = Moment.now.monotonic
@@ -91,15 +91,15 @@ final class ApplicationRun: Sendable {
             try await tap.ledger, masters: masters, end: Moment.now.monotonic, hasEnded: hasEnded)
     }
 
-    /// Ends the program with all that it has started, politely at first.
+    /// Stops the program and its children, with SIGTERM first.
     func close() async {
-        // What it has started and left behind is the keeper's business: its own number may be another's by then.
+        // The keeper cleans up children of a program that has exited: its pid may have been reused.
         if !process.reap() {
             kill(-process.pid, SIGTERM)
             var patience = Patience(ApplicationRun.grace)
             while !process.reap() {
                 if patience.isOver() { kill(-process.pid, SIGKILL) }
-                // Not cut short where the lab is interrupted.
+                // The wait is not cancelled if the lab is interrupted.
                 await Task { await pause(.milliseconds(10)) }.value
             }
         }
@@ -108,7 +108,7 @@ final class ApplicationRun: Sendable {
 }
 
 extension LabCluster {
-    /// Something between applications and the servers as they are now, and the master behind each part of its ledger.
+    /// A tap in front of the current servers, and the master for each part of its ledger.
     fileprivate func tap() async throws -> (RequestTap, masters: [Int]) {
         guard let prefix = tapPrefix else { throw LabError.applicationOnTwoHosts }
         let roles = try await currentRoles()

@@ -1,4 +1,4 @@
-/// Somebody's own program, to be at work on a lab's cluster while a fault strikes.
+/// The user's program, which runs against a lab's cluster during a fault.
 package struct LabApplication: Sendable {
     /// The program and its arguments, in which `{host}`, `{port}`, `{nodes}` and `{url}` stand for the cluster.
     package var command: [String]
@@ -9,7 +9,7 @@ package struct LabApplication: Sendable {
         (self.command, self.environment) = (command, environment)
     }
 
-    /// Where the cluster is, by the names that programs know it under.
+    /// The cluster's address, under the variable names that programs expect.
     struct Endpoint {
         var hosts: [String]
         var port: Int
@@ -22,14 +22,14 @@ package struct LabApplication: Sendable {
             ]
         }
 
-        /// `REDIS_HOST` and the like.
+        /// Environment variables such as `REDIS_HOST`.
         var variables: [String] { values.map { "REDIS_\($0.name.uppercased())=\($0.value)" } }
 
         func filled(_ word: String) -> String {
             values.reduce(word) { $0.replacing("{\($1.name)}", with: $1.value) }
         }
 
-        /// The cluster's address wins over what the user's own environment says: a program takes the first of two.
+        /// The cluster's address overrides the user's environment: a program uses the first of two duplicates.
         func environment(_ variables: [String]) -> [String] {
             let names = values.map { "REDIS_\($0.name.uppercased())=" }
             return variables.filter { variable in !names.contains(where: variable.hasPrefix) } + self.variables
@@ -41,8 +41,8 @@ package struct LabApplication: Sendable {
         let name = command.first ?? ""
         guard let path = ServerBinary.resolve(name) else {
             throw LabError(
-                "no program \(name)", "there is none of this name that can be run",
-                instead: "write its path behind --, as in -- ./my-app")
+                "no program \(name)", "no executable has this name",
+                instead: "give its path after --, as in -- ./my-app")
         }
         return path
     }

@@ -2,7 +2,7 @@ import Glibc
 import RedisCluster
 import SystemModel
 
-/// How a cluster comes to be: as `redis-cli --cluster create` does it (clusterManagerCommandCreate of 7.0).
+/// Creates a cluster the way `redis-cli --cluster create` does (clusterManagerCommandCreate of 7.0).
 extension LabCluster {
     /// Masters get equal ranges, all get epochs 1, 2, 3..., all meet the first; then replicas follow their masters.
     package func create() async throws {
@@ -36,7 +36,7 @@ extension LabCluster {
 
     /// A node that does not know its master yet is asked again.
     private func replicate(_ replica: Int, _ master: NodeName) async throws {
-        try await awaitCondition("\(servers[replica].address) becomes no replica", .seconds(30)) {
+        try await awaitCondition("\(servers[replica].address) does not become a replica", .seconds(30)) {
             do {
                 _ = try await self.ask(replica, ["CLUSTER", "REPLICATE", master.text])
                 return nil
@@ -47,7 +47,7 @@ extension LabCluster {
     }
 
     private func whoHasNotMetAll() async throws -> String? {
-        // Nobody tells a server that is alone its address.
+        // A lone server never learns its own address.
         if servers.count == 1 { return nil }
         for index in servers.indices {
             let view = try await view(of: index)
@@ -60,7 +60,7 @@ extension LabCluster {
         return nil
     }
 
-    /// Asks every 100 ms until nothing stands in the way; throws what still does.
+    /// Polls every 100 ms until `obstacle` returns nil; on timeout, throws the last obstacle.
     func awaitCondition(
         _ what: String, _ time: Duration, obstacle: () async throws -> String?
     ) async throws {

@@ -1,14 +1,14 @@
 import RedisCluster
 import SystemModel
 
-/// When a cluster is well: what must be so before a fault.
+/// The health checks that a cluster must pass before a fault.
 extension LabCluster {
     package func awaitHealth(within patience: Duration) async throws {
-        try await awaitCondition("the cluster does not become well", patience) { try await self.illness() }
+        try await awaitCondition("the cluster does not become healthy", patience) { try await self.illness() }
     }
 
-    /// What is not as it should be: every node ok, nobody suspected, all links up, one opinion about the roles, every
-    /// replica in sync, nobody loading or rewriting. nil where all is well.
+    /// The first health problem, or nil. Healthy means: every node ok, none suspected, all links up, agreement on
+    /// roles, every replica in sync, and no server loading or rewriting.
     private func illness() async throws -> String? {
         var opinion: [Role]?
         for index in servers.indices {
@@ -76,7 +76,7 @@ extension LabCluster {
         for server in servers where server.answers {
             if let view = try? await view(of: server.index) { return roles(in: view) }
         }
-        throw LabError("nobody answers", "no server runs that is not stopped", instead: "give the scenario fewer steps")
+        throw LabError("no server answers", "every server is down or frozen", instead: "give the scenario fewer steps")
     }
 
     func name(_ index: Int) -> NodeName? { servers[index].name }

@@ -5,9 +5,9 @@ package import RedisClient
 package import RedisCluster
 package import SystemModel
 
-/// A real cluster of our own: its servers, their addresses and what is asked of them.
+/// A real cluster run by the lab: its servers, their addresses and the commands sent to them.
 ///
-/// `close` must be called; should this process end without it, the directory's keeper takes everything down.
+/// `close` must be called. If this process exits without it, the directory's keeper takes everything down.
 package actor LabCluster {
     package let binary: ServerBinary
     package let conf: RedisConf
@@ -90,7 +90,7 @@ package actor LabCluster {
         }
     }
 
-    /// Names of directives, from a server that runs alone for a moment.
+    /// The supported directive names, read from a briefly started standalone server.
     private func knownDirectives() async throws -> Set<String> {
         var probe = ServerDirectives(conf) { _ in false }
         probe.place(
@@ -127,7 +127,7 @@ package actor LabCluster {
         return process
     }
 
-    /// Starts a server again, where asked under an address that nobody had.
+    /// Restarts a server, optionally at a previously unused address.
     func restart(_ index: Int, newAddress: Bool) async throws {
         await disconnect(index)
         if newAddress { servers[index].address = try site.newAddress(of: index) }
@@ -145,7 +145,7 @@ package actor LabCluster {
     /// Cuts the hosts off from each other, or joins them again.
     func setLink(isCut: Bool) throws(LabError) { try site.setLink(isCut: isCut) }
 
-    /// Hosts with their processes, where there is more than one.
+    /// The hosts with their processes, if there is more than one.
     var hosts: [(name: String, processes: [Int])] { site.hosts }
 
     /// Ends every server at once and removes all that the cluster had. The cluster can't be used afterwards.
@@ -161,7 +161,7 @@ package actor LabCluster {
 
     // MARK: Questions
 
-    /// A server's reply to a command; connects where there is no connection, and once more where it has gone.
+    /// Sends a command and returns the reply. Connects if needed, and reconnects once if the connection was lost.
     func ask(_ index: Int, _ command: [String]) async throws -> RESPValue {
         if let connection = connections[index] {
             do {
@@ -174,7 +174,7 @@ package actor LabCluster {
         return try await connect(to: index).send(command)
     }
 
-    /// Many commands to one server, written together. Refusals are answers like others.
+    /// Pipelines commands to one server. Error replies do not throw.
     func tell(_ index: Int, _ commands: [[String]]) async throws {
         if let known = connections[index] {
             do {
@@ -202,7 +202,7 @@ package actor LabCluster {
         try ClusterView(parsing: try await text(index, "CLUSTER", "NODES"))
     }
 
-    /// Ends the lab's own connections; it makes new ones where it has a question.
+    /// Closes the lab's own connections. They are reopened on demand.
     package func disconnect() async { for index in servers.indices { await disconnect(index) } }
 
     func disconnect(_ index: Int) async {

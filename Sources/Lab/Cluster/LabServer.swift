@@ -12,7 +12,7 @@ struct LabServer {
     var name: NodeName?
     /// The id before this one, which others may still know.
     var formerName: NodeName?
-    /// nil while there is no process, or none that has not been reaped.
+    /// Nil before the process starts and after it is reaped.
     var process: ChildProcess?
     var isFrozen = false
 

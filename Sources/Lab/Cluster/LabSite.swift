@@ -1,16 +1,16 @@
 import Randomness
 import SystemModel
 
-/// Where a cluster's servers stand: addresses of this machine, or two hosts made of network namespaces.
+/// Where a cluster's servers run: on addresses of this machine, or on two hosts made of network namespaces.
 enum LabSite: Sendable {
     case loopback(LoopbackRange)
     case hosts(TwoHosts)
 
-    /// Throws for a model, or a wish, that this machine can't be made to fit.
+    /// Throws if this machine can't run the model with the requested hosts.
     static func check(_ model: SystemModel, hosts: Int) throws(LabError) {
         guard case .processes(let deployment) = model.deployment else {
             throw LabError(
-                "\(model.name) can't be a lab's", "a lab starts bare processes, and these are pods",
+                "\(model.name) can't run in a lab", "a lab starts bare processes, and these are pods",
                 instead: "take a model without kubernetes/, such as models/six-processes")
         }
         guard model.shape.nodes <= LoopbackRange.most else {
@@ -54,7 +54,7 @@ enum LabSite: Sendable {
         }
     }
 
-    /// What the servers' addresses begin with, and what those of a tap have instead; nil where there is none.
+    /// The address prefix of the servers and the matching prefix of a tap; nil if there is none.
     var tapPrefix: (server: String, tap: String)? {
         switch self {
         case .loopback(let range): (range.prefix + ".", range.twin + ".")
@@ -62,7 +62,7 @@ enum LabSite: Sendable {
         }
     }
 
-    /// Words before a server's command.
+    /// Arguments that precede a server's command.
     func prefix(of process: Int) -> [String] {
         switch self {
         case .loopback: []

@@ -1,6 +1,6 @@
 import RedisCluster
 
-/// How a cluster stands, in words: what tells of orders, after which nobody need be promoted.
+/// Describes each server's role. This shows the effect of operator commands, which need not cause a promotion.
 extension LabCluster {
     /// By process: "a master of 5461 slots", "a replica of process 1", "outside the cluster", "silent".
     func standing() async -> [String] {
@@ -8,7 +8,7 @@ extension LabCluster {
         for server in servers where server.answers { views[server.index] = try? await view(of: server.index) }
         return servers.map { server in
             guard views[server.index] != nil, let name = server.name else { return "silent" }
-            // One that was forgotten, or reset, is none to the others, whatever it thinks itself.
+            // A forgotten or reset node is not a member for the others, whatever its own view says.
             let others = views.filter { $0.key != server.index }.sorted { $0.key < $1.key }.map(\.value)
             let members = others.filter { $0[name] != nil }
             guard let witness = members.first, members.count * 2 > others.count else { return "outside the cluster" }

@@ -5,7 +5,7 @@ import SystemModel
 /// Two hosts made of network namespaces, on one bridge that this machine reaches both by.
 ///
 /// A cut isolates the bridge's two ports from each other (`bridge_slave isolated`): packets between the hosts vanish,
-/// ARP included, and nothing is reset, as when a switch fails between them; the bridge itself, and so whoever watches,
+/// ARP included, and nothing is reset, as when a switch fails between them; the bridge itself, and so the recorder,
 /// still reaches both. Links have Ethernet's MTU of 1500. Needs root.
 struct TwoHosts: Sendable {
     let port = 6379
@@ -27,7 +27,7 @@ struct TwoHosts: Sendable {
         try build(directory)
     }
 
-    /// Where `ip` is; throws where two hosts can't be had for these processes.
+    /// The path of `ip`. Throws if two hosts can't be set up for these processes.
     static func program(for deployment: ProcessDeployment) throws(LabError) -> String {
         guard deployment.hosts.count == 2 else {
             throw LabError(
@@ -91,7 +91,7 @@ struct TwoHosts: Sendable {
         names.indices.map { host in (names[host], placement.indices.filter { placement[$0] == host }) }
     }
 
-    /// It is done when this returns, and not long before.
+    /// The change takes effect just before this returns.
     func setLink(isCut: Bool) throws(LabError) { try isolate(0, isCut) }
 
     private func isolate(_ host: Int, _ isIsolated: Bool) throws(LabError) {

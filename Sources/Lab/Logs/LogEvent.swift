@@ -104,8 +104,8 @@ extension LogEvent.Kind {
         }
     }
 
-    /// The first node id in a message, or the last: words of 40 hex digits, with or without a colon behind them.
-    /// Node names and shard ids, in parentheses or behind "shard", are none: a name may look like anything.
+    /// The first node id in a message, or the last: words of 40 hex digits, with or without a colon behind them. Node
+    /// names and shard ids, in parentheses or behind "shard", are skipped: a name may look like anything.
     private static func name(in text: Substring, last: Bool = false) -> NodeName? {
         let ids = text.prefix { $0 != ";" }.split(separator: " ")
             .compactMap { NodeName($0.prefix { $0 != ":" && $0 != "." }) }

@@ -8,14 +8,14 @@ struct LogTail {
 
     init(path: String) { self.path = path }
 
-    /// What is there already is passed over.
+    /// Skips the existing content.
     mutating func skipToEnd() {
         var status = stat()
         if stat(path, &status) == 0 { offset = status.st_size }
         rest.removeAll()
     }
 
-    /// Events of the lines that are complete since the last call; none where the file is not there yet.
+    /// Events of the lines that are complete since the last call; none if the file is not there yet.
     mutating func read() -> [LogEvent] {
         let file = open(path, O_RDONLY | O_CLOEXEC)
         guard file >= 0 else { return [] }

@@ -1,10 +1,10 @@
 import CLaunch
 import Glibc
 
-/// A program of ours that runs, known by its pid until it is reaped.
+/// A running child program, identified by its pid until it is reaped.
 ///
-/// It runs in a session of its own, so that Ctrl-C at the terminal reaches the lab and not the servers, inherits no
-/// open file, and starts with signals as a fresh program expects them.
+/// It runs in its own session, so that Ctrl-C at the terminal reaches the lab and not the servers. It inherits no open
+/// files, and starts with default signal handling.
 struct ChildProcess: Sendable {
     let pid: pid_t
 
@@ -31,12 +31,12 @@ struct ChildProcess: Sendable {
         self.pid = pid
     }
 
-    /// Gives it and its session this process's nice value. A child has that of the thread which started it, and
-    /// Swift's threads have values of their own; and where Linux groups processes by session (sched_autogroup), their
-    /// own values count within a group only. Nothing happens where it does not, or where that is not allowed.
+    /// Gives the child and its session this process's nice value. A child inherits the value of the thread that started
+    /// it, and Swift's threads have their own. If Linux groups processes by session (sched_autogroup), a process's
+    /// value counts only within its group. Has no effect if this is unsupported or not permitted.
     func takeOnPriority() {
         let which = __priority_which_t(PRIO_PROCESS.rawValue)
-        // The first thread's, which `nice` has set.
+        // The main thread's value, which `nice` has set.
         let own = getpriority(which, id_t(getpid()))
         setpriority(which, id_t(pid), own)
         let file = open("/proc/\(pid)/autogroup", O_WRONLY | O_CLOEXEC)
@@ -46,7 +46,7 @@ struct ChildProcess: Sendable {
         if own != 0 { _ = text.withUnsafeBytes { write(file, $0.baseAddress, $0.count) } }
     }
 
-    /// In ticks of the kernel since the machine started: with it the pid means one process only.
+    /// The start time in kernel ticks since boot. Together with the pid it identifies one process.
     var startTime: UInt64? {
         let file = open("/proc/\(pid)/stat", O_RDONLY | O_CLOEXEC)
         guard file >= 0 else { return nil }
@@ -70,7 +70,7 @@ struct ChildProcess: Sendable {
         while !reap() { await pause(.milliseconds(2)) }
     }
 
-    /// What a program prints, where it ends with status 0 within 10 s; nil otherwise. For short questions.
+    /// A program's output if it exits with status 0 within 10 s; nil otherwise. For short commands.
     static func output(of program: String, _ arguments: [String]) -> String? {
         var template = Array("\(temporaryDirectory)/rehearse-XXXXXX".utf8CString)
         let file = mkstemp(&template)
@@ -87,7 +87,7 @@ struct ChildProcess: Sendable {
         return String(decoding: bytes[..<max(0, count)], as: UTF8.self)
     }
 
-    /// True where it ends with status 0 in time; one that does not end is killed.
+    /// True if it ends with status 0 in time; one that does not end is killed.
     func succeeds(within milliseconds: Int) -> Bool {
         var status: Int32 = 0
         for _ in 0..<milliseconds {
@@ -99,7 +99,7 @@ struct ChildProcess: Sendable {
         return false
     }
 
-    /// Servers log in the time zone they are told; logs are read as UTC.
+    /// Servers log in the time zone of their environment; logs are read as UTC.
     static var environment: [String] {
         let path = getenv("PATH").map { String(cString: $0) } ?? "/usr/local/bin:/usr/bin:/bin"
         let libraries = getenv("LD_LIBRARY_PATH").map { ["LD_LIBRARY_PATH=" + String(cString: $0)] } ?? []

@@ -1,13 +1,13 @@
 import CLaunch
 import Glibc
 
-/// A directory of the lab's own, and what makes sure that nothing below it survives the lab.
+/// The lab's temporary directory, with a guarantee that nothing in it survives the lab.
 ///
-/// A keeper (a shell in a session of its own) waits for the end of a pipe whose other end only this process holds. It
-/// ends when the lab closes it, exits or is killed in whatever way; the keeper then kills every process of this
-/// server's binary whose working directory is below the directory, and every one that has the lab's mark, takes down
-/// what it was told of, and removes the directory. There is no other way of cleaning up, so the one for the worst case
-/// is the one that always runs.
+/// A keeper (a shell in its own session) waits for EOF on a pipe whose other end only this process holds. EOF comes
+/// when the lab closes the pipe, exits or is killed. The keeper then kills every process of this server binary whose
+/// working directory is below the directory, and every process with the lab's mark. It runs the registered cleanup
+/// commands and removes the directory. This is the only cleanup path, so the worst-case path is the one that always
+/// runs.
 package final class LabDirectory: Sendable {
     package let path: String
     private let keeper: ChildProcess
@@ -19,7 +19,7 @@ package final class LabDirectory: Sendable {
             throw .system("no directory in \(ChildProcess.temporaryDirectory)", errno)
         }
         let made = String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
-        // What /proc says about working directories has no links in it.
+        // /proc reports working directories with symbolic links resolved.
         path = ServerBinary.withoutLinks(made)
         var ends: [Int32] = [0, 0]
         let failure = rehearse_pipe(&ends)
@@ -66,11 +66,11 @@ package final class LabDirectory: Sendable {
         eval "$commands" >/dev/null 2>&1
         """
 
-    /// In the environment of programs that must not outlive the lab, and so of all that they start.
+    /// An environment entry for programs that must not outlive the lab; their children inherit it.
     var mark: String { "REHEARSE_LAB=\(path)" }
 
-    /// Programs that write their title over their environment have no mark any more; their session is theirs as long as
-    /// its first process is the one that was started then.
+    /// Registers the process's session for cleanup: a program that overwrites its environment with its title loses the
+    /// mark. The session is only killed if its leader is still the same process.
     func endAtLast(_ process: ChildProcess) {
         guard let start = process.startTime else { return }
         let now = "sed 's/.*) //' /proc/\(process.pid)/stat | cut -d' ' -f20"
@@ -83,14 +83,14 @@ package final class LabDirectory: Sendable {
         _ = line.withUnsafeBytes { write(pipe, $0.baseAddress, $0.count) }
     }
 
-    /// A directory below, made now.
+    /// Creates a subdirectory.
     func make(_ name: String) throws(LabError) -> String {
         let made = "\(path)/\(name)"
         guard mkdir(made, 0o700) == 0 || errno == EEXIST else { throw .system("no directory \(made)", errno) }
         return made
     }
 
-    /// Everything goes. The lab's servers should be reaped by then; must be called once.
+    /// Removes everything. The lab's servers should be reaped first. Must be called once.
     package func close() async {
         Glibc.close(pipe)
         await keeper.awaitEnd()

@@ -1,7 +1,7 @@
 import Glibc
 import Randomness
 
-/// Addresses 127.a.b.1, .2, ... and a port that nobody listens on.
+/// Addresses 127.a.b.1, .2, ... and a free port.
 ///
 /// All of 127.0.0.0/8 is this machine on Linux, so a process can have an address of its own without being root, and one
 /// that comes back can have a new one, as a pod has.
@@ -27,19 +27,19 @@ struct LoopbackRange: Sendable {
         }
         throw LabError(
             "no free address", "of 100 ranges in 127.0.0.0/8 none let servers listen",
-            instead: "end what listens there, or look at /proc/net/tcp")
+            instead: "stop what listens there, or look at /proc/net/tcp")
     }
 
-    /// So many addresses there are.
+    /// The number of addresses in a range.
     static let most = 254
 
-    /// An address that nobody had.
+    /// The next unused address.
     mutating func next() -> String? {
         given += 1
         return given <= LoopbackRange.most ? "\(prefix).\(given)" : nil
     }
 
-    /// Another range of which each address has the length of one of this.
+    /// Another range whose addresses have the same text length as these.
     var twin: String {
         let numbers = prefix.split(separator: ".").compactMap { Int($0) }
         return "\(numbers[0]).\(numbers[1]).\(numbers[2] ^ 1)"

@@ -4,7 +4,7 @@ package import SystemModel
 
 /// A redis-server or valkey-server that can be started.
 package struct ServerBinary: Sendable, Equatable {
-    /// As found: its name decides what a program of many names is, so links are not followed.
+    /// The path as found. Links are not followed, because a multi-call binary behaves according to its name.
     package var path: String
     /// `redis` or `valkey`.
     package var product: String
@@ -24,21 +24,20 @@ package struct ServerBinary: Sendable, Equatable {
 
     private var rules: EngineRules { engine.rules }
 
-    /// Where masters do not log whom they suspect, the first and last suspicion can't be told from the logs; recordings
-    /// show them.
+    /// If masters do not log suspicions, the logs can't give the first and last suspicion; recordings still show them.
     package var logsEverySuspicion: Bool { rules.mastersLogSuspicions }
 
     /// Finds a binary by path, or by name along PATH, and asks its version.
     package init(finding name: String) throws(LabError) {
         guard let path = ServerBinary.resolve(name) else {
             throw LabError(
-                "no server \(name)", "there is no such program that can be run",
+                "no server \(name)", "no executable has this name",
                 instead: "install it (Debian: apt install redis-server), or name one with --server PATH")
         }
         let answer = ChildProcess.output(of: path, ["--version"]) ?? ""
         guard let (product, version) = ServerBinary.identity(answer) else {
             throw LabError(
-                "\(path) is no server", "it answers --version with \"\(answer.prefix { $0 != "\n" }.prefix(80))\"",
+                "\(path) is not a server", "it answers --version with \"\(answer.prefix { $0 != "\n" }.prefix(80))\"",
                 instead: "name a redis-server or valkey-server that runs on this machine")
         }
         self.init(path: path, product: product, version: version)
@@ -60,7 +59,7 @@ package struct ServerBinary: Sendable, Equatable {
 
     static func alongPath(_ name: String) -> String? {
         let directories = getenv("PATH").map { String(cString: $0) } ?? "/usr/local/bin:/usr/bin:/bin"
-        // Where `ip` is, whoever asks.
+        // `ip` lives in sbin, which may not be on the user's PATH.
         let everywhere = directories + ":/usr/sbin:/sbin"
         return everywhere.split(separator: ":").map { "\($0)/\(name)" }.first(where: isProgram)
     }
@@ -77,7 +76,7 @@ package struct ServerBinary: Sendable, Equatable {
         return String(cString: directory) + "/" + path
     }
 
-    /// A path as /proc says it; unchanged where there is no such file.
+    /// The path with links resolved, as /proc reports it; unchanged if the file does not exist.
     static func withoutLinks(_ path: String) -> String {
         guard let resolved = realpath(path, nil) else { return path }
         defer { free(resolved) }

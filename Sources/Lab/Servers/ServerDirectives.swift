@@ -5,7 +5,7 @@ struct ServerDirectives {
     /// In the order written.
     private(set) var lines: [(name: String, value: String)] = []
 
-    /// What each server has of its own, and `save`, of which the model only knows whether there is any.
+    /// Directives set per server, and `save`, for which the model only knows whether it is enabled.
     private static let own = ["cluster-enabled", "port", "dir", "save"]
 
     /// What the model says, as far as the server knows the directive (by CONFIG GET). The model's port and directory
@@ -15,7 +15,7 @@ struct ServerDirectives {
         if !conf.savePoints { lines.append(("save", "")) }
     }
 
-    /// What a server of a lab needs besides.
+    /// Adds the directives that a lab server needs.
     mutating func place(at address: String, port: Int, directory: String, logLevel: String, bindsSource: Bool) {
         lines += [
             ("cluster-enabled", "yes"), ("bind", address), ("port", String(port)), ("dir", directory),

@@ -2,7 +2,7 @@ import DiscreteEvent
 import Glibc
 package import SystemModel
 
-/// What the library SlowStorage is told by its environment: whose files wait, for what, and how long.
+/// The environment that configures the SlowStorage library: which files are delayed, on which calls, and for how long.
 package struct SlowStorageSettings: Sendable {
     private let library: String
     private let variables: [String]
@@ -11,7 +11,7 @@ package struct SlowStorageSettings: Sendable {
     package init(_ environment: Environment, _ deployment: Deployment) throws(LabError) {
         let program = ServerBinary.withoutLinks("/proc/self/exe")
         let directory = program.lastIndex(of: "/").map { program[..<$0] } ?? "."
-        // Beside the program where it was built, in a folder of its own where it was installed.
+        // Next to the program in a build directory, or in its own folder when installed.
         let places = ["\(directory)/libSlowStorage.so", "\(directory)/../lib/rehearse/libSlowStorage.so"]
         guard let library = places.first(where: { access($0, R_OK) == 0 }) else {
             throw LabError(

@@ -11,7 +11,7 @@ struct Agenda {
         case heal
         /// The keys of a resharding, a step of the timeline, have moved.
         case moveSlots(Int)
-        /// Nothing is done, and watching goes on until then.
+        /// No action; observation continues until this time.
         case watch
     }
 
@@ -32,7 +32,7 @@ struct Agenda {
     /// When the next is due; nil if there is none.
     var next: Int64? { entries.first?.time }
 
-    /// The first that is due, and when it was.
+    /// Removes the first entry that is due, and returns it with its due time.
     mutating func take(dueAt time: Int64) -> (entry: Entry, due: Int64)? {
         guard let first = entries.first, first.time <= time else { return nil }
         entries.removeFirst()

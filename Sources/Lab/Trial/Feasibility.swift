@@ -1,6 +1,6 @@
 import SystemModel
 
-/// What of a scenario a lab can really do.
+/// Checks that a lab can carry out a scenario.
 enum Feasibility {
     /// Throws for the first step that can't be inflicted on processes of one machine, or of two hosts made of it.
     static func check(_ scenario: Scenario, hosts: Int) throws(LabError) {

@@ -21,7 +21,7 @@ extension LabCluster {
         return await send(processes.map { ($0, words) })
     }
 
-    /// Everything that a server that has ended kept.
+    /// Deletes all files of a stopped server.
     func loseFiles(of process: Int) {
         let path = servers[process].directory
         guard servers[process].process == nil, let remover = try? ChildProcess("/bin/rm", ["-rf", "--", path]) else {
@@ -33,7 +33,7 @@ extension LabCluster {
 
     func isRunning(_ process: Int) -> Bool { servers[process].process != nil }
 
-    /// True where the server has ended and is reaped.
+    /// True if the server has ended and is reaped.
     func hasEnded(_ process: Int) -> Bool {
         reap()
         return !isRunning(process)

@@ -4,7 +4,7 @@ package struct LabOptions: Sendable {
     /// Clusters side by side.
     package var jobs = 1
     package var seed: UInt64 = 1
-    /// From a cluster that is well to its fault, ns; a random part of the node timeout comes on top.
+    /// The time between the cluster becoming healthy and the fault, ns, plus a random part of the node timeout.
     package var settle: Int64 = 30_000_000_000
     /// Between two polls of one node by the recorder, ns.
     package var interval: Int64 = 50_000_000
@@ -12,7 +12,7 @@ package struct LabOptions: Sendable {
     package var hosts = 1
     /// The servers' files wait as the environment says.
     package var slowStorage = false
-    /// At work on each trial's cluster.
+    /// The application to run against each trial's cluster.
     package var application: LabApplication?
     /// Where recordings and trials.jsonl are written.
     package var output: String

@@ -1,15 +1,15 @@
 import RedisCluster
 import SystemModel
 
-/// What operators tell servers to do, told to real ones: the simulator's rules (ClusterModel/Faults/Orders.swift).
+/// Operator commands sent to real servers, following the simulator's rules (ClusterModel/Faults/Orders.swift).
 extension LabCluster {
     typealias Command = (process: Int, words: [String])
 
-    /// Commands one after another, each at a server that answers. A refusal is the server's answer, and no error of the
-    /// lab's. The instant of the first.
+    /// Sends commands in order to the servers that answer, and returns the time of the first. An error reply is not a
+    /// lab error.
     func send(_ commands: [Command]) async -> Moment {
         let commands = commands.filter { servers[$0.process].answers }
-        // A connection's making must not come between.
+        // Connect first, so that connection setup does not delay the commands.
         for process in Set(commands.map(\.process)).sorted() { _ = try? await text(process, "PING") }
         let time = Moment.now
         var next = 0
@@ -23,7 +23,7 @@ extension LabCluster {
         return time
     }
 
-    /// Between them the server answers others.
+    /// The batch size. Between batches the server can answer other clients.
     private static let mostTogether = 500
 
     func replicate(_ replicas: [Int], of master: Int?) async -> Moment {
@@ -53,9 +53,8 @@ extension LabCluster {
         return await send(targets.map { ($0, ["CLUSTER", "MEET", servers[member].address, String(port)]) })
     }
 
-    /// As redis-cli does it for slots without keys (clusterManagerMoveSlot): first who gets them, then who had them,
-    /// then the other masters. It goes slot by slot; here each hears of all slots at once, or thousands would take
-    /// minutes.
+    /// Moves empty slots as redis-cli does (clusterManagerMoveSlot): first the target, then the source, then the other
+    /// masters. redis-cli goes slot by slot; here each server gets all slots at once, or thousands would take minutes.
     func moveSlots(_ wanted: Int?, from sources: [Int], to target: Int?, _ roles: [Role]) async -> Moment {
         guard let target, let name = name(target) else { return .now }
         let owners = sources.filter { $0 != target && roles[$0].isMaster && roles[$0].ownsSlots }
@@ -86,7 +85,7 @@ extension LabCluster {
         servers[process].name = name
     }
 
-    /// Others' slots answer MOVED: one of the first names is of its own.
+    /// Tries key names until one is in this server's slots; the others get MOVED.
     private func giveKey(to process: Int) async {
         for number in 0..<1000 {
             if (try? await text(process, "SET", "\(number)", "")) == "OK" { return }

@@ -1,17 +1,17 @@
 import Randomness
 import SystemModel
 
-/// Whom a step hits, by the roles of the moment: the simulator's rule (ClusterModel/Faults/Targets.swift), on real
+/// Selects a step's targets by the current roles: the simulator's rule (ClusterModel/Faults/Targets.swift), on real
 /// servers.
 struct LabTargets {
     /// By process.
     var roles: [LabCluster.Role]
     var isRunning: [Bool]
-    /// Processes of each host, by its name; none where there is one host only.
+    /// Processes of each host, by its name; none if there is one host only.
     var hosts: [(name: String, processes: [Int])]
-    /// Whom earlier steps hit.
+    /// The targets of earlier steps.
     var struck: [[Int]]
-    /// The slots that these had then.
+    /// The slots that those targets had at the time.
     var struckSlots: [[ClosedRange<Int>]] = []
 
     func resolve(_ target: Target, _ dice: inout RandomStream) -> [Int] {
@@ -46,10 +46,10 @@ struct LabTargets {
 }
 
 extension LabCluster {
-    /// What there is to hit at this moment.
+    /// The possible targets at this moment.
     func targets(struck: [[Int]], slots: [[ClosedRange<Int>]]) async throws -> LabTargets {
         var roles = try await currentRoles()
-        // Nobody is served by one that is stopped, whatever the others still believe.
+        // A stopped server serves no slots, whatever the others still believe.
         for server in servers where !server.answers { roles[server.index].slots = [] }
         return LabTargets(
             roles: roles, isRunning: servers.map { $0.process != nil }, hosts: hosts, struck: struck, struckSlots: slots

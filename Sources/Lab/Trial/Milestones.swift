@@ -13,7 +13,7 @@ package struct Milestones: Sendable, Equatable {
 
     package init() {}
 
-    /// Nil where it did not happen.
+    /// Nil if it did not happen.
     package subscript(milestone: Milestone) -> Int64? {
         get { times[milestone] }
         set { times[milestone] = newValue }
@@ -23,10 +23,10 @@ package struct Milestones: Sendable, Equatable {
 /// Follows a trial through the servers' logs: what has happened, and whether anything more is to be expected.
 package struct TrialProgress: Sendable {
     package private(set) var milestones = Milestones()
-    /// Processes the fault hit, in the order in which they were.
+    /// Processes hit by the fault, in order.
     package private(set) var victims: [Int] = []
     private var victimNames: Set<NodeName> = []
-    /// Whom the stages are about: where a master is among the victims, no replica's failure counts.
+    /// The nodes that the stages refer to. If a master is among the victims, replica failures are ignored.
     private var accused: Set<NodeName> = []
     private var victimMasters: Set<Int> = []
     private var returned: Set<Int> = []
@@ -59,7 +59,7 @@ package struct TrialProgress: Sendable {
         if isMaster || victimMasters.isEmpty { accused.insert(name) }
     }
 
-    /// A victim runs again, or goes on.
+    /// A victim has restarted or resumed.
     package mutating func comeBack(_ process: Int) { returned.insert(process) }
 
     package mutating func read(_ event: LogEvent, of process: Int) {
@@ -106,7 +106,7 @@ package struct TrialProgress: Sendable {
         case .stateFail:
             reach(.stateDown, time)
             downNodes.insert(process)
-            // Who heals for a moment has not healed.
+            // A brief recovery does not count.
             milestones[.healed] = nil
         case .stateOk:
             downNodes.remove(process)
@@ -128,16 +128,16 @@ package struct TrialProgress: Sendable {
 
     // MARK: The end
 
-    /// How long nothing must have happened, µs: gossip has told everybody by then.
+    /// The required quiet time, µs: by then gossip has reached every node.
     private static let quiet: Int64 = 2_000_000
-    /// What comes on top of two node timeouts before "nothing will happen any more" is believed, µs.
+    /// The wait beyond two node timeouts before concluding that nothing more will happen, µs.
     private static let patience: Int64 = 10_000_000
 
-    /// True where nothing more is to be expected at `now`, when the last step was `lastStep`; µs after the fault.
+    /// True if nothing more is to be expected at `now`, when the last step was `lastStep`; µs after the fault.
     ///
-    /// Either the slots of every master that was hit have another, every state is ok and who came back is in sync; or
-    /// two node timeouts and 10 s have passed, in which whatever is suspected is condemned or forgiven. An election
-    /// that has begun and not been won may be repeated after four node timeouts.
+    /// Either the slots of every master that was hit have a new owner, every state is ok and returned servers are in
+    /// sync; or two node timeouts and 10 s have passed, in which every suspicion becomes FAIL or is cleared. An
+    /// election that has begun and not been won may be repeated after four node timeouts.
     package func isSettled(at now: Int64, lastStep: Int64) -> Bool {
         guard now - max(lastEvent, lastStep) >= TrialProgress.quiet else { return false }
         let isReplaced = milestones.promotions > 0 && milestones.promotions >= victimMasters.count

@@ -4,7 +4,7 @@ import Recording
 import RedisCluster
 package import SystemModel
 
-/// One scenario, once, on a cluster that is well.
+/// One run of a scenario on a healthy cluster.
 package actor Trial {
     private let cluster: LabCluster
     private let scenario: Scenario
@@ -16,9 +16,9 @@ package actor Trial {
     private var tails: [LogTail] = []
     private var roles: [LabCluster.Role] = []
     private var struck: [[Int]] = []
-    /// Who else had a part in the step that struck last, and in those whose end is still to come.
+    /// The other processes involved in the latest step and in steps that have not ended yet.
     private var partners: [Int: [Int]] = [:]
-    /// The slots that these had then.
+    /// The slots that earlier targets had when they were hit.
     private var struckSlots: [[ClosedRange<Int>]] = []
     /// Servers that were asked to end and are started again this many ns after they have.
     private var returning: [(process: Int, delay: Int64, newAddress: Bool)] = []
@@ -26,9 +26,9 @@ package actor Trial {
     private var start = ContinuousClock.now
     private var fault: Int64 = 0
 
-    /// Between two looks at the logs, whose lines have their own times.
+    /// The interval for reading the logs. Log lines carry their own timestamps.
     private static let look = Duration.milliseconds(100)
-    /// A step that strikes later than this behind its time makes another scenario of it, ns.
+    /// A step that is later than this would change the scenario, ns.
     private static let tolerance: Int64 = 100_000_000
 
     package init(
@@ -187,7 +187,7 @@ package actor Trial {
         case .replicate: (name, time) = (.replicate, await cluster.replicate(targets, of: partners.first))
         case .forget:
             (name, time) = (.forget, await cluster.forget(targets, by: partners))
-            // Gossip may bring them back when their time is over.
+            // Gossip may re-add forgotten nodes once the ban expires.
             agenda.add(.watch, at: step.at + (cluster.conf.forgettingSeconds + 5) * 1_000_000_000)
         case .reset(_, let isHard): (name, time) = (.reset, await cluster.reset(targets, isHard: isHard, roles))
         case .meet: (name, time) = (.meet, await cluster.meet(targets, with: partners.first))

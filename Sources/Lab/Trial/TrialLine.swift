@@ -4,7 +4,7 @@ import RedisCluster
 
 /// A line of trials.jsonl: one trial as one JSON object.
 ///
-/// Milestones are ms after the fault, from the servers' logs, and absent where they did not happen by `end`.
+/// Milestones are ms after the fault, from the servers' logs, and absent if they did not happen by `end`.
 package struct TrialLine: Sendable {
     package var number: Int
     package var seed: UInt64

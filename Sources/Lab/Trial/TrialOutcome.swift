@@ -3,14 +3,14 @@ package import Recording
 package import RedisCluster
 package import SystemModel
 
-/// What was done to the cluster, when and to whom.
+/// An action on the cluster, with its time and targets.
 package struct TrialEvent: Sendable, Equatable {
     package var action: RecordedAction
     /// Right before the system call.
     package var moment: Moment
     package var processes: [Int]
     package var names: [NodeName]
-    /// Who else had a part in it: the master to follow, or who forgets.
+    /// The other nodes involved: the master to follow, or the nodes that forget.
     package var partnerNames: [NodeName] = []
     /// How a failover was ordered.
     package var mode = FailoverMode.plain
@@ -23,7 +23,7 @@ package struct TrialEvent: Sendable, Equatable {
     }
 }
 
-/// One instant on the two clocks that matter: the servers' logs have the one, recordings the other.
+/// One instant on two clocks: server logs use the wall clock, recordings the monotonic one.
 package struct Moment: Sendable, Equatable {
     /// CLOCK_REALTIME: Unix µs.
     package var wall: Int64
@@ -45,7 +45,7 @@ package struct Moment: Sendable, Equatable {
     }
 }
 
-/// What one trial says.
+/// The result of one trial.
 package struct TrialOutcome: Sendable, Equatable {
     /// Unix µs of the first step.
     package var fault: Int64
@@ -60,6 +60,6 @@ package struct TrialOutcome: Sendable, Equatable {
     /// What each process is before the fault and at the end, in words.
     package var before: [String] = []
     package var after: [String] = []
-    /// What became of an application's requests, where there was one.
+    /// What happened to the application's requests, if there was an application.
     package var application: ApplicationOutcome?
 }

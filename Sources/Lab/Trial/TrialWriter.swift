@@ -29,7 +29,7 @@ actor TrialWriter {
 
     deinit { close(file) }
 
-    /// With those above it.
+    /// Creates the directory and its parents.
     private static func makeDirectory(_ path: String) -> Bool {
         var status = stat()
         if stat(path, &status) == 0 {
@@ -52,7 +52,7 @@ actor TrialWriter {
     /// What a trial's application prints.
     nonisolated func outputPath(of number: Int) -> String { String(path(of: number).dropLast(5)) + "log" }
 
-    /// Within the directory.
+    /// The file name relative to the directory.
     nonisolated func name(of number: Int) -> String { String(path(of: number).dropFirst(directory.count + 1)) }
 
     /// The whole line or nothing: the next one must not continue half of it.
