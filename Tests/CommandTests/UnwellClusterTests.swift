@@ -45,7 +45,7 @@ struct UnwellClusterTests {
             result.output.hasPrefix("1\nimport 0\n1\n  keys: {value: 1,") && result.output.hasSuffix("\"keys\": 1,\n"),
             "\(result.output) \(result.errors)")
         let told = result.errors.split(separator: "\n").filter { $0.contains("it is cut off from the others") }
-        #expect(told.count == 2 && told[0].contains(":6380 is believed"), "\(result.errors)")
+        #expect(told.count == 2 && told[0].contains(":6380 is used"), "\(result.errors)")
     }
 
     @Test("Nodes that can't be reached are named in a recording's summary, and as soon as that is certain")

@@ -57,7 +57,7 @@ struct ZoneCommandTests {
         let scratch = try Scratch()
         try Self.write(into: scratch)
         let text = try words("check", scratch.url.path)
-        #expect(text.contains("problem: zone/a: as placed it holds redis-0 and its only replica, redis-4"))
+        #expect(text.contains("problem: zone/a: it holds redis-0 and its only replica, redis-4"))
         #expect(text.contains("-> let redis-4 follow redis-1 and redis-5 follow redis-0 instead"))
         #expect(text.contains("Also true here, as in most clusters: "))
         #expect(!text.contains("note: statefulset/redis: no preStop hook"))

@@ -159,8 +159,8 @@ extension ClusterSimulation {
         note(-1, at: horizon, "not recovered: " + reasons.joined(separator: "; "))
     }
 
-    /// Adds trace lines for replicas that wait for their master at an unused address: a server before 8.0 does not
-    /// follow if it learns its master's new address by gossip alone (redis 8.0, #965).
+    /// Adds trace lines for replicas that wait for their master at an unused address: Redis does not follow a
+    /// new address that it learns by gossip alone; Valkey does (#965).
     func tellStrandedReplicas(at horizon: Int64) {
         for p in 0..<count where isRunning(p) && nodes[p].isReplica && !nodes[p].replication.linkUp {
             let source = nodes[p].replication.following
