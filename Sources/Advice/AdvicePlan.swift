@@ -1,6 +1,6 @@
 package import SystemModel
 
-/// What there is to be asked about a model: who is where, and everything that could be changed.
+/// The inputs of the advice for a model: its placement and every possible change.
 package struct AdvicePlan: Sendable {
     package let model: SystemModel
     let table: SafetyTable
@@ -22,10 +22,10 @@ package struct AdvicePlan: Sendable {
         proposals = Proposals(model, table, homes: homes, processor: processor, reader: reader).all
     }
 
-    /// What can still be changed once something was.
+    /// The plan for the model with a proposal applied.
     func after(_ proposal: Proposal) -> AdvicePlan { AdvicePlan(proposal.model, homes: homes, processor: nil) }
 
-    /// About how many replications the study takes, for those who wait.
+    /// About how many replications the study takes, for the progress bar.
     ///
     /// - Parameter each: replications of a case.
     package func replications(each: Int) -> Int {

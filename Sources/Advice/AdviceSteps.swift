@@ -2,14 +2,14 @@ import RedisCluster
 import Statistics
 package import SystemModel
 
-/// What is advised, one thing after the other: each is tried again on the model in which those before it are done, and
-/// left out where it gains nothing there.
+/// The advice as a sequence. Each change is simulated again on top of the earlier ones, and dropped if it gains nothing
+/// there.
 package struct AdviceSteps: Sendable {
-    /// Each as it was judged once those before it are done.
+    /// Each step, judged with the earlier steps applied.
     package private(set) var inTurn: [JudgedProposal] = []
 
     package var all: [Proposal] { inTurn.map(\.proposal) }
-    /// The gravest price of each.
+    /// The most serious cost of each step.
     package var prices: [Measure?] { inTurn.map(\.prices.first) }
 
     init() {}
@@ -26,7 +26,7 @@ package struct AdviceSteps: Sendable {
         else { return }
         for index in later where all.count < most {
             let wanted = judged[index].proposal
-            // Commands are those for the roles that there are by then.
+            // The commands must match the roles after the earlier steps.
             let again =
                 wanted.kind == .nodeTimeout
                 ? wanted.onTop(of: figures.model)
@@ -43,7 +43,7 @@ package struct AdviceSteps: Sendable {
         }
     }
 
-    /// What all of them change in the files, in one.
+    /// The combined file changes of all steps.
     package var files: FileChange { all.reduce(FileChange()) { $0 + $1.files } }
 }
 
@@ -58,7 +58,7 @@ extension Proposal {
 }
 
 extension [JudgedProposal] {
-    /// By what they gain: first whether something is survived at all, then how long writes stop.
+    /// Sorted by gain: first whether a fault is survived at all, then downtime.
     var bestFirst: [JudgedProposal] {
         func rank(_ judged: JudgedProposal) -> [Double] {
             func gain(_ measures: [Measure]) -> Double { measures.reduce(0) { $0 + $1.gain } }
@@ -72,7 +72,7 @@ extension [JudgedProposal] {
             .sorted { $0.rank.lexicographicallyPrecedes($1.rank) }.map(\.element)
     }
 
-    /// In the order in which they are done, and then what could be done instead.
+    /// The steps in order, followed by the alternatives.
     var stepsFirst: [JudgedProposal] {
         filter { $0.step != nil } + filter { $0.step == nil && $0.isAdvised } + filter { !$0.isAdvised }
     }

@@ -3,7 +3,7 @@ import Statistics
 import SystemModel
 
 /// What every single failure does to a model, and what could be changed about it, each change simulated through the
-/// same faults before it is spoken of.
+/// same faults before it is recommended.
 package struct AdviceStudy: Sendable {
     /// A fault as simulated.
     package struct Trial: Sendable {
@@ -18,17 +18,17 @@ package struct AdviceStudy: Sendable {
     package let table: SafetyTable
     /// Each machine lost for good, each server lost, storage away.
     package let trials: [Trial]
-    /// Of the model as it is; nil where somebody stopped it before.
+    /// Machine losses of the unchanged model; nil if interrupted before they were simulated.
     package let losses: MachineLosses?
-    /// Those that help first, in the order in which they are to be done.
+    /// Helpful proposals first, in the order in which to apply them.
     package let proposals: [JudgedProposal]
-    /// What to type once the worst machine is lost; nil where no loss is fatal, and where nothing helps.
+    /// What to type once the worst machine is lost; nil if no loss is fatal, or if nothing helps.
     package let rescue: (machine: String, intervention: Intervention)?
     /// All that is advised, one after the other.
     package let steps: AdviceSteps
     package let isComplete: Bool
 
-    /// Replications of a case that tell a change that helps from one that doesn't.
+    /// Replications per case: enough to show whether a change helps.
     static let enough = 40
 
     package init(_ plan: AdvicePlan, reader: ChangeReader? = nil, _ effort: Effort) {

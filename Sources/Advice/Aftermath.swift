@@ -3,13 +3,13 @@ package import Statistics
 
 /// What a fault or a work leaves behind, over its replications.
 package struct Aftermath: Sendable {
-    /// All is well again: every slot is served, and what was to be done is done.
+    /// Every slot is served again, and the maintenance, if any, has finished.
     package let recovered: Share
-    /// Well again, but some master has no replica: the next fault may find it without.
+    /// Recovered, but some master has no replica to take over in the next fault.
     package let withoutReplica: Share
-    /// Well again, but some pod has no node, or stays with one that is lost.
+    /// Recovered, but some pod has no node or is still bound to a lost one.
     package let withoutPod: Share
-    /// Well again or not: no server has the keys of some shard any more.
+    /// No server has the keys of some shard any more, whether or not the cluster recovered.
     package let withoutKeys: Share
 
     /// Nil for no outcomes.

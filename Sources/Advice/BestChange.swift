@@ -9,9 +9,9 @@ package struct BestChange: Sendable {
     package let measure: Measure
     /// Commands or YAML, as they are typed.
     package let apply: [String]
-    /// The command that says more, such as what it costs; nil where the answer itself does.
+    /// The command that says more, such as what it costs; nil if the answer itself does.
     package let command: String?
-    /// Where the change was tried on the question itself.
+    /// Set if the change was simulated on the question's own scenario.
     package var trial: Trial?
     /// What is worse with it.
     package var price: Measure?
@@ -22,10 +22,10 @@ package struct BestChange: Sendable {
     package struct Trial: Sendable {
         package let model: SystemModel
         package let scenario: Scenario
-        /// What the model's servers are called, where they have changed places.
+        /// The servers' names, if the change renumbers them.
         package let names: [String]?
         package let replication: Int
-        /// For how long some slot takes no writes in half of the cases, ns; infinite where that does not end.
+        /// For how long some slot takes no writes in half of the cases, ns; infinite if that does not end.
         package let outage: Double
     }
 
@@ -36,7 +36,7 @@ package struct BestChange: Sendable {
         self.command = command
     }
 
-    /// Of those whose figure is better beyond chance the one with the best figure, the first of equals.
+    /// The change with the best figure among the significant improvements; the first one on a tie.
     package static func best(of changes: [BestChange]) -> BestChange? {
         let helpful = changes.filter { $0.measure.effect == .better }
         return helpful.dropFirst().reduce(helpful.first) { best, change in

@@ -1,13 +1,13 @@
 import Statistics
 import SystemModel
 
-/// What a model is asked before anything is advised, and again with the change in it.
+/// The fault groups simulated on a model, before and after each change.
 enum Question: CaseIterable {
     /// Each machine lost for good, and each zone.
     case losses
     /// The pod of a master is deleted.
     case deletion
-    /// A master answers nobody any more.
+    /// A master stops responding.
     case silence
     case restart
     /// Each worker drained.
@@ -23,7 +23,7 @@ struct CaseFigures {
     private(set) var restart: MaintenanceStudy.Row?
     private(set) var drains: [MaintenanceStudy.Row]?
 
-    /// Nil where somebody stopped it.
+    /// Nil if interrupted.
     init?(
         _ model: SystemModel, asking questions: [Question] = Question.allCases, losses: MachineLosses? = nil,
         _ effort: Effort
@@ -33,7 +33,7 @@ struct CaseFigures {
         guard ask(questions, effort) else { return nil }
     }
 
-    /// Asks what is not known yet; false where somebody stopped it.
+    /// Simulates the questions that have no answer yet; false if interrupted.
     mutating func ask(_ questions: [Question] = Question.allCases, _ effort: Effort) -> Bool {
         let faults = StandardFaults(model)
         for question in questions {
@@ -80,7 +80,7 @@ struct CaseFigures {
 }
 
 extension Proposal.Kind {
-    /// What a change of the kind is meant for. All else is asked only of those that help with it.
+    /// The questions that this kind of change targets. The others are simulated only if it helps with these.
     var questions: [Question] {
         switch self {
         case .replicasElsewhere, .mastersElsewhere, .anotherWorker, .anotherWorkerThenReplicas, .requiredAntiAffinity,
@@ -99,6 +99,6 @@ extension Proposal.Kind {
         }
     }
 
-    /// While servers forget who they are, nothing else lasts.
+    /// These come first: no other fix lasts while servers can't connect or lose their identity.
     var isFundamental: Bool { self == .connection || self == .ownClaims }
 }

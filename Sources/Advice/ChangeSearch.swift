@@ -4,15 +4,15 @@ import RedisCluster
 import Statistics
 package import SystemModel
 
-/// Tries changes on a scenario, on the dice of the forecast: which of them helps its figure most.
+/// Finds the change that improves a scenario's figure most, using the forecast's random numbers.
 package struct ChangeSearch {
     /// What one replication says of the question.
     package struct End: Sendable {
-        /// All is well again.
+        /// The cluster has recovered.
         package var isWell: Bool
-        /// And nothing is missing: no replica, no pod, no eviction.
+        /// Recovered with nothing missing: no replica, pod or eviction.
         package var isWhole: Bool
-        /// Some slot has no master that takes writes, ns; infinite where that does not end.
+        /// Some slot has no master that takes writes, ns; infinite if that does not end.
         package var outage: Double
 
         package init(isWell: Bool, isWhole: Bool, outage: Double) {
@@ -28,7 +28,7 @@ package struct ChangeSearch {
         }
     }
 
-    /// What there is to be better: the worst that is wrong.
+    /// What the search tries to improve: the most serious problem.
     private enum Goal: CaseIterable {
         case well, whole, outage
 
@@ -57,9 +57,9 @@ package struct ChangeSearch {
         }
     }
 
-    /// Below this nobody asks for less, ns.
+    /// A downtime below this is not worth reducing, ns.
     private static let negligible = 100e6
-    /// Replications of a change: enough to tell all from none, and a second from ten.
+    /// Replications per change: enough to distinguish always from never, and one second from ten.
     package static let least = 12
     private static let most = 40
     /// The search may take a quarter of the question's own replications, and up to `few` of them in any case, since
@@ -90,8 +90,7 @@ package struct ChangeSearch {
         budget = max(before.count / ChangeSearch.part, min(before.count, ChangeSearch.few))
     }
 
-    /// Of a question that is about more than this scenario, and that takes many times as long. Nil where somebody
-    /// stopped it.
+    /// For a question that covers more than this scenario and takes many times as long. Nil if interrupted.
     package init?(_ model: SystemModel, _ scenario: Scenario, reader: ChangeReader? = nil, _ effort: Effort) {
         let count = min(effort.replications, ChangeSearch.most)
         guard count >= ChangeSearch.least, let outcomes = effort.outcomes(model, scenario, count: count) else {
@@ -104,7 +103,7 @@ package struct ChangeSearch {
         budget = 3 * count
     }
 
-    /// Nil where nothing helps beyond chance, and where the replications are too few to tell.
+    /// Nil if nothing helps beyond chance, or if the replications are too few to tell.
     package func best(_ effort: Effort) -> BestChange? {
         guard budget >= ChangeSearch.least, let goal else { return nil }
         let candidates = Array(proposals(for: goal).prefix(budget / ChangeSearch.least))
@@ -117,7 +116,7 @@ package struct ChangeSearch {
         return TriedChange.best(of: tried, for: model, reader, effort)
     }
 
-    /// Nil where it makes the figure better by losing something else.
+    /// Nil if it makes the figure better by losing something else.
     private func change(_ proposal: Proposal, _ goal: Goal, _ after: [End]) -> BestChange? {
         let isHarmful = Goal.allCases.prefix { $0 != goal }.contains {
             $0.measure(before, after)?.effect == .worse
@@ -173,8 +172,8 @@ package struct ChangeSearch {
             case .spareWorker: return false
             case .disruptionBudget, .nodeTimeout, .moreProcessor: return false
             case .minReplicas: return model.conf.minReplicasToWrite > 0
-            // Who is where decides whether a fault is survived.
-            // A machine that isn't there yet would be the only one that keeps its power.
+            // Placement decides whether a fault is survived. A newly added machine would be the only one that keeps its
+            // power.
             case .anotherWorker, .anotherWorkerThenReplicas:
                 return !hitsEveryMachine && isQuicklyArranged && goal == .well
             default: return isQuicklyArranged && goal == .well
@@ -190,7 +189,7 @@ package struct ChangeSearch {
         return Set(hit).isSuperset(of: StandardFaults(model).machines)
     }
 
-    /// Where nobody knows who is where, all placements of many pods would have to be gone through: `advise` does that.
+    /// With an unknown placement, all placements of many pods would have to be enumerated; `advise` does that.
     private var isQuicklyArranged: Bool {
         guard let deployment = StandardFaults(model).deployment else { return true }
         return deployment.placement != nil || model.shape.nodes <= 12

@@ -1,7 +1,7 @@
 package import SystemModel
 
-/// What people mean who ask when their application is back: a master that is dead, a machine, a zone. A pod that is
-/// deleted politely may be back, or have handed over, before anybody misses it.
+/// The default faults for client recovery: a dead master, machine or zone. A gracefully deleted pod may be back, or
+/// have handed over, before clients notice.
 package struct ClientFaults {
     private let model: SystemModel
     private let faults: StandardFaults
@@ -26,14 +26,14 @@ package struct ClientFaults {
         return scenario
     }
 
-    /// Of the machines the one with the most masters, where it is known who is where.
+    /// The loss of the machine with the most masters, if the placement is known.
     private var machine: Scenario? {
         guard faults.occupied.count > 1 else { return nil }
         guard let worst = worst(of: faults.occupied.map { [$0] }) else { return nil }
         return scenario("the loss of \(worst[0])", losing: worst)
     }
 
-    /// Of the zones, or else the racks and the like, in the same way.
+    /// The same for a zone, or else a rack or other fault domain.
     private var zone: Scenario? {
         let zones = faults.domains.filter { $0.key == faults.domains.first?.key }
         guard let worst = worst(of: zones.map(\.machines)), let zone = zones.first(where: { $0.machines == worst })
@@ -47,8 +47,8 @@ package struct ClientFaults {
             machines.map { Scenario.Step(at: 0, action: .crashNode(.node($0), duration: nil)) })
     }
 
-    /// Those whose loss takes the most shards with it, and then the most masters; the first of equals, and of all where
-    /// the scheduler places the pods anew each time.
+    /// The group whose loss takes the most shards, then the most masters. The first one on a tie, or if the scheduler
+    /// places the pods in each replication.
     private func worst(of groups: [[String]]) -> [String]? {
         let isKnown = faults.deployment.map { $0.placement != nil } ?? true
         guard isKnown else { return groups.first }

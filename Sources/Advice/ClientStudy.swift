@@ -9,14 +9,14 @@ package struct ClientStudy: Sendable {
     package struct Row: Sendable {
         package let client: ClientBehaviour
         package let access: ClientAccess
-        /// To the first success after the last failure; 0 where nothing failed, infinite where something still does.
+        /// To the first success after the last failure; 0 where nothing failed, infinite if something still does.
         package let back: Durations
     }
 
     package let rows: [Row]
     /// The servers themselves: until some slot's last time without a master is over.
     package let servers: Durations?
-    /// Why they are not back, or what they lack then; nil where nothing is wrong.
+    /// Why they are not back, or what they lack then; nil if nothing is wrong.
     package let remains: EndState?
     package let isComplete: Bool
 
@@ -73,7 +73,7 @@ package struct ClientStudy: Sendable {
 
 extension ClientStudy {
     /// The other way to set up the same library that has the application back soonest, for the first library that has
-    /// one. Nil where none does.
+    /// one. Nil if none does.
     package var bestChange: BestChange? {
         let changes = rows.filter(\.client.isAsItComes).lazy.compactMap { plain in
             let others = rows.filter { $0.access == plain.access && $0.client.library == plain.client.library }.map {

@@ -40,7 +40,7 @@ struct Comparison {
         ]
     }
 
-    /// Of zones and the like, where there are some before and after.
+    /// Measures for zones and other fault domains, if both models have some.
     private func ofDomains(_ now: MachineLosses, _ then: MachineLosses) -> [Measure] {
         guard let any = now.anyDomainSurvived, let anyThen = then.anyDomainSurvived,
             let recovered = now.recoveredDomains, let recoveredThen = then.recoveredDomains
@@ -92,16 +92,16 @@ struct Comparison {
         let pairs = now.compactMap { row in
             then.first { $0.work.work == row.work.work }.map { (now: row, then: $0) }
         }
-        // A worker that comes with the change had nothing that could keep a drain from its end.
+        // A worker added by the change has no baseline, so its drain counts as not blocked before.
         let fresh = then.filter { row in row.end != .done && !now.contains { $0.work.work == row.work.work } }.map {
             share(Measure.drainEnds($0.work.work.name), Estimate(exactly: 1), $0.done.estimate)
         }
-        // A drain that is never done costs no outage, and is no better for it.
+        // A drain that never finishes causes no outage, but that is not an improvement.
         let open =
             pairs.filter { $0.now.end != .done || $0.then.end != .done }.map { pair in
                 share(Measure.drainEnds(pair.now.work.work.name), pair.now.done.estimate, pair.then.done.estimate)
             } + fresh
-        // Where another set of drains ends their worst ones are not of the same workers.
+        // If different drains finish before and after, the worst ones are not comparable.
         guard !pairs.contains(where: { ($0.now.end == .done) != ($0.then.end == .done) }) else { return open }
         let (done, doneThen) = (now.filter { $0.end == .done }, then.filter { $0.end == .done })
         func worst(_ estimates: [Estimate]) -> Estimate? { estimates.max { $0.value < $1.value } }

@@ -8,7 +8,7 @@ package struct Durations: Sendable, Equatable {
     package let p50: Estimate
     package let p90: Estimate
     package let p99: Estimate
-    /// Over those that ended; nil where none did.
+    /// Over those that ended; nil if none did.
     package let mean: Estimate?
 
     /// Nil for no durations. Endless ones are infinite.

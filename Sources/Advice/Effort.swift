@@ -8,7 +8,7 @@ package import SystemModel
 /// What a replication says depends on the model, the scenario, the seed and its number only, and results come in the
 /// order of the numbers, so that any number of threads gives the same answer.
 package final class Effort: Sendable {
-    /// Of each case.
+    /// Replications per case.
     package let replications: Int
     package let seed: UInt64
     private let workers: Int
@@ -32,7 +32,7 @@ package final class Effort: Sendable {
         self.onProgress = onProgress
     }
 
-    /// What `body` says of each element, up to the first of which it says nothing because somebody stopped it.
+    /// Maps the elements until `body` returns nil, which means that it was interrupted.
     func untilStopped<Element, Result>(_ elements: [Element], _ body: (Element) -> Result?) -> [Result] {
         var results: [Result] = []
         for element in elements {
@@ -42,13 +42,13 @@ package final class Effort: Sendable {
         return results
     }
 
-    /// The outcomes of a case's replications; nil where somebody stopped it.
+    /// The outcomes of a case's replications; nil if interrupted.
     package func outcomes(_ model: SystemModel, _ scenario: Scenario, count: Int? = nil) -> [Outcome]? {
         map(model, scenario, count: count) { simulation, index in simulation.replicate(index) }
     }
 
-    /// The same, each watched until it is over: where something comes right after the horizon, all that had not by then
-    /// are run for as long as a rehearsal usually is. The same dice give the same course, however long they are thrown.
+    /// Like `outcomes`, but if some replications recover just after the horizon, all unfinished ones are run again with
+    /// a scenario's usual horizon. A longer horizon does not change the earlier course of a replication.
     func lasting(_ model: SystemModel, _ scenario: Scenario) -> [Outcome]? {
         guard var outcomes = outcomes(model, scenario) else { return nil }
         var longer = scenario
@@ -58,7 +58,7 @@ package final class Effort: Sendable {
         func again(_ numbers: [Int]) -> [Outcome]? {
             map(model, longer, numbers: numbers) { simulation, index in simulation.replicate(index) }
         }
-        // Some tell whether waiting changes anything: what is lost for good stays so in most cases.
+        // A few replications show whether waiting changes anything: most permanent losses stay permanent.
         let looks = SampleSize(model).looks
         guard let first = again(Array(open.prefix(looks))) else { return nil }
         guard first.contains(where: \.recovered) else { return outcomes }
@@ -75,7 +75,7 @@ package final class Effort: Sendable {
             onProgress: { [onProgress] in onProgress(before + $0) })
     }
 
-    /// What `body` says of each replication, in order; nil where somebody stopped it.
+    /// The result of `body` for each replication, in order; nil if interrupted.
     ///
     /// - Parameter body: runs the replication of that number on the simulation, and nothing else.
     package func map<Result: Sendable>(
@@ -85,7 +85,7 @@ package final class Effort: Sendable {
         map(model, scenario, numbers: Array(0..<max(1, count ?? replications)), body)
     }
 
-    /// The same of the replications of these numbers.
+    /// The same for the given replication numbers.
     package func map<Result: Sendable>(
         _ model: SystemModel, _ scenario: Scenario, numbers: [Int],
         _ body: @escaping @Sendable (ClusterSimulation, Int) -> Result

@@ -11,10 +11,10 @@ package struct EndState: Sendable, Equatable {
     package let count: Int
     package let same: Int
 
-    /// So many replications are looked at closely: what remains hardly differs between them.
+    /// Replications to inspect; their end states hardly differ.
     static let looks = 8
 
-    /// Nil where nothing remains.
+    /// Nil if nothing remains.
     package init?(_ sentences: [String?]) {
         let said = sentences.compactMap(\.self)
         var counts: [(sentence: String, count: Int)] = []
@@ -25,14 +25,14 @@ package struct EndState: Sendable, Equatable {
                 counts.append((sentence, 1))
             }
         }
-        // The first of equals.
+        // The first one wins a tie.
         guard let first = counts.first else { return nil }
         let most = counts.dropFirst().reduce(first) { $1.count > $0.count ? $1 : $0 }
         (sentence, count, same) = (most.sentence, said.count, most.count)
     }
 }
 
-/// Reads the wreck of one replication.
+/// Describes the end state of one replication.
 struct EndStateReader: Sendable {
     private let model: SystemModel
     private let horizon: Int64
@@ -57,7 +57,7 @@ struct EndStateReader: Sendable {
         (self.lost, self.drained) = (lost, drained)
     }
 
-    /// Nil where all is well and nobody is missing. Keys that are gone for good come first.
+    /// Nil if the cluster has recovered and no server is missing. Permanent data loss is reported first.
     func sentence(_ simulation: ClusterSimulation, _ outcome: Outcome) -> String? {
         let sentences = [keys(simulation, outcome), state(simulation, outcome)].compactMap(\.self)
         return sentences.isEmpty ? nil : sentences.joined(separator: " ")
@@ -128,7 +128,7 @@ struct EndStateReader: Sendable {
     /// Slots that have always moved together.
     private struct Shard {
         var slots: ClosedRange<Int>
-        /// Who takes their writes.
+        /// The server that takes their writes.
         var master: Int?
         /// The shard that had them last, as the cluster was created: its master, then its replicas.
         var servers: [Int]
@@ -184,8 +184,8 @@ struct EndStateReader: Sendable {
         return "\(Shard.spoken(shards, of: all)) take no writes\(ends): \(who).\(more)\(rest)"
     }
 
-    /// What somebody can do about it besides: a drained worker takes its pods back, and a volume that is in reach of
-    /// other workers follows a pod that is deleted by force.
+    /// What else an operator can do: a drained worker takes its pods back, and a volume that is in reach of other
+    /// workers follows a pod that is deleted by force.
     private func rescue(of shard: Shard, _ simulation: ClusterSimulation, _ alive: Set<Int>) -> String? {
         guard let deployment = faults.deployment else { return nil }
         let waiting = shard.servers.first { server in
@@ -202,7 +202,7 @@ struct EndStateReader: Sendable {
         return movable ? "its pods are deleted by force" : nil
     }
 
-    /// The scheduler's, were a pod made anew while the others are where they are.
+    /// The scheduler's decision for a recreated pod, with the other pods in place.
     private func decision(
         for pod: Int, _ deployment: KubernetesDeployment, _ simulation: ClusterSimulation, _ alive: Set<Int>
     ) -> Decision {
@@ -216,7 +216,7 @@ struct EndStateReader: Sendable {
         return study.recreate(pod: pod, given: others, explainingAll: true)
     }
 
-    /// Which machines would bring the slots back; nil where none is awaited.
+    /// Which machines would bring the slots back; nil if none is awaited.
     private func homecoming(of shards: [Shard], _ simulation: ClusterSimulation) -> String? {
         var awaited: [[String]] = []
         for shard in shards {
@@ -305,7 +305,7 @@ struct EndStateReader: Sendable {
         guard let place = machine(of: pods[0], simulation) else { return "\(waits): no node takes it" }
         let until = drained.contains(place) ? " until \(place) takes pods again" : ""
         let reasons = reasons(for: pods[0], from: place, deployment, simulation, alive)
-        // Of several the first stands for all.
+        // With several pods, the first serves as the example.
         let whose = pods.count == 1 ? "" : "for \(faults.name(of: pods[0])), "
         return "\(waits)\(until)\(reasons.isEmpty ? "" : ": \(whose)\(reasons.joined(separator: "; "))")"
     }

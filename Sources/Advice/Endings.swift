@@ -3,7 +3,7 @@ import Kubernetes
 package import Statistics
 import SystemModel
 
-/// Who is where once a rehearsal has ended, and which single loss would be fatal then, over its replications.
+/// The placement and roles at the end of a scenario, and which single loss would then be fatal, over all replications.
 package struct Endings: Sendable {
     package struct Machine: Sendable {
         package let name: String
@@ -14,33 +14,33 @@ package struct Endings: Sendable {
         package let fatal: Share
     }
 
-    /// Who serves a range of slots then.
+    /// The server of a slot range at the end.
     package struct Holder: Sendable {
         package let slots: ClosedRange<Int>
-        /// The most frequent one; nil is nobody.
+        /// The most frequent one; nil means unserved.
         package let server: Int?
         package let machine: String?
         package let share: Share
     }
 
-    /// Those that have servers then.
+    /// Machines that have servers at the end.
     package let machines: [Machine]
-    /// In the order of slots; empty where they were moved, and so are not cut alike in each replication.
+    /// In the order of slots; empty if they were moved, and so are not cut alike in each replication.
     package let holders: [Holder]
     package let replications: Int
     /// How often there is one whose loss alone would now take slots for good.
     package let anyFatal: Share
-    /// Machines that there are, with servers at the end or without.
+    /// The number of machines, with or without servers.
     package let known: Int
 
-    /// What one replication's end says.
+    /// The end state of one replication.
     struct Seen: Sendable {
         var masters: [Int]
         var replicas: [Int]
         var fatal: [Int]
-        /// Servers that are there, whatever they do.
+        /// Whether each server exists, in any state.
         var present: [Bool]
-        /// By range: the slots, who serves them, and on which machine.
+        /// By range: the slots, their server, and its machine.
         var holders: [(slots: ClosedRange<Int>, server: Int, machine: Int)]
 
         /// - Parameters:
@@ -104,7 +104,7 @@ package struct Endings: Sendable {
         return ranges.indices.compactMap { piece -> Holder? in
             var counts: [[Int]: Int] = [:]
             for ranges in seen { counts[[ranges[piece].server, ranges[piece].machine], default: 0] += 1 }
-            // The first of equals.
+            // The first one wins a tie.
             let most = counts.max { ($0.value, $1.key[0], $1.key[1]) < ($1.value, $0.key[0], $0.key[1]) }
             guard let most, let share = Share(most.value, of: seen.count) else { return nil }
             let (server, place) = (most.key[0], most.key[1])

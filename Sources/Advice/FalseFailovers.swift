@@ -11,7 +11,7 @@ package enum Disturbance: String, Sendable, CaseIterable {
     case fork
     /// Page faults after a fork block one master.
     case copyOnWrite
-    /// The NFS server answers nobody.
+    /// The NFS server stops responding.
     case storage
     /// A machine's packets vanish.
     case network
@@ -59,16 +59,16 @@ private enum Mechanism: CaseIterable { case pause, stall, cut }
 package struct FalseFailovers: Sendable {
     package struct Part: Sendable {
         package let disturbance: Disturbance
-        /// Of the disturbance itself.
+        /// How often the disturbance itself occurs.
         package let perMonth: Double
-        /// That it ends in a promotion.
+        /// The probability that it ends in a promotion.
         package let probability: Estimate
     }
 
     package let parts: [Part]
 
-    /// A month. What happens to the servers in the same way rests on the same simulations, so that its errors add up;
-    /// those of different ways are independent.
+    /// False failovers per month. Disturbances with the same mechanism share simulations, so their errors add up;
+    /// errors of different mechanisms are independent.
     package var total: Estimate {
         let value = parts.reduce(0) { $0 + $1.perMonth * $1.probability.value }
         func spread(_ end: (Part) -> Double) -> Double {
@@ -105,7 +105,7 @@ package struct FalseFailovers: Sendable {
 
     init(parts: [Part]) { self.parts = parts }
 
-    /// Nil where somebody stopped it.
+    /// Nil if interrupted.
     package static func estimate(_ model: SystemModel, _ effort: Effort) -> FalseFailovers? {
         var promoted: [(mechanism: Mechanism, strata: [Share])] = []
         for mechanism in mechanisms(model) {

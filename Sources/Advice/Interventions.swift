@@ -12,7 +12,7 @@ package struct Intervention: Sendable {
     package let commands: [String]
     /// What must be true before it is typed, or what may go wrong.
     package let risk: String?
-    /// When it was typed, ns after the fault.
+    /// When the operator acts, ns after the fault.
     package let at: Int64
     /// All slots are served again, of the replications tried.
     package let recovered: Share
@@ -30,7 +30,7 @@ package struct InterventionSearch {
     private let faults: StandardFaults
     private let shell: ServerShell
 
-    /// After the fault's last step, ns: so long people need to see what is wrong.
+    /// The time an operator needs to diagnose the fault, ns after its last step.
     static let delay: Int64 = 60_000_000_000
     private static let most = 24
 
@@ -41,7 +41,7 @@ package struct InterventionSearch {
         shell = ServerShell(model)
     }
 
-    /// The one that helps most; nil where none helps, and where nothing is wrong.
+    /// The one that helps most; nil if none helps, or if nothing is wrong.
     ///
     /// - Parameters:
     ///   - recovered: the share of replications that come right by themselves.
@@ -105,7 +105,7 @@ package struct InterventionSearch {
             setting: "scenario.uncordon")
     }
 
-    /// Pods that were all made anew have new addresses, and each knows the others by their old ones.
+    /// Recreated pods have new addresses, but each server knows the others by their old ones.
     private var meet: Candidate? {
         let isOfAll = scenario.timeline.contains { step in
             if case .deletePod(.all, _) = step.action { true } else { false }
@@ -145,7 +145,7 @@ package struct InterventionSearch {
             setting: "scenario.force")
     }
 
-    /// A replica of each lost master, without asking for votes: for where no majority is left to give them.
+    /// Promotes a replica of each lost master without a vote, for when no majority is left.
     private var takeover: Candidate? {
         let situations = Situations(model)
         guard situations.isKnown, !lost.isEmpty else { return nil }

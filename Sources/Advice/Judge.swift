@@ -12,7 +12,7 @@ package struct JudgedProposal: Sendable {
     package let losses: MachineLosses
     /// What `check` calls a problem only once it is done.
     package var problems: [String] = []
-    /// Its turn among those that hold when they are done one after the other, from 1; nil where others do its work.
+    /// Its position in the sequence of steps, from 1; nil if other steps make it redundant.
     package var step: Int?
     /// All answers of the changed model, where all were asked.
     var figures: CaseFigures?
@@ -24,7 +24,7 @@ package struct JudgedProposal: Sendable {
         case useless = "makes no difference shown"
         case harms
 
-        /// Of what helps only under a condition that nobody has looked at.
+        /// The verdict for a change that helps only under an unverified condition.
         package func conditional(_ condition: String) -> String {
             "would help\(self == .costs ? " at a price" : "") if \(condition)"
         }
@@ -32,19 +32,19 @@ package struct JudgedProposal: Sendable {
 
     package var verdict: Verdict {
         let verdict = Verdict(measures)
-        // What is advised must not be what the next look at the files finds fault with.
+        // Never recommend a change that `check` would then report as a problem.
         return problems.isEmpty ? verdict : .harms
     }
 
     package var isAdvised: Bool { verdict == .helps || verdict == .costs }
 
-    /// Less than a core is no mistake in itself: where more gains nothing there is nothing to say.
+    /// A CPU limit below one core is not a mistake, so more CPU is mentioned only if it makes a difference.
     var isWorthTelling: Bool { proposal.kind != .moreProcessor || verdict != .useless }
 
     /// What is worse with it, the gravest first.
     package var prices: [Measure] {
         let worse = measures.filter { $0.effect == .worse }
-        // What does not happen any more weighs more than what takes longer.
+        // Something that no longer completes outweighs something that takes longer.
         return Measure.drains(hanging: worse) + worse.filter(\.isVital)
             + worse.filter { !$0.isVital && $0.unit == .share }
             + worse.filter { !$0.isVital && $0.unit != .share }
@@ -52,7 +52,7 @@ package struct JudgedProposal: Sendable {
 }
 
 extension JudgedProposal.Verdict {
-    /// What is gained weighs nothing where less than before survives.
+    /// No gain makes up for surviving fewer faults.
     init(_ measures: [Measure]) {
         let vital = measures.filter(\.isVital).map(\.effect)
         let isShort = measures.contains { $0.isDue && $0.effect == .worse }
@@ -66,7 +66,7 @@ extension JudgedProposal.Verdict {
     }
 }
 
-/// Holds a changed model against the model as it is.
+/// Compares a changed model with the original.
 struct Judge {
     let before: CaseFigures
     let effort: Effort
@@ -76,10 +76,10 @@ struct Judge {
 
     private var model: SystemModel { before.model }
 
-    /// Nil where somebody stopped it.
+    /// Nil if interrupted.
     func judge(_ proposal: Proposal) -> JudgedProposal? { figures(proposal)?.judged }
 
-    /// By everything, whatever it is meant for. Nil where somebody stopped it.
+    /// Judges the proposal on all questions, not only those it targets. Nil if interrupted.
     func judgeAll(_ proposal: Proposal) -> JudgedProposal? {
         guard let after = CaseFigures(proposal.model, asking: before.questions, effort) else { return nil }
         var judged = judged(proposal, after, [])
@@ -116,7 +116,7 @@ struct Judge {
             losses: losses ?? MachineLosses(SafetyTable(proposal.model), []))
     }
 
-    /// What is asked of some proposals only.
+    /// Extra measures for some kinds of proposal.
     private func special(_ proposal: Proposal) -> [Measure]? {
         switch proposal.kind {
         case .minReplicas: writesLost(proposal)
@@ -141,8 +141,8 @@ struct Judge {
         ]
     }
 
-    /// Until a master whose pod is deleted is of use again: its slots are written to, and it has their data, whoever is
-    /// master then.
+    /// Until a master whose pod is deleted is of use again: its slots are written to, and it has their data, whichever
+    /// server is master then.
     private func returns(_ proposal: Proposal) -> [Measure]? {
         func time(_ model: SystemModel) -> Durations? {
             var deletion = StandardFaults(model).lose(.masters(count: 1), named: "a master")

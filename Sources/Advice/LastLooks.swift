@@ -13,7 +13,7 @@ package final class LastLooks: Sendable {
     private let machines: Int
     private let observations = Mutex(Observations())
 
-    /// So many first replications are noted.
+    /// Only this many replications, the first ones, are recorded.
     private static let most = 200
 
     /// By replication.
@@ -36,7 +36,7 @@ package final class LastLooks: Sendable {
         machines = Endings.machineNames(model).count
     }
 
-    /// A replication has just ended; several threads say so.
+    /// Records a finished replication. Called from several threads.
     ///
     /// - Parameter simulation: one that `keepsServing`.
     package func note(_ simulation: ClusterSimulation, _ outcome: Outcome) {
@@ -48,14 +48,14 @@ package final class LastLooks: Sendable {
             observations.withLock { $0.ends[index] = end }
         }
         guard !outcome.recovered || !outcome.missing.isEmpty else { return }
-        // Later ones may be noted already: of the first ones none is left out for that.
+        // Replications finish out of order: later ones must not displace earlier ones.
         let before = observations.withLock { $0.remains.keys.count { $0 < index } }
         guard before < EndState.looks else { return }
         let sentence = reader.sentence(simulation, outcome)
         observations.withLock { $0.remains[index] = sentence }
     }
 
-    /// Nil where nothing is wrong at the end.
+    /// Nil if nothing is wrong at the end.
     package var remains: EndState? {
         let found = observations.withLock { $0.remains }
         return EndState(found.sorted { $0.key < $1.key }.prefix(EndState.looks).map(\.value))
@@ -66,7 +66,7 @@ package final class LastLooks: Sendable {
     /// How long the first rolling restart of bare servers took.
     package var restart: WorkLength? { WorkLength(scenario, restartsEnded: ends.map(\.restartsEnded)) }
 
-    /// Nil where it was not noted.
+    /// Nil if it was not noted.
     package func unserved(in replication: Int) -> [Range<Int64>]? {
         observations.withLock { $0.ends[replication]?.unserved }
     }

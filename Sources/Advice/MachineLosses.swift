@@ -3,8 +3,8 @@ package import Statistics
 import SystemModel
 
 /// What the loss of any one machine, or of any one zone, comes to: by the protocol's rules, exactly and over all
-/// placements, unless the simulation refutes them. The rules know who is left; only the simulation knows what else
-/// writes need (min-replicas-to-write), how old a replica's data is, and how long everything takes.
+/// placements, unless the simulation refutes them. The rules know which servers are left; only the simulation knows
+/// what else writes need (min-replicas-to-write), how old a replica's data is, and how long everything takes.
 package struct MachineLosses: Sendable {
     package struct Loss: Sendable {
         /// The machine or the zone, and what the rules say of it.
@@ -15,24 +15,24 @@ package struct MachineLosses: Sendable {
         package let surprise: String?
 
         package var name: String { row.name }
-        /// Likelier than not all slots don't come back.
+        /// Recovery of all slots is less likely than not.
         package var isFatal: Bool { survived.value < 0.5 }
     }
 
     package let losses: [Loss]
-    /// Of zones and the like.
+    /// Losses of zones and other fault domains.
     package let domains: [Loss]
     /// The probability that all slots take writes again, whichever machine is lost.
     package let anySurvived: Estimate
-    /// The same, whichever zone is lost; nil where there are none that machines don't say all of.
+    /// The same, whichever zone is lost; nil if there are none that machines don't say all of.
     package let anyDomainSurvived: Estimate?
     /// The files say where every server is.
     package let isPlaced: Bool
-    /// Each machine lost for good, with the same probability; nil where there is none.
+    /// Each machine lost for good, with the same probability; nil if there is none.
     let recovered: Share?
     /// Each zone lost for good, likewise.
     let recoveredDomains: Share?
-    /// Of the same: how long some slot takes no writes.
+    /// The time in which some slot takes no writes, over the same losses.
     let outage: Durations?
     /// The probability that every pod has a node.
     let placed: Estimate
@@ -40,7 +40,7 @@ package struct MachineLosses: Sendable {
     /// Those whose loss is likelier fatal than not, the likeliest to take the majority first.
     package var fatal: [Loss] { MachineLosses.fatal(losses) }
 
-    /// The same of zones, without those that hold a machine which is fatal by itself.
+    /// The same for zones, except those that contain a machine whose loss alone is fatal.
     package var fatalDomains: [Loss] { MachineLosses.fatal(domains.filter { !holdsFatalMachine($0) }) }
 
     private func holdsFatalMachine(_ loss: Loss) -> Bool {
@@ -72,7 +72,7 @@ package struct MachineLosses: Sendable {
         anyDomainSurvived =
             domains.isEmpty
             ? nil : MachineLosses.estimate(table.survivesAnyDomain, MachineLosses.survivals(domains))
-        // What is lost with an empty machine says nothing.
+        // Losing an empty machine gives no information.
         let held = table.situations.isKnown ? Set(table.situations.likeliest.machines.compactMap(\.self)) : nil
         let used = zip(table.machines, simulations).filter { held?.contains($0.0.name) ?? true }.map(\.1)
         recovered = MachineLosses.recovered(used)
@@ -84,7 +84,7 @@ package struct MachineLosses: Sendable {
             trials.flatMap { Share(Int((share * Double($0)).rounded()), of: $0)?.estimate } ?? Estimate(exactly: share)
     }
 
-    /// Replications have the same placement whatever is done to them: of each it is known whether it survives them all.
+    /// A replication has the same placement under every fault, so each can be checked for surviving all of them.
     private static func survivals(_ simulations: [FaultSimulation]) -> [Bool] {
         let count = simulations.map(\.recovered.count).min() ?? 0
         return (0..<count).map { replication in simulations.allSatisfy { $0.recovered[replication] } }
@@ -95,8 +95,8 @@ package struct MachineLosses: Sendable {
         return Share(all.count(where: \.self), of: all.count)
     }
 
-    /// The rules' own figure, which is exact, or the simulated one where both can't be true: by an interval of 99.9 %,
-    /// for many are looked at.
+    /// The exact figure from the rules, or the simulated one if it contradicts the rules. The test uses a 99.9 %
+    /// interval because many figures are tested.
     fileprivate static func estimate(_ exact: Double, _ simulated: [Bool]) -> Estimate {
         let count = simulated.count(where: \.self)
         guard let proportion = Proportion(count, of: simulated.count), let share = Share(count, of: simulated.count),
@@ -122,7 +122,7 @@ struct FaultSimulation {
     /// By replication: how long some slot takes no writes, ns.
     let outages: [Double]
 
-    /// Nil where somebody stopped it.
+    /// Nil if interrupted.
     init?(_ model: SystemModel, _ scenario: Scenario, _ effort: Effort) {
         guard let outcomes = effort.lasting(model, scenario), let trial = AdviceStudy.Trial(scenario.name, outcomes)
         else { return nil }

@@ -1,14 +1,14 @@
 import Statistics
 import SystemModel
 
-/// What makes maintenance cost less, beyond what the works themselves compare: tried on the same dice.
+/// What makes maintenance cost less, beyond what the works themselves compare: tried on the same random numbers.
 struct MaintenanceChanges {
     let model: SystemModel
     let rows: [MaintenanceStudy.Row]
     let effort: Effort
     var reader: ChangeReader?
 
-    /// Below this a restart costs nothing that anybody notices, ns.
+    /// A restart's downtime below this is negligible, ns.
     private static let negligible = 100e6
 
     /// For the time in which some slot takes no writes while all pods are restarted.

@@ -23,13 +23,13 @@ struct MaintenanceGoal {
         }
     }
 
-    /// Those that are to go, as the cluster stands before.
+    /// The pods to be replaced or evicted, in the cluster's initial state.
     func pods(_ simulation: ClusterSimulation) -> [Int] {
         guard case .drain(let names) = work else { return podsToRestart }
         return deployment.roster.seats.indices.filter { isOn(names, $0, simulation) }
     }
 
-    /// At the horizon a restart waits for no pod, or nobody is left on the drained worker.
+    /// At the horizon a restart waits for no pod, or no pod is left on the drained worker.
     func isReached(_ outcome: Outcome, _ simulation: ClusterSimulation) -> Bool {
         guard case .drain(let names) = work else {
             return !isNobodyReplaced && !outcome.missing.contains(.pod)

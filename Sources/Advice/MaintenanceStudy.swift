@@ -9,7 +9,7 @@ package import SystemModel
 /// without a failover before each stop, with and without a disruption budget.
 package struct MaintenanceStudy: Sendable {
     package enum Work: Sendable, Equatable {
-        /// Of all StatefulSets at once.
+        /// Restarts all StatefulSets at once.
         case rollingRestart
         case restartInTurn
         /// One worker, or all of a zone at once.
@@ -32,12 +32,12 @@ package struct MaintenanceStudy: Sendable {
         package let hasBudget: Bool
     }
 
-    /// What becomes of a work.
+    /// How a restart or drain ends.
     package enum End: String, Sendable {
         case done
         /// In no replication, and nothing moves any more: a pod fits on no node, or a budget refuses to let one go.
         case never = "never done"
-        /// Something still went on when watching was given up.
+        /// Still in progress at the horizon.
         case underWay = "longer than was watched"
         case nobodyReplaced = "nobody is replaced"
     }
@@ -48,20 +48,20 @@ package struct MaintenanceStudy: Sendable {
         package let anySlot: Durations
         /// The slots that fare worst.
         package let worstSlot: Durations
-        /// By pod: the mean time for which slots that it served last were served by nobody, ns.
+        /// By pod: the mean time for which slots that it served last were unserved, ns.
         package let byPod: [Estimate]
         /// By pod: the mean part of `anySlot` in which the slots that waited longest had been served by it, ns. They
         /// sum to the mean of `anySlot` where every outage ends.
         package let caused: [Estimate]
-        /// Recovered is where the work is done, and all is well.
+        /// Here, recovered also requires that the maintenance has finished.
         package let aftermath: Aftermath
         package let done: Share
         /// From its beginning until a restart's last pod is Ready again, or a drained worker is empty.
         package let length: Durations?
-        /// What is still wrong when all is over; nil where nothing is.
+        /// What is still wrong when all is over; nil if nothing is.
         package let remains: EndState?
         package let end: End
-        /// Of a drain: there was nobody on the worker in any replication.
+        /// The drained worker had no pod in any replication.
         package let movesNobody: Bool
     }
 
@@ -71,8 +71,8 @@ package struct MaintenanceStudy: Sendable {
     package let bestChange: BestChange?
     package let isComplete: Bool
 
-    /// How long a work is watched at first: one turn after another, a minute each where they are shorter, and then what
-    /// the cluster needs to come right. Where something still goes on by then, the replication is watched for longer.
+    /// The initial horizon: the pods' turns in sequence, at least a minute each, plus time to recover. It is extended
+    /// for replications that are still in progress.
     package static func horizon(_ model: SystemModel) -> Int64 {
         let settling = StandardFaults(model).horizon
         let least = settling + Int64(model.shape.nodes) * 60_000_000_000
@@ -83,7 +83,7 @@ package struct MaintenanceStudy: Sendable {
     /// What a replica without data needs, at the longest.
     private static func fullCopy(_ model: SystemModel) -> Double { model.environment.process.fullCopy.quantile(0.99) }
 
-    /// A work is watched for up to eight times as long as it should take.
+    /// The horizon grows to at most eight times the expected duration.
     private static let doublings = 3
 
     package static func cases(_ model: SystemModel) -> [Case] {
@@ -152,20 +152,20 @@ package struct MaintenanceStudy: Sendable {
             movesNobody: goal.isDrain && results.allSatisfy { $0.outcome.victims.isEmpty && $0.isDone })
     }
 
-    /// What one replication of a work came to.
+    /// The result of one replication of a restart or drain.
     private struct Course: Sendable {
         var outcome: Outcome
         var byPod: [Double]
         var caused: [Double]
         var isDone: Bool
         var doneAt: Int64?
-        /// The work is done and the cluster has had time to come right, or nothing moves any more.
+        /// The maintenance has finished and the cluster has had time to recover, or nothing changes any more.
         var isOver: Bool
-        /// Of the first replications only.
+        /// Set for the first replications only.
         var remains: String?
     }
 
-    /// Every replication until it is over; the same dice give the same course, however long they are thrown.
+    /// Runs every replication until it is over. A longer horizon does not change its earlier course.
     private static func watch(
         _ model: SystemModel, _ scenario: Scenario, _ goal: MaintenanceGoal, _ effort: Effort
     ) -> [Course]? {
@@ -206,7 +206,7 @@ package struct MaintenanceStudy: Sendable {
         }
     }
 
-    /// Time in which a part of the slots is served by nobody, ns, charged to the pod that served it last.
+    /// Time in which a part of the slots is unserved, ns, charged to the pod that served it last.
     static func charges(_ changes: [ServingChange], pods: Int, until end: Int64) -> [Double] {
         var charged = [Double](repeating: 0, count: pods)
         let parts = (changes.map(\.part).max() ?? -1) + 1

@@ -17,11 +17,11 @@ package struct Measure: Sendable {
     package let isBetterWhenSmaller: Bool
     /// Whether the cluster lives through a fault at all: nothing else makes up for it.
     package let isVital: Bool
-    /// Whatever else is better, nobody wants less of it.
+    /// It must not get worse, whatever else improves.
     package let isDue: Bool
-    /// Proposals that gain more of these stand before others.
+    /// Proposals that improve these measures rank first.
     package let isLeading: Bool
-    /// The section of environment.yaml that its value stands and falls with, beside what was simulated; nil for none.
+    /// The section of environment.yaml on which the value depends, apart from the simulation; nil if none.
     package let restsOn: String?
     package let before: Estimate
     package let after: Estimate
@@ -42,10 +42,10 @@ package struct Measure: Sendable {
         self.after = after
     }
 
-    /// A difference that nobody notices, ns.
+    /// A negligible difference, ns.
     private static let negligible = 100e6
 
-    /// What the figures can tell apart: their 95 % intervals don't meet. Exact ones have none to speak of.
+    /// A change counts only if the 95 % intervals don't overlap. Exact values have zero-width intervals.
     package var effect: Effect {
         // Sums of exact probabilities differ in their last digits.
         if after.value == before.value || abs(after.value - before.value) < 1e-9 { return .none }

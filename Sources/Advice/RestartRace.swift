@@ -24,7 +24,7 @@ package struct RestartRace: Sendable {
     package struct Curve: Sendable {
         package let how: Return
         package let points: [Point]
-        /// Where a promotion becomes likelier than not, ns; an end of the interval is infinite where the points don't
+        /// Where a promotion becomes likelier than not, ns; an end of the interval is infinite if the points don't
         /// bound it.
         package let crossing: Estimate?
     }

@@ -6,7 +6,7 @@ package struct SafetyTable: Sendable {
     /// A machine, all those of a zone, or one server.
     package struct Row: Sendable {
         package let name: String
-        /// What its machines share; nil for a machine and for a server.
+        /// The fault domain; nil for a machine or a server.
         package let domain: FaultDomain?
         /// Masters that are gone with it, in the likeliest placement.
         package let mastersLost: [Int]
@@ -24,7 +24,7 @@ package struct SafetyTable: Sendable {
 
     package let situations: Situations
     package let machines: [Row]
-    /// Zones and the like, with all their machines, in the order of `StandardFaults.domains`.
+    /// Zones and other fault domains, with all their machines, in the order of `StandardFaults.domains`.
     package let domains: [Row]
     package let servers: [Row]
 
@@ -73,7 +73,7 @@ package struct SafetyTable: Sendable {
         return situations.probability { situation in names.allSatisfy { situation.losing(machine: $0).recovers } }
     }
 
-    /// The same of whichever single domain is lost.
+    /// The same for the loss of any single fault domain.
     var survivesAnyDomain: Double {
         let all = domains.compactMap(\.domain)
         return situations.probability { situation in all.allSatisfy { situation.losing($0).recovers } }

@@ -1,7 +1,7 @@
 package import SystemModel
 
-/// How much is asked of a cluster: each second of it costs as the square of its servers, and those of a large one are
-/// much alike.
+/// How much to simulate. A simulated second costs the square of the server count, and the servers of a large cluster
+/// are much alike.
 package struct SampleSize {
     private let servers: Int
 
@@ -13,7 +13,7 @@ package struct SampleSize {
 
     private var isLarge: Bool { servers >= Self.large }
 
-    /// Replications of each case where nobody says how many. Of fewer than six no median has an interval.
+    /// Default replications per case. A median needs at least six to have an interval.
     package var replications: Int {
         isLarge ? max(6, Self.usual * Self.large * Self.large / (2 * servers * servers)) : Self.usual
     }
@@ -21,13 +21,13 @@ package struct SampleSize {
     /// Replications that are watched for long, to see whether waiting changes anything.
     var looks: Int { isLarge ? 2 : 4 }
 
-    /// Workers whose drain is tried: what holds of these holds of the others.
+    /// Only this many workers are drained, as a sample of all.
     var drains: Int { isLarge ? 4 : 12 }
 
-    /// Whether other node timeouts are tried unasked: `tradeoff` does it where somebody asks.
+    /// Whether other node timeouts are tried by default; `tradeoff` always tries them.
     var triesTimeouts: Bool { !isLarge }
 
-    /// Changes that are tried one on top of the other: more than three nobody does at once.
+    /// The most changes to stack; users rarely apply more than three at once.
     var steps: Int { isLarge ? 1 : 3 }
 
     /// Servers that are lost, evenly among all.

@@ -15,7 +15,7 @@ package struct ShardRecovery: Sendable {
     package struct Course: Sendable {
         /// Most shards at once.
         package let most: Estimate
-        /// From when on at most half as many are out of service, and from when on none is; ns.
+        /// The times from which at most half as many shards, and no shards, are out of service; ns.
         package let half: Durations
         package let none: Durations
         /// At each of the moments.
@@ -29,8 +29,8 @@ package struct ShardRecovery: Sendable {
         package let p95: Int
     }
 
-    /// Nil where in half of the replications no two shards are without writes at once, and where the table has not kept
-    /// how many were.
+    /// Nil if in half of the replications no two shards are without writes at once, or if the table has not kept how
+    /// many were.
     package init?(_ table: OutcomeTable) {
         let courses = Array(table.shardCourses)
         let unwritable = courses.map { ShardSteps($0) { $0.unwritable } }
@@ -53,7 +53,7 @@ package struct ShardRecovery: Sendable {
     }
 }
 
-/// One of the two counts of a replication: what it is from when on.
+/// One of a replication's two shard counts, as a step function of time.
 private struct ShardSteps {
     let steps: [(time: Int64, count: Int)]
     let most: Double
@@ -63,7 +63,7 @@ private struct ShardSteps {
         most = Double(steps.map(\.count).max() ?? 0)
     }
 
-    /// From when on it is at most that share of the most; infinite where it is not at the horizon.
+    /// From when on it is at most that share of the most; infinite if it is not at the horizon.
     func end(_ share: Double) -> Double {
         guard let last = steps.lastIndex(where: { Double($0.count) > share * most }) else { return 0 }
         return last + 1 < steps.count ? Double(steps[last + 1].time) : .infinity
@@ -71,7 +71,7 @@ private struct ShardSteps {
 }
 
 extension ShardRecovery.Course {
-    /// Where a quantile stands among so many ascending values.
+    /// The index of a quantile among `count` ascending values.
     fileprivate static func place(of share: Double, among count: Int) -> Int {
         Int((share * Double(count - 1)).rounded())
     }

@@ -24,11 +24,11 @@ package struct StandardFaults: Sendable {
         return deployment.objects.nodes.map(\.name).filter(held.contains)
     }
 
-    /// Zones and the like that can be lost with several of the machines in them.
+    /// Zones and other fault domains that contain several machines.
     package var domains: [FaultDomain] { deployment?.faultDomains ?? [] }
 
     /// Ended servers are replaced within seconds, elections that fail are repeated after four node timeouts: what has
-    /// not come right after this has not done so by itself.
+    /// not recovered by then will not recover by itself.
     package var horizon: Int64 { 30_000_000_000 + 8 * model.conf.nodeTimeout * 1_000_000 }
 
     package var isKubernetes: Bool { deployment != nil }
@@ -72,7 +72,7 @@ package struct StandardFaults: Sendable {
         return scenario("kill \(name)", .kill(target, restartAfter: nil, newAddress: false))
     }
 
-    /// A master answers nobody any more: a pod that was deleted instead would be made anew, whoever is promoted.
+    /// A master stops responding. A deleted pod would be recreated instead, whether or not a replica is promoted.
     var silenceOfMaster: Scenario {
         let master = Target.masters(count: 1)
         return isKubernetes
@@ -89,7 +89,8 @@ package struct StandardFaults: Sendable {
         scenario("lose \(domain.spoken)", .crashNode(.union(domain.machines.map { .node($0) }), duration: nil))
     }
 
-    /// The server of all volumes answers nobody for a minute. The name says who writes: idle servers do not notice it.
+    /// The storage server stops responding for a minute. The name states the write load, because idle servers do not
+    /// notice.
     package var storageOutage: Scenario {
         let length: Int64 = 60_000_000_000
         let load = model.environment.load
@@ -100,6 +101,6 @@ package struct StandardFaults: Sendable {
 }
 
 extension Double {
-    /// Without a point where it is whole.
+    /// Whole numbers have no decimal point.
     fileprivate var formatted: String { Int(exactly: self).map(String.init) ?? "\(self)" }
 }

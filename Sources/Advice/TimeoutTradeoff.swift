@@ -20,14 +20,14 @@ package struct TimeoutTradeoff: Sendable {
     package let points: [Point]
     /// All timeouts that were asked for are there.
     package let isComplete: Bool
-    /// Index of the knee; nil where there are fewer than three points.
+    /// Index of the knee; nil if there are fewer than three points.
     package let knee: Int?
 
     /// Below this, false failovers a month count as none: one in eight years.
     package static let negligible = 0.01
     /// Timeouts that people choose, ms.
     package static let usual: [Int64] = [1, 2, 3, 4, 5, 7, 10, 15, 20, 30].map { $0 * 1000 }
-    /// Replications of a case that tell where the curve bends.
+    /// Replications per case: enough to locate the knee.
     static let enough = 16
 
     /// Replications that it takes, with `each` of them a case.
@@ -37,7 +37,7 @@ package struct TimeoutTradeoff: Sendable {
 
     /// - Parameters:
     ///   - timeouts: ms, ascending.
-    ///   - onPoint: told of each point as it is known.
+    ///   - onPoint: called with each finished point.
     package init(_ model: SystemModel, timeouts: [Int64], _ effort: Effort) {
         var points: [Point] = []
         for timeout in timeouts {
@@ -70,7 +70,7 @@ package struct TimeoutTradeoff: Sendable {
 
     /// The point farthest below the chord between the first and the last one, with the outage and the logarithm of the
     /// false failovers both scaled to 0 ... 1: left of it a shorter timeout buys little outage for many false
-    /// failovers, right of it the other way round (Satopää and others' "kneedle", 2011). Nil where there is no curve.
+    /// failovers, right of it the other way round (Satopää and others' "kneedle", 2011). Nil if there is no curve.
     ///
     /// - Parameter now: the model's own timeout. It stays where it is about as far below the chord: between such points
     ///   one second more is worth the false failovers that it saves.
@@ -86,12 +86,12 @@ package struct TimeoutTradeoff: Sendable {
         return best
     }
 
-    /// Of the chord's distance: what is less is noise, or no reason to change anything.
+    /// Differences in distance from the chord below this are noise, or too small to justify a change.
     private static let flat = 0.08
 }
 
 extension TimeoutTradeoff {
-    /// The knee instead of the model's own timeout, by the outage that it saves; nil where it saves none.
+    /// The knee instead of the model's own timeout, by the outage that it saves; nil if it saves none.
     ///
     /// - Parameter model: as it is.
     package func bestChange(for model: SystemModel) -> BestChange? {
@@ -108,8 +108,8 @@ extension TimeoutTradeoff {
         ])
     }
 
-    /// What `advise` says of the timeout: the same curve, by the same rule. Empty where the timeout had better stay,
-    /// nil where somebody stopped it.
+    /// What `advise` says of the timeout: the same curve, by the same rule. Empty if the timeout had better stay, nil
+    /// if interrupted.
     static func advice(
         _ model: SystemModel, _ losses: MachineLosses, _ reader: ChangeReader?, _ effort: Effort
     ) -> [JudgedProposal]? {
@@ -135,7 +135,7 @@ extension TimeoutTradeoff {
 }
 
 extension Outcome {
-    /// ns in which some slot had no master that takes writes; infinite where that had not ended at the horizon.
+    /// ns in which some slot had no master that takes writes; infinite if that had not ended at the horizon.
     package var anySlotOutage: Double { unservedAtHorizon ? .infinity : Double(anySlotUnserved) }
 
     package var worstSlotOutage: Double { unservedAtHorizon ? .infinity : Double(worstSlotUnserved) }

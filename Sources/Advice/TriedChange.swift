@@ -3,11 +3,11 @@ import SystemModel
 /// A proposal, and what came of it where it was tried on one question.
 struct TriedChange {
     let proposal: Proposal
-    /// Nil where it does not help there.
+    /// Nil if it does not help with that question.
     let change: BestChange?
 
-    /// The best one that harms nothing else: what helps with one question may make another one worse. Nil where there
-    /// is none, and where somebody stopped it.
+    /// The best one that harms nothing else: what helps with one question may make another one worse. Nil if there is
+    /// none, or if interrupted.
     static func best(
         of tried: [TriedChange], for model: SystemModel, _ reader: ChangeReader?, _ effort: Effort
     ) -> BestChange? {

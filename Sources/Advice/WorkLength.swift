@@ -12,7 +12,7 @@ package struct WorkLength: Sendable {
     /// A tenth of the replications is simulated again for it, within these bounds.
     private static let looks = 12...40
 
-    /// Nil where a scenario has no such work, or somebody stopped it.
+    /// Nil if a scenario has no such work, or somebody stopped it.
     ///
     /// - Parameter most: the forecast's replications.
     package init?(_ model: SystemModel, _ scenario: Scenario, most: Int, _ effort: Effort) {
@@ -28,9 +28,9 @@ package struct WorkLength: Sendable {
         self.length = length
     }
 
-    /// Of the first rolling restart of bare servers. Nil where a scenario has none.
+    /// Measures the first rolling restart of bare servers. Nil if a scenario has none.
     ///
-    /// - Parameter ends: of replications, ns after the fault; nil where it did not end.
+    /// - Parameter ends: of replications, ns after the fault; nil if it did not end.
     init?(_ scenario: Scenario, restartsEnded ends: [Int64?]) {
         let step = scenario.timeline.first { if case .restartServers = $0.action { true } else { false } }
         guard let start = step?.at, let length = Durations(ends.map { $0.map { Double($0 - start) } ?? .infinity })
@@ -39,7 +39,7 @@ package struct WorkLength: Sendable {
         self.length = length
     }
 
-    /// The first one of a scenario that nobody calls off, and when it begins.
+    /// The scenario's first restart or drain that is not cancelled, and its start time.
     private static func goal(_ model: SystemModel, _ scenario: Scenario) -> (MaintenanceGoal, start: Int64)? {
         guard let deployment = StandardFaults(model).deployment else { return nil }
         for step in scenario.timeline {
@@ -55,7 +55,7 @@ package struct WorkLength: Sendable {
         return nil
     }
 
-    /// The worker takes pods again, and whoever was not evicted by then stays.
+    /// The worker is uncordoned, so pods that were not yet evicted stay.
     private static func isCalledOff(_ workers: [String], _ scenario: Scenario) -> Bool {
         scenario.timeline.contains { step in
             guard case .uncordon(let target) = step.action else { return false }
@@ -63,14 +63,14 @@ package struct WorkLength: Sendable {
         }
     }
 
-    /// The same scenario, watched until its work is done or nothing moves any more, where nobody says for how long.
+    /// The scenario with its horizon extended until the maintenance ends or stalls, unless it sets a horizon itself.
     package static func watchedToTheEnd(_ scenario: Scenario, _ model: SystemModel, _ effort: Effort) -> Scenario {
         guard let (goal, start) = goal(model, scenario) else { return scenario }
         var scenario = scenario
         let turn = PodTurn(model, goal.deployment)
         let settling = StandardFaults(model).horizon
         scenario.horizon = max(scenario.horizon, start + MaintenanceStudy.horizon(model))
-        // Some replications tell whether that is enough; the figures are those of all.
+        // A few replications check that the horizon is long enough; the figures come from all of them.
         for _ in 0..<3 {
             let horizon = scenario.horizon
             let areOver = effort.map(model, scenario, count: 4) { simulation, index -> Bool in
@@ -81,7 +81,7 @@ package struct WorkLength: Sendable {
             if areOver?.allSatisfy(\.self) ?? true { break }
             scenario.horizon *= 2
         }
-        // Answers name it.
+        // Round up to whole seconds, because results print the horizon.
         scenario.horizon = (scenario.horizon + 999_999_999) / 1_000_000_000 * 1_000_000_000
         return scenario
     }

@@ -1,19 +1,19 @@
 import ClusterModel
 import SystemModel
 
-/// When a rolling restart or a drain is over, as somebody sees who looks at the pods once a second.
+/// Detects the end of a rolling restart or a drain by polling the pods once a second.
 struct WorkWatch: WorldObserver {
-    /// Between two looks, ns.
+    /// The polling interval, ns.
     static let glance: Int64 = 1_000_000_000
 
     private let goal: MaintenanceGoal
-    /// Those that the work is to replace, or to move.
+    /// The pods to be replaced or moved.
     private var pods: [Int] = []
     private var before: [Sight] = []
     private var seen: [Sight] = []
     /// ns after the work began; nil while it is not done.
     private(set) var doneAt: Int64?
-    /// When a pod or its server was last seen to be otherwise than before, ns.
+    /// When a pod or its server was last seen to change, ns.
     private(set) var changedAt: Int64 = 0
 
     private(set) var hasSeenEnough = false
@@ -54,7 +54,7 @@ struct WorkWatch: WorldObserver {
             healthySince = nil
         }
         // kubectl drain returns when the evicted pods are gone with their objects (kubectl/pkg/drain, waitForDelete); a
-        // restart is over when whoever was replaced is Ready again.
+        // restart is over when every replaced pod is Ready again.
         let isDone = pods.allSatisfy { pod in
             goal.isDrain
                 ? sights[pod].removals != before[pod].removals

@@ -35,7 +35,7 @@ package struct WriteLossStudy: Sendable {
         package let anyLost: Share
         /// Some shard's servers were all on the machine that is gone.
         package let wholeShard: Share
-        /// How long some slot's writes are refused, or can't be confirmed, ns; infinite where that does not end.
+        /// How long some slot's writes are refused, or can't be confirmed, ns; infinite if that does not end.
         package let unavailable: Durations
     }
 
@@ -88,7 +88,7 @@ package struct WriteLossStudy: Sendable {
     }
 
     private static func rows(_ model: SystemModel, _ fault: Scenario, _ effort: Effort) -> [Row]? {
-        // The model's own redis.conf may ask for one of the protections: they are held against none.
+        // The model's own redis.conf may ask for one of the protections: the baseline has none.
         let bare = model.configured { $0.conf.minReplicasToWrite = 0 }
         let refusing = model.configured { $0.conf.minReplicasToWrite = 1 }
         let quick = refusing.configured { $0.conf.minReplicasMaxLagSeconds = 2 }
@@ -156,7 +156,7 @@ package struct WriteLossStudy: Sendable {
     }
 }
 
-/// Time in which a write to some slots would not be confirmed by a replica: nobody serves them, or no replica follows.
+/// Time in which a write to some slots would not be confirmed by a replica: they are unserved, or no replica follows.
 private struct ConfirmationWatch: WorldObserver {
     static let step: Int64 = 50_000_000
     private(set) var total = 0.0
@@ -173,7 +173,7 @@ private struct ConfirmationWatch: WorldObserver {
 }
 
 extension WriteLossStudy {
-    /// What saves the most writes in the costliest fault; nil where nothing does beyond chance.
+    /// What saves the most writes in the costliest fault; nil if nothing does beyond chance.
     package var bestChange: BestChange? {
         let plain = rows.filter { $0.protection == .none }
         guard let worst = plain.max(by: { $0.lost.value < $1.lost.value }), worst.lost.value > 0 else { return nil }

@@ -16,7 +16,7 @@ package enum Figure: Int, CaseIterable, CodingKey {
     case serversAway
     /// Machines whose loss alone would be fatal at the horizon.
     case fatalMachines
-    /// Servers whose loop stood still for storage after the fault, for longer than a write may take.
+    /// Servers whose event loop blocked on storage after the fault, for longer than a write may take.
     case stalledServers
     /// The longest of these waits, up to the horizon.
     case longestStall
@@ -31,12 +31,12 @@ package enum Figure: Int, CaseIterable, CodingKey {
     case busBusiest
     case busHighest
 
-    /// As results have it.
+    /// The name in results.
     package var name: String { stringValue }
 
     package var kind: Quantity.Kind { meaning.kind }
 
-    /// As a title, and in a sentence with how much behind it.
+    /// The title, also used in sentences before the value.
     package var words: String { meaning.words }
 
     /// What a sentence says where it is 0.

@@ -16,10 +16,10 @@ package enum Milestone: Int, CaseIterable, Sendable {
     /// The last victim that came back is in sync with its master.
     case resynchronised
 
-    /// As results have it.
+    /// The name in results.
     package var name: String { String(describing: self) }
 
-    /// As tables have it, after "After the fault".
+    /// The label in tables, after "After the fault".
     package var words: String {
         switch self {
         case .firstSuspected: "first server suspects it (PFAIL)"

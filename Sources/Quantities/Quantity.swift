@@ -6,13 +6,13 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
     case promoted
     /// At the horizon every slot takes writes and every running server's cluster_state is ok.
     case recovered
-    /// So it is, and yet some master that had replicas has none, or some pod is missing.
+    /// Recovered, but some master that had replicas has none, or some pod is missing.
     case withoutReplica, withoutPod
-    /// Time with at least one slot that takes no writes; endless where it had not ended at the horizon.
+    /// Time with at least one slot that takes no writes; endless if it had not ended at the horizon.
     case anySlotUnserved
     /// Time without writes of the slots that fared worst; endless likewise.
     case worstSlotUnserved
-    /// When it was reached, after the fault; endless where it never was.
+    /// When it was reached, after the fault; endless if it never was.
     case milestone(Milestone)
     case figure(Figure)
 
@@ -24,7 +24,7 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
     package enum Kind: Sendable {
         /// Yes or no.
         case event
-        /// ns; infinite where it never ended or happened.
+        /// ns; infinite if it never ended or happened.
         case duration
         /// A count, or a mean of counts.
         case amount
@@ -38,7 +38,7 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
         }
     }
 
-    /// The figure that it is, or is told from.
+    /// The figure that it is, or is derived from.
     package var figure: Figure? {
         switch self {
         case .promoted: .promotions
@@ -49,7 +49,7 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
 
     // MARK: Names
 
-    /// Where results have it: `milestones.healed`.
+    /// The path in results: `milestones.healed`.
     package var rawValue: String {
         switch self {
         case .promoted: "probabilities.promoted"
@@ -89,7 +89,7 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
 
     // MARK: Words
 
-    /// As charts have it.
+    /// The title in charts.
     package var title: String {
         switch self {
         case .promoted: "A replica is promoted"

@@ -12,7 +12,7 @@ package struct Report: Sendable, Equatable {
     /// One statement each; the first one is the answer in a line, as an index and a terminal show it. The others say
     /// what is also to be seen in the sections.
     package var answer: [String]
-    /// What stands before the answer, for all of it hangs on this.
+    /// Shown before the answer, because the whole answer depends on it.
     package var notice: [Block] = []
     /// What the figures are of, and how they are to be read.
     package var caption: String?
@@ -23,7 +23,7 @@ package struct Report: Sendable, Equatable {
     /// What the files leave open first, then guesses, then the rest.
     package var assumptions: [Assumption] = []
     package var notModelled: [String] = []
-    /// What the result was held against, the status first.
+    /// What the result was validated against, the status first.
     package var validation: [String] = []
     package var sections: [Section] = []
     /// What a page shows before everything else; a terminal and Markdown have words only.
@@ -60,12 +60,12 @@ package struct Report: Sendable, Equatable {
         }
     }
 
-    /// A number behind the result, and who says so.
+    /// A number behind the result, and its source.
     package struct Assumption: Sendable, Equatable {
         package var subject: String
         package var value: String
         package var source: String
-        /// Nobody measured it.
+        /// The value was not measured.
         package var isGuess: Bool
         /// No number but a decision, which the files left to the tool.
         package var isDecision: Bool
@@ -85,21 +85,21 @@ package struct Report: Sendable, Equatable {
     package enum Room: Sendable {
         /// A terminal's width and a screen or two.
         case narrow
-        /// The same for those who ask for more.
+        /// A terminal, with more detail.
         case wide
         /// A file of its own.
         case file
     }
 
     package struct Section: Sendable, Equatable {
-        /// Empty where there is none.
+        /// Empty if there is none.
         package var heading: String
         package var blocks: [Block]
         /// On a terminal the blocks speak for themselves, without the heading.
         package var isPlain: Bool
-        /// A terminal has had it in the opening.
+        /// A terminal has already shown it in the opening.
         package var isInOpening: Bool
-        /// The page's drawing has it.
+        /// The page's drawing already shows it.
         package var isInDrawing: Bool
 
         package init(
@@ -118,7 +118,7 @@ package struct Report: Sendable, Equatable {
             if case .figure(let figure) = blocks.first, figure.title == heading { "" } else { heading }
         }
 
-        /// A table without rows has nothing to stand under a heading for.
+        /// A table without rows counts as empty, so it gets no heading.
         var isEmpty: Bool {
             blocks.isEmpty || blocks.contains { if case .table(let table) = $0 { table.rows.isEmpty } else { false } }
         }
@@ -137,7 +137,7 @@ package struct Report: Sendable, Equatable {
         /// A statement that a terminal leaves on one line, for it may hold a command; its beginning may stand out.
         case line(lead: String = "", String)
         case list([String])
-        /// What is wrong, and what mends it.
+        /// Problems and their fixes.
         case remarks([Remark])
         /// Lines to be copied as they are: commands, YAML.
         case code([String])
@@ -152,11 +152,11 @@ package struct Report: Sendable, Equatable {
 
     package struct Remark: Sendable, Equatable {
         package var text: String
-        /// Nil where the next remark has the same.
+        /// Nil if the next remark has the same.
         package var remedy: String?
     }
 
-    /// Cells of text; the first column stands left, the others right unless they are words.
+    /// Cells of text. The first column and columns of words are left-aligned, the others right-aligned.
     package struct Table: Sendable, Equatable {
         package var header: [String]
         package var rows: [[String]]
@@ -169,14 +169,14 @@ package struct Report: Sendable, Equatable {
             self.left = left
         }
 
-        /// The last column is for remarks that nobody may have to make.
+        /// Drops the last column, which holds remarks, if it is empty.
         package var withoutEmptyLastColumn: Table {
             guard rows.isLastColumnEmpty else { return self }
             return Table(header: header.dropLast(), rows: rows.map { $0.dropLast() }, left: left)
         }
     }
 
-    /// A chart with what it says in words and in numbers, for those who can't see it.
+    /// A chart with what it says in words and in numbers, for readers who can't see it.
     ///
     /// Where nothing is drawn, on a terminal and with `-o markdown`, other blocks stand in its place or nothing does.
     package struct Picture: Sendable, Equatable {
@@ -184,7 +184,7 @@ package struct Report: Sendable, Equatable {
         /// What the chart shows and what is to be seen in it, in a sentence or two.
         package var description: String
         package var chart: Chart
-        /// Nil where tables beside the chart have them.
+        /// Nil if tables beside the chart have them.
         package var numbers: Table?
         /// What a terminal shows in the chart's place.
         package var standIn: [Block]

@@ -52,7 +52,7 @@ package enum MarkdownText {
 
     /// A table's lines; without a header it has an empty one, as Markdown's tables always have one.
     ///
-    /// - Parameter left: the columns that stand left; the others stand right.
+    /// - Parameter left: the left-aligned columns; the others are right-aligned.
     package static func table(header: [String], rows: [[String]], left: Set<Int>) -> [String] {
         let columns = max(header.count, rows.map(\.count).max() ?? 0)
         guard columns > 0 else { return [] }

@@ -16,7 +16,7 @@ package enum Phrase {
         return unit.isEmpty ? number : "\(number) \(unit)"
     }
 
-    /// A duration in ns that somebody chose: without zeros behind the point.
+    /// A configured duration in ns, without trailing zeros.
     package static func setting(_ nanoseconds: Double) -> String {
         switch nanoseconds {
         case 1e9..<600e9: "\(Digits.shortest(nanoseconds / 1e9, 3)) s"
@@ -88,7 +88,7 @@ package enum Phrase {
         share.isFinite ? Digits.fixed(share * 100, share.magnitude < 0.1 ? 1 : 0) + " %" : "no end"
     }
 
-    /// How many times as much; not finite is more than anybody looked for.
+    /// A multiplier; infinite means beyond the range that was searched.
     package static func factor(_ factor: Double) -> String {
         guard factor.isFinite else { return "more than a million" }
         return Digits.shortest(factor, factor < 10 ? 2 : factor < 100 ? 1 : 0)

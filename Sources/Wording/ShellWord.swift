@@ -1,5 +1,5 @@
 extension Phrase {
-    /// An argument as a shell takes it for itself.
+    /// Quotes an argument so that a shell takes it literally.
     package static func shellQuoted(_ argument: String) -> String {
         let isSafe = argument.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_.,:/=%+@".contains($0)) }
         if isSafe, !argument.isEmpty { return argument }

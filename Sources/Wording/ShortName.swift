@@ -1,6 +1,5 @@
 extension Phrase {
-    /// A name that is cut in its middle where it is longer than that: what tells pods and workers apart stands at
-    /// either end.
+    /// Shortens a long name in the middle, because pod and worker names differ at either end.
     package static func shortened(_ name: String, to count: Int) -> String {
         guard name.count > count, count > 8 else { return name }
         let end = (count - 2) / 3

@@ -97,7 +97,7 @@ enum Program {
         }
     }
 
-    /// Whoever names files and no command wants to know how the cluster stands.
+    /// Files without a command mean the overview.
     private static func isCluster(_ word: String?) -> Bool {
         guard let word, !Rehearse.configuration.subcommands.contains(where: { $0._commandName == word }) else {
             return false
@@ -105,7 +105,7 @@ enum Program {
         return word == "-" || !word.hasPrefix("-") && FileManager.default.fileExists(atPath: word)
     }
 
-    /// Of what is wrong with files, clusters and passwords, whichever command meets it; nil for other errors.
+    /// The exit status for errors in files, clusters and passwords, in any command; nil for other errors.
     private static func status(of error: any Error) -> Int32? {
         switch error {
         case is ModelError, is ConnectionOptionsError, is PasswordError: Rehearse.wrongInput
@@ -146,7 +146,7 @@ enum Program {
         } else {
             hint = "rehearse --help lists them"
         }
-        // Whoever means a cluster names its file.
+        // A word with a dot or a slash was probably meant as a file.
         let what = word.contains(where: "./".contains) ? "no file and no command" : "no command"
         throw ValidationError("there is \(what) \"\(word)\"; \(hint)")
     }

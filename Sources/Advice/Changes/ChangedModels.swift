@@ -2,10 +2,10 @@ import DiscreteEvent
 package import Kubernetes
 package import SystemModel
 
-/// A model with something else about it: what proposals are simulated on.
+/// Modified copies of a model, on which proposals are simulated.
 extension SystemModel {
-    /// The same cluster in another situation. Servers are numbered by their part in it, masters first: whoever takes
-    /// another's part gets its number, and keeps its name, its ordinal and its files.
+    /// The same cluster in another situation. Servers are numbered by role, masters first: a server that takes
+    /// another's role gets that number, but keeps its name, its ordinal and its files.
     package func placed(_ situation: Situation) -> SystemModel {
         var model = self
         var left = (0..<shape.nodes).filter { !situation.cast(in: shape).contains($0) }[...]
@@ -32,7 +32,7 @@ extension SystemModel {
         return model
     }
 
-    /// With other rules for the scheduler, which places all pods anew.
+    /// With different scheduler rules; all pods are scheduled again.
     package func scheduled(_ change: (inout KubernetesDeployment) -> Void) -> SystemModel {
         guard case .kubernetes(var kubernetes) = deployment else { return self }
         var model = self
@@ -99,7 +99,7 @@ extension SystemModel {
     /// Writes per second and master of a model that is asked about writes and has none.
     package static let usualLoad = 60.0
 
-    /// The same where somebody writes: an idle server hardly touches its files, and loses nothing.
+    /// The model with a write load: an idle server hardly touches its files, and loses nothing.
     package var underLoad: SystemModel {
         environment.load > 0 ? self : configured { $0.environment.load = SystemModel.usualLoad }
     }
@@ -112,7 +112,8 @@ extension SystemModel {
 }
 
 extension Situation {
-    /// Who takes the place of each server of a cluster of that shape, so that its shards are those of the situation.
+    /// Which server takes the place of each server of a cluster of that shape, so that its shards are those of the
+    /// situation.
     func cast(in shape: ClusterShape) -> [Int?] {
         var cast = [Int?](repeating: nil, count: shape.nodes)
         for (index, shard) in shards.enumerated() where index < shape.masters {
@@ -155,8 +156,8 @@ extension KubernetesDeployment {
         }
     }
 
-    /// Copies of the last volume that nobody has reserved, as many as are asked for, where nobody makes them by
-    /// himself. They are made where the pods are to be.
+    /// Adds `count` copies of the last unreserved volume, if volumes are not provisioned dynamically. They are created
+    /// where the pods will run.
     fileprivate mutating func addVolumes(_ count: Int) {
         guard !makesVolumes, var volume = objects.persistentVolumes.last else { return }
         volume.claim = nil

@@ -5,11 +5,11 @@ import Wording
 /// More machines.
 extension Proposals {
     var anotherWorker: [Proposal] {
-        // Of two zones one always holds the majority.
+        // With two zones, one always holds the majority.
         let zones = faults.domains.filter { $0.key == faults.domains.first?.key }
         let zone = zones.count == 2 ? zones.first : nil
         guard faults.isKubernetes, faults.machines.count < 3 || zone != nil else { return [] }
-        // A worker that stands there, cordoned and empty, is cheaper than another one.
+        // An existing worker that is cordoned and empty is cheaper than a new one.
         if let idle = idleWorker, zone == nil { return [idle].compactMap(\.self) }
         let name = newWorker(besides: [])
         let grown = model.withAnotherWorker(named: name, alone: zone?.key)
@@ -73,7 +73,7 @@ extension Proposals {
             guard case .kubernetes(var kubernetes) = model.deployment else { return }
             for index in kubernetes.objects.nodes.indices where kubernetes.objects.nodes[index].name == idle.name {
                 kubernetes.objects.nodes[index].unschedulable = false
-                // Kubernetes puts it there for the time of a cordon.
+                // Kubernetes adds this taint while a node is cordoned.
                 kubernetes.objects.nodes[index].taints.removeAll { $0.key == "node.kubernetes.io/unschedulable" }
             }
             model.deployment = .kubernetes(kubernetes)
@@ -115,7 +115,8 @@ extension Proposals {
             commands: commands, names: names(in: plan.result))
     }
 
-    /// One like the fullest worker whose pods have nowhere else to go, so that they have while it is drained or lost.
+    /// Adds a worker like the fullest one whose pods fit nowhere else, so that they can move when it is drained or
+    /// lost.
     var spareWorker: Proposal? {
         guard let deployment = faults.deployment, let placement = deployment.placement else { return nil }
         let (study, places) = (

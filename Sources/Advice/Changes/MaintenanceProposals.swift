@@ -2,9 +2,9 @@ import DiscreteEvent
 import Kubernetes
 import SystemModel
 
-/// What makes it cheaper that pods go: in a rolling restart, in a drain, or because somebody deletes them.
+/// Changes that reduce the downtime of a rolling restart, a drain or a pod deletion.
 extension Proposals {
-    /// Nil where the pods do so already.
+    /// Nil if the pods do so already.
     var handOver: Proposal? {
         guard let deployment = faults.deployment, !deployment.handsOver, model.shape.isReplicated else { return nil }
         let files = HandOverHook.change(for: model)
@@ -13,7 +13,7 @@ extension Proposals {
             files: files)
     }
 
-    /// The next pod of a rolling update waits until the last one has its data again; nil where it does so.
+    /// The next pod of a rolling update waits until the last one has its data again; nil if it does so.
     var dataBeforeNext: Proposal? {
         guard let deployment = faults.deployment, deployment.knowsMinReadySeconds, model.shape.isReplicated else {
             return nil

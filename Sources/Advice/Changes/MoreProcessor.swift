@@ -4,8 +4,8 @@ import Kubernetes
 import Quantities
 package import SystemModel
 
-/// Requests and limits that let servers load their dataset faster. How much faster only those know who have the
-/// demand: the model comes with it.
+/// Requests and limits that let servers load their dataset faster. The gain depends on the demand, so the caller
+/// supplies the changed model.
 package struct MoreProcessor: Sendable {
     /// cpu of the servers' containers, in thousandths of a core.
     package typealias Change = (now: Int, then: Int)
@@ -54,6 +54,6 @@ package struct MoreProcessor: Sendable {
             ? [] : ["# a pod waits where no worker has so much left: kubectl describe nodes tells what is requested"]
     }
 
-    /// YAML takes a whole number for one, and Kubernetes either.
+    /// YAML would read a whole number as an integer; Kubernetes accepts either form.
     private static func quoted(_ milli: Int) -> String { milli % 1000 == 0 ? "\"\(milli / 1000)\"" : "\(milli)m" }
 }

@@ -2,8 +2,8 @@ import Kubernetes
 import Randomness
 import SystemModel
 
-/// Whom the first replicas of a cluster shall follow, said before the scheduler has placed their pods: each gets the
-/// master with which it is least likely to share a machine.
+/// Assigns masters to a cluster's first replicas before their pods are scheduled: each gets the master with which it is
+/// least likely to share a machine.
 struct NewReplicas {
     /// The cluster with them, each on the emptiest worker that takes it.
     let model: SystemModel
@@ -11,7 +11,7 @@ struct NewReplicas {
     /// The scheduler may put one beside its master, or in its zone where that can be avoided, all the same.
     let mayMeetTheirMasters: Bool
 
-    /// The pods that there are stay; `grown` has one more for each. Nil where nobody knows where they are.
+    /// Existing pods stay in place; `grown` adds one for each. Nil if their placement is unknown.
     init?(of grown: SystemModel, beside before: SystemModel, domains: [FaultDomain]) {
         let masters = before.shape.masters
         guard before.shape.nodes == masters, case .kubernetes(let old) = before.deployment, old.placement != nil,
@@ -41,7 +41,7 @@ struct NewReplicas {
                 return sum + (met.machine ? 20 : 0) + (met.zone ? 1 : 0)
             }
         }
-        // What is promised is what comes of the likeliest placement, not of a lucky one.
+        // The advice reports the likeliest placement, not a lucky one.
         guard let likeliest = places.first?.places else { return nil }
         let isApart = meetings(likeliest) == 0
         mayMeetTheirMasters = places.contains { draw in
@@ -58,8 +58,8 @@ struct NewReplicas {
             })
     }
 
-    /// Where the scheduler may put the new pods: first each on the emptiest worker that takes it, as where zones don't
-    /// count, and then as coins fall.
+    /// Where the scheduler may put the new pods: first each on the emptiest worker that takes it, as if zones did not
+    /// count, then with random tie-breaks.
     private static func places(
         of grown: SystemModel, beside before: SystemModel
     ) -> [(places: [Placement], weight: Int)] {
@@ -114,7 +114,7 @@ extension SystemModel {
             .count { $0.node == nil }
     }
 
-    /// - Parameter choose: of the nodes that a decision leaves, given where all others are.
+    /// - Parameter choose: picks one of the nodes that the scheduler's decision allows, given the other pods' places.
     fileprivate func places(
         beside before: SystemModel, _ choose: (Decision, [Placement]) -> String?
     ) -> [Placement] {

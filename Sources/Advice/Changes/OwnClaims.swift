@@ -15,14 +15,15 @@ package struct ServerHome: Sendable, Equatable {
     }
 }
 
-/// A claim for each pod whose server forgets who it is: what starts without its nodes.conf never joins by itself.
+/// Gives a claim to each pod whose server loses its identity: a server that starts without its nodes.conf never rejoins
+/// by itself.
 struct OwnClaims {
     private let model: SystemModel
     private let deployment: KubernetesDeployment
     /// The sets whose pods need claims, by index, with the volume that shall be theirs and the directory under it.
     private let needs: [(set: Int, home: ServerHome, volume: String)]
 
-    /// Nil where all files last.
+    /// Nil if all files are already persistent.
     init?(_ model: SystemModel, _ homes: [ServerHome]) {
         guard case .kubernetes(let deployment) = model.deployment, homes.count == deployment.roster.sets.count else {
             return nil
@@ -80,7 +81,7 @@ struct OwnClaims {
         ]
     }
 
-    /// What is typed besides, once the files are changed.
+    /// The commands to run after the files are changed.
     private var commands: [String] {
         let sets = needs.map { deployment.roster.sets[$0.set] }
         let deletions = sets.filter { $0.controller != .deployment }.map { set in
@@ -180,7 +181,7 @@ struct OwnClaims {
         ]
     }
 
-    /// Claims begin empty: each server is a stranger once more, and has to be made a member. A StatefulSet's controller
+    /// Claims begin empty: each server gets a new identity and must join the cluster again. A StatefulSet's controller
     /// tries to give pods that run the claims they lack, fails, and does not look at later ones (processReplica).
     private func joining(_ set: StatefulSet) -> [String] {
         let (port, shell) = (model.clientPort, ServerShell(model))

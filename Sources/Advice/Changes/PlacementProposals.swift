@@ -35,7 +35,7 @@ extension Proposals {
     /// One StatefulSet for each shard: only so can a rule of Kubernetes tell a master's replica from another's.
     var setPerShard: Proposal? {
         let workers = faults.machines
-        // A cluster that runs is not made anew: its replicas can follow other masters.
+        // A running cluster is not recreated: its replicas can follow other masters instead.
         guard let roster, !table.situations.isKnown, roster.sets.count == 1, workers.count > 1,
             model.shape.isReplicated,
             (table.machines + table.domains).contains(where: { $0.losesShard > 0 })
@@ -82,7 +82,7 @@ extension Proposals {
 
 extension SystemModel {
     /// After the rollout that a change of the pods' template brings: each set's pods, the last first, are where the
-    /// scheduler puts them beside the others. Where nobody knows where they are, there is nothing to follow.
+    /// scheduler puts them beside the others. Unchanged if the placement is unknown.
     var rolledOut: SystemModel {
         guard case .kubernetes(var kubernetes) = deployment, let placement = kubernetes.placement else { return self }
         let (study, roster) = (kubernetes.placementStudy, kubernetes.roster)
@@ -90,7 +90,7 @@ extension SystemModel {
         let last = roster.seats.indices.sorted { roster.seats[$0].ordinal > roster.seats[$1].ordinal }
         for pod in last {
             let decision = study.recreate(pod: pod, given: places)
-            // Of equals the first: another one would serve as well.
+            // Any of the tied nodes would do; take the first.
             places[pod] = decision.tied.first.map { .node($0) } ?? .pending(reason: decision.unschedulableReason ?? "")
         }
         kubernetes.placement = places.map(\.node)

@@ -14,20 +14,20 @@ package struct Proposal: Sendable {
     package let model: SystemModel
     /// Commands or YAML, as they are typed.
     package let apply: [String]
-    /// What of it stands in the user's files.
+    /// The part that changes the user's files.
     package let files: FileChange
-    /// What of it is typed besides, in this order.
+    /// The commands to run as well, in order.
     package let commands: [String]
-    /// What it is held against, where that is not the model as it is.
+    /// The baseline for the comparison, if it is not the unchanged model.
     var insteadOf: SystemModel?
-    /// What the servers of its model are called, where they have changed places; nil where that is as it was.
+    /// The servers' names in the changed model; nil if they are not renumbered.
     package var names: [String]?
-    /// What its good end hangs on, in a sentence; nil where it is certain.
+    /// The condition under which it helps, in a sentence; nil if there is none.
     package let condition: String?
-    /// What applying its files does to a running cluster; nil where that restarts no pod.
+    /// What applying its files does to a running cluster; nil if that restarts no pod.
     package let caution: String?
 
-    /// - Parameter apply: where that is not the files' pieces and then the commands.
+    /// - Parameter apply: needed only if it differs from the file fragments followed by the commands.
     init(
         kind: Kind, title: String, model: SystemModel, files: FileChange = FileChange(), commands: [String] = [],
         apply: [String]? = nil, insteadOf: SystemModel? = nil, names: [String]? = nil,
@@ -69,5 +69,5 @@ package struct ChangedReading: Sendable {
     }
 }
 
-/// Writes a change into copies of the model's files, and reads these; nil where they have no place for it.
+/// Writes a change into copies of the model's files, and reads these; nil if they have no place for it.
 package typealias ChangeReader = @Sendable (FileChange) -> ChangedReading?

@@ -27,7 +27,7 @@ struct Proposals {
 
     var all: [Proposal] {
         let repair = Repair(model)?.proposal
-        // Servers that are no cluster are helped by nothing else.
+        // If the servers can't form a cluster, no other change helps.
         if let repair, model.defect?.separatesServers == true { return [repair] }
         return [repair, OwnClaims(model, homes)?.proposal(reader)].compactMap(\.self) + ofRoles
             + [zoneSpread, setPerShard, requiredAntiAffinity].compactMap(\.self) + anotherWorker
@@ -45,7 +45,7 @@ struct Proposals {
     /// Which pod lands in which zone is up to the scheduler.
     var anyPods: [String] { (1...model.shape.nodes).map { "pod \($0)" } }
 
-    /// Whoever has a server's place in the situation is it.
+    /// Each server is named after the one that has its role in the situation.
     func names(in situation: Situation) -> [String] {
         situation.cast(in: model.shape).map { $0.map(faults.name(of:)) ?? "" }
     }

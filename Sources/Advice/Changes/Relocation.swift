@@ -3,8 +3,8 @@ import SystemModel
 /// What a machine more is good for: which replicas go there, whom they follow then and which of them are promoted, so
 /// that the loss of as few machines as possible is fatal.
 ///
-/// Only replicas move: deleting one takes no slot away, while a master that goes is replaced by somebody else, and
-/// every later step would find other roles.
+/// Only replicas move: deleting one takes no slot away, while a master that goes is replaced by a replica, and every
+/// later step would find other roles.
 struct Relocation: Sendable, Equatable {
     /// Replicas that go to the new machine.
     let moved: [Int]
@@ -14,7 +14,7 @@ struct Relocation: Sendable, Equatable {
     let promoted: [Int]
     let result: Situation
 
-    /// Every choice of replicas that fills the new machine as much as the others is looked at, up to `limit`; nil where
+    /// Every choice of replicas that fills the new machine as much as the others is looked at, up to `limit`; nil if
     /// nothing is gained.
     ///
     /// - Parameters:

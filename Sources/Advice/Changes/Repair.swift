@@ -1,10 +1,10 @@
 import SystemModel
 
-/// What mends a configuration that keeps the servers from being a cluster, or replicas from getting any data.
+/// Fixes a configuration that keeps the servers from forming a cluster, or replicas from getting any data.
 struct Repair {
     let proposal: Proposal
 
-    /// Nil where nothing does.
+    /// Nil if nothing does.
     init?(_ model: SystemModel) {
         guard let defect = model.defect else { return nil }
         var mended = model

@@ -37,7 +37,7 @@ extension Proposals {
                 + moved.replicas.map(shell.failover), names: names(in: moved.result))
     }
 
-    /// What parts a shard: another machine where it is on one, else another zone.
+    /// What must separate a shard's servers: a machine if they share one, otherwise a zone.
     private func place(_ situation: Situation) -> String {
         let isOnOne = faults.occupied.contains { !situation.losing(machine: $0).shardsWithoutCopy.isEmpty }
         return isOnOne ? "machine" : faults.domains.first?.kind ?? "machine"

@@ -4,7 +4,7 @@ import SystemModel
 
 /// Directives of redis.conf.
 extension Proposals {
-    /// The protection where there is none, and none where there is one.
+    /// Toggles min-replicas-to-write.
     var minReplicas: Proposal? {
         guard model.shape.isReplicated else { return nil }
         let now = model.conf.minReplicasToWrite
@@ -36,8 +36,8 @@ extension Proposals {
         ) { $0.conf.nodeTimeout = timeout }
     }
 
-    /// Options of the command overrule redis.conf: where the files don't say from where a server has a directive, its
-    /// owner does.
+    /// Command-line options override redis.conf. If the files don't show where a directive is set, the user must find
+    /// the place.
     private func setting(
         _ kind: Proposal.Kind, _ name: String, _ value: String, title: String, _ remarks: [String] = [],
         _ change: (inout SystemModel) -> Void

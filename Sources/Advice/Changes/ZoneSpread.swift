@@ -45,7 +45,7 @@ extension Proposals {
         }
     }
 
-    /// Some zone stays fatal, whoever follows whom.
+    /// Some zone's loss is fatal with every pairing of masters and replicas.
     private var needsSpread: Bool {
         let now = table.situations.likeliest
         let paired = Rearrangement(separating: now, domains: faults.domains)?.result ?? now

@@ -3,7 +3,7 @@ import RedisCluster
 package import SystemModel
 
 /// A preStop hook that does what rehearsals call "CLUSTER FAILOVER first": a master hands its slots to a replica in
-/// sync before it is told to stop.
+/// sync before it gets the signal to stop.
 package enum HandOverHook {
     static let inWords = "preStop hook that hands over to a replica first (CLUSTER FAILOVER)"
 
@@ -38,7 +38,7 @@ package enum HandOverHook {
 }
 
 extension SystemModel {
-    /// Where manifests say how pods are made.
+    /// The location of the pod template in the manifests.
     package var podTemplate: String {
         guard case .kubernetes(let deployment) = deployment else { return "the StatefulSet's spec.template" }
         let sets = deployment.roster.sets

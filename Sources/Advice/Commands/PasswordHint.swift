@@ -2,10 +2,10 @@ import Kubernetes
 import RedisCluster
 import SystemModel
 
-/// To a server with a password redis-cli says NOAUTH and ends with status 0, as if all were done. Whether there is one
-/// no model says for sure: it may come from a Secret, an ACL file or CONFIG SET.
+/// Without the password, redis-cli prints NOAUTH and exits with 0 as if it had succeeded. A model can't rule out a
+/// password: it may come from a Secret, an ACL file or CONFIG SET.
 enum PasswordHint {
-    /// What to read before these commands; nothing where they do without, or have the password.
+    /// A note to print before these commands; empty if they need no password or already pass it.
     static func lines(for commands: [String], _ model: SystemModel) -> [String] {
         guard commands.contains(where: { $0.contains("redis-cli") }) else { return [] }
         guard case .kubernetes(let deployment) = model.deployment else {

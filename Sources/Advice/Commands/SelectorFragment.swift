@@ -2,7 +2,7 @@ import Kubernetes
 import SystemModel
 
 extension LabelSelector {
-    /// As manifests have it. One without conditions matches every pod of its namespace.
+    /// The selector in manifest form. One without conditions matches every pod of its namespace.
     var fragment: Fragment {
         var entries: [Fragment.Entry] = []
         if !matchLabels.entries.isEmpty || matchExpressions.isEmpty {

@@ -21,7 +21,7 @@ package struct ServerShell: Sendable {
         let options = model.clientOptions
         guard let roster else {
             let name = faults.name(of: server)
-            // CLUSTER NODES tells addresses, with their ports.
+            // CLUSTER NODES gives addresses with their ports.
             guard let colon = name.lastIndex(of: ":") else {
                 return "redis-cli -h ADDRESS-OF-PROCESS-\(server) \(options)\(words)"
             }
@@ -29,14 +29,14 @@ package struct ServerShell: Sendable {
         }
         let isDeployment = roster.set(of: server).controller == .deployment
         let pod = (isDeployment ? "deploy/" : "") + Phrase.shellQuoted(roster.name(of: server))
-        // What the words ask another server stands in the user's own shell.
+        // A nested query to another server is expanded by the user's own shell.
         let typed =
             model.login.export.map { "sh -c '\($0); redis-cli \(options)\"$@\"' sh \(words)" }
             ?? "redis-cli \(options)\(words)"
         return kubectl("exec", "\(pod)\(container(of: server)) -- \(typed)")
     }
 
-    /// kubectl takes a pod's first container where nobody names one.
+    /// kubectl uses a pod's first container by default.
     private func container(of server: Int) -> String {
         guard let deployment = faults.deployment, let roster else { return "" }
         let name = deployment.container(of: server).name
@@ -49,7 +49,7 @@ package struct ServerShell: Sendable {
     package var firstServer: [String] {
         guard let deployment = faults.deployment, let roster else { return [] }
         let isDeployment = roster.set(of: 0).controller == .deployment
-        // One that is down answers nobody.
+        // Skip servers that are down.
         let server = (0..<model.shape.nodes).first { !deployment.down.contains($0) } ?? 0
         return [
             roster.namespace, (isDeployment ? "deploy/" : "") + roster.name(of: server),
@@ -62,7 +62,7 @@ package struct ServerShell: Sendable {
         return "kubectl \(verb)\(space) \(words)"
     }
 
-    /// The master says its own id: what files say of it may be of another cluster.
+    /// Ask the master for its id: the id in the files may belong to another cluster.
     func id(of server: Int) -> String { "\"$(\(redis(server, "CLUSTER MYID")))\"" }
 
     func replicate(_ move: Rearrangement.Move) -> String {
@@ -85,7 +85,7 @@ package struct ServerShell: Sendable {
     /// With its port; where the model does not know it, a word in its place.
     func address(of server: Int) -> String {
         let name = faults.name(of: server)
-        // CLUSTER NODES tells addresses, with their ports.
+        // CLUSTER NODES gives addresses with their ports.
         if name.contains(":") { return name }
         let pod = faults.deployment?.objects.pods.first { $0.name == name && $0.namespace == roster?.namespace }
         if let ip = pod?.podIP, !ip.isEmpty { return "\(ip):\(model.clientPort)" }

@@ -17,14 +17,14 @@ struct EventTrials {
 
     private var noun: String { faults.isKubernetes ? "worker" : "host" }
 
-    /// None where the model knows no such event; nil where somebody stopped it.
+    /// Empty if the event does not apply to the model; nil if interrupted.
     func events(_ kind: OverviewEvent.Kind, _ effort: Effort) -> [OverviewEvent]? {
         switch kind {
         case .loseZone:
             let zones = faults.domains.filter { $0.key == faults.domains.first?.key }
             return grouped(kind, zones.map(\.spoken), noun: zones.first?.kind ?? "zone", verb: "dies", effort)
         case .loseMachine:
-            // The only host of bare processes is where somebody tries things out.
+            // Bare processes on a single host are a test setup, so the host's loss is not reported.
             guard faults.isKubernetes || faults.occupied.count > 1 else { return [] }
             return grouped(kind, used, noun: noun, verb: "dies", effort)
         case .drain: return faults.isKubernetes ? grouped(kind, used, noun: noun, verb: "is drained", effort) : []
@@ -47,7 +47,7 @@ struct EventTrials {
         return .some(found.first)
     }
 
-    // MARK: One for all that are alike
+    // MARK: Groups of similar events
 
     /// Machines with a server on them. Where the scheduler places the pods, the one whose loss is likeliest fatal.
     private var used: [String] {
@@ -62,12 +62,12 @@ struct EventTrials {
         return faults.occupied.filter(situations.likeliest.machines.contains)
     }
 
-    /// Those whose loss is survived, and those whose loss is not, each by its worst.
+    /// Groups the losses into survived and fatal, each represented by its worst.
     private func grouped(
         _ kind: OverviewEvent.Kind, _ names: [String], noun: String, verb: String, _ effort: Effort
     ) -> [OverviewEvent]? {
         guard !names.isEmpty else { return [] }
-        // Where the scheduler places the pods one worker stands for all.
+        // If the scheduler places the pods, one worker represents all.
         let isAny = !Situations(model).isKnown && names.count == 1 && faults.machines.count > 1
         func words(_ name: String) -> String {
             isAny ? "a \(noun) \(verb)" : name.hasPrefix(noun) ? "\(name) \(verb)" : "\(noun) \(name) \(verb)"

@@ -1,6 +1,6 @@
 package import Statistics
 
-/// Something that happens to clusters, and what came of it.
+/// A fault or maintenance event, and its simulated result.
 package struct OverviewEvent: Sendable {
     /// As `--fail-on`, JSON and the scenarios call it: an interface.
     package enum Kind: String, Sendable, CaseIterable {
@@ -15,7 +15,7 @@ package struct OverviewEvent: Sendable {
         case crash = "kill-master"
         case outOfMemory = "out-of-memory"
 
-        /// Somebody chooses when: it should cost next to nothing.
+        /// Planned maintenance, which should cause almost no downtime.
         package var isPlanned: Bool {
             switch self {
             case .rollingRestart, .drain, .deletePod: true
@@ -30,7 +30,7 @@ package struct OverviewEvent: Sendable {
         case down
         /// They come back late, or something stays missing.
         case warn
-        /// The simulations don't tell on which side of the limit it is.
+        /// The simulations can't decide on which side of the limit it is.
         case close
         case ok
     }
@@ -38,11 +38,11 @@ package struct OverviewEvent: Sendable {
     package let kind: Kind
     /// "worker node2 dies"
     package let words: String
-    /// What it happened to: the worst of those that are like it.
+    /// What it happened to: the worst of its group.
     package let subject: String?
-    /// All that fare like it.
+    /// All subjects with a similar result.
     package let subjects: [String]
-    /// How many fare like it, and how many there are in all.
+    /// How many subjects have a similar result, and how many there are in all.
     package let alike: Int
     package let of: Int
     package let recovered: Share
@@ -74,7 +74,7 @@ package struct OverviewEvent: Sendable {
     /// The share of cases in which writes don't come back by themselves.
     package var endless: Double { Double(downtime.unended) / Double(downtime.count) }
 
-    /// What is away may come back, and writes with it; else somebody has to act.
+    /// What is away may come back, and writes with it; otherwise an operator has to act.
     package var lasts: Bool { [.loseZone, .loseMachine, .freeze].contains(kind) }
 
     /// ns; by the kind of event.

@@ -2,8 +2,7 @@ import ClusterModel
 import Statistics
 package import SystemModel
 
-/// How a cluster stands: everything that happens to clusters, what is advised against it, and what both come to
-/// together.
+/// An overview of a cluster: the result of every event, the recommended changes, and the results with those changes.
 package struct OverviewStudy: Sendable {
     /// The worst first.
     package private(set) var events: [OverviewEvent] = []
@@ -12,10 +11,10 @@ package struct OverviewStudy: Sendable {
     package private(set) var prices: [Measure?] = []
     package private(set) var isComplete = false
 
-    /// Replications that tell how an event looks with a change in place.
+    /// Replications per event with a change applied.
     private static let few = 24
 
-    /// The events alone: what there is to show while the rest is simulated. Nil where somebody stopped it.
+    /// The events alone: what there is to show while the rest is simulated. Nil if interrupted.
     package init?(of model: SystemModel, _ effort: Effort) {
         guard find(model, effort) else { return nil }
         isComplete = true
@@ -50,7 +49,7 @@ package struct OverviewStudy: Sendable {
 }
 
 extension [OverviewEvent] {
-    /// What must be told of those that are alike: first how seldom writes come back, then how late they may.
+    /// The group's worst case: first by how seldom writes come back, then by how late.
     var leastSafe: OverviewEvent? {
         func risk(_ event: OverviewEvent) -> (Int, Double, Double) {
             let lost = event.hangs ? 100 : Int((100 * (1 - event.recovered.value)).rounded())
@@ -71,10 +70,10 @@ extension [OverviewEvent] {
 }
 
 extension OverviewEvent {
-    /// Less than this nobody shortens further, ns.
+    /// A downtime below this is not worth reducing, ns.
     private static let short = 1e9
 
-    /// There is something to be better.
+    /// There is room for improvement.
     fileprivate var isOpen: Bool {
         let (share, time) =
             fix.map { ($0.recovered.value, $0.downtime.p50.value) } ?? (recovered.value, downtime.p50.value)

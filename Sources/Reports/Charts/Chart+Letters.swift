@@ -3,7 +3,7 @@ import Wording
 extension Chart {
     private static let columns = 60
 
-    /// A chart of rows in seconds for those who see letters only: bars from low to high, and points beside them.
+    /// A text version of a chart of rows in seconds: bars from low to high, and points beside them.
     var inLetters: [String] {
         let names = (y.ticks ?? []).map(\.text)
         var (bars, points): ([Bar], [Point]) = ([], [])

@@ -18,8 +18,8 @@ package struct Chart: Sendable, Equatable {
         self.rightMargin = rightMargin
     }
 
-    /// A row for each name, from the bottom up, at 1, 2 and so on. Names that would take too much of the width stand
-    /// above their rows instead of beside them.
+    /// A row for each name, from the bottom up, at 1, 2 and so on. Names that would take too much of the width go above
+    /// their rows instead of beside them.
     ///
     /// - Parameter marks: what is drawn, at most 0.32 up and down from each row's place.
     static func rows(_ names: [String], x: Axis, marks: [Mark], rightMargin: Double = 0.02) -> Chart {
@@ -39,11 +39,11 @@ package struct Chart: Sendable, Equatable {
         height = 90 + (y.ticksStandAbove ? 58 : 34) * names.count
     }
 
-    /// The same for a telephone: what stood beside the drawing stands in it.
+    /// The chart for a phone: labels move from beside the plot into it.
     var forNarrowScreens: Chart {
         var chart = self
         if isOfRows { chart.layRows(longestBeside: 9) }
-        // Letters are as large as they were.
+        // The font size stays the same.
         chart.rightMargin *= Double(ChartScript.width) / Double(ChartScript.narrowWidth)
         chart.x.ticks = x.ticks(apartOn: Double(ChartScript.narrowWidth) - 80)
         return chart
@@ -73,7 +73,7 @@ package struct Chart: Sendable, Equatable {
     }
 
     package struct Axis: Sendable, Equatable {
-        /// With the unit; empty where the ticks say everything.
+        /// With the unit; empty if the ticks say everything.
         package var label: String
         /// By default what the marks need.
         package var low: Double?
@@ -81,7 +81,7 @@ package struct Chart: Sendable, Equatable {
         package var isLogarithmic = false
         /// Positions with their texts; by default round numbers.
         package var ticks: [Tick]?
-        /// Of an upright axis: each tick's text stands above its place within the drawing, not beside the axis.
+        /// For a vertical axis: draw each tick's label above its position inside the plot, not beside the axis.
         package var ticksStandAbove = false
 
         package init(
@@ -96,7 +96,7 @@ package struct Chart: Sendable, Equatable {
     }
 
     package struct Tick: Sendable, Equatable {
-        /// Pixels of a letter, about.
+        /// The approximate width of a character in pixels.
         fileprivate static let letter = 8.0
 
         package var at: Double
@@ -132,14 +132,14 @@ package struct Chart: Sendable, Equatable {
     package enum Ink: String, Sendable, CaseIterable {
         case text, muted, grid, first, second, third, fourth, fifth, sixth, alert
 
-        /// Of a series, in turn.
+        /// The colour of a series; colours repeat in turn.
         package static func series(_ index: Int) -> Ink {
             [Ink.first, .second, .third, .fourth, .fifth, .sixth][index % 6]
         }
     }
 
     package enum Mark: Sendable, Equatable {
-        /// `name` is the legend's; nil where there is none.
+        /// `name` is the legend's; nil if there is none.
         case line([Point], Ink, dashed: Bool, name: String?)
         case points([Point], Ink, name: String?)
         /// `faint` lets a text on it be read.
@@ -162,7 +162,7 @@ package struct Chart: Sendable, Equatable {
 
     /// A value with its interval.
     package struct Bar: Sendable, Equatable {
-        /// Where it stands on the other axis.
+        /// Its position on the other axis.
         package var at: Double
         package var value: Double
         package var low: Double
@@ -175,7 +175,8 @@ package struct Chart: Sendable, Equatable {
             self.high = high
         }
 
-        /// Of a result's value; nil where it has no end. An end of the interval that is not known lies at the value.
+        /// A bar for a result's value; nil if the value is infinite. An unknown end of the interval is set to the
+        /// value.
         init?(_ value: ResultValue?, _ interval: ResultValue?, scale: Double = 1, at place: Double = 0) {
             guard let value = value?.number else { return nil }
             let ends = interval?.interval

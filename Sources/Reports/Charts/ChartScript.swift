@@ -2,7 +2,7 @@ import Foundation
 
 /// A chart as gnuplot's commands, data included.
 ///
-/// All texts stand in single quotes, within which gnuplot substitutes nothing, neither backquotes nor macros, and
+/// All texts are in single quotes, within which gnuplot substitutes nothing, neither backquotes nor macros, and
 /// `noenhanced` keeps it from reading markup into them: names come from a user's files.
 struct ChartScript {
     let chart: Chart
@@ -201,7 +201,7 @@ struct ChartScript {
     }
 }
 
-/// Inks as colours that nobody would choose: gnuplot writes them into its SVG, where they are replaced by variables.
+/// Placeholder colours for the inks: gnuplot writes them into its SVG, where they are replaced by variables.
 enum InkCode {
     static func hexadecimal(_ ink: Chart.Ink) -> String { "#0000\(twoDigits(code(ink)))" }
 

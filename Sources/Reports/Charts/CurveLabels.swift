@@ -14,7 +14,7 @@ struct CurveLabels {
     init(_ points: [Chart.Point], x: Chart.Axis, y: Chart.Axis) {
         func share(_ value: Double, _ axis: Chart.Axis) -> Double {
             guard let low = axis.low, let high = axis.high, high > low else { return 0 }
-            // Halves: between the largest numbers there are lies more than any number.
+            // Halve first, because the difference of two very large numbers would overflow.
             let (start, end, here) =
                 axis.isLogarithmic ? (log(low), log(high), log(value)) : (low / 2, high / 2, value / 2)
             let share = (here - start) / (end - start)

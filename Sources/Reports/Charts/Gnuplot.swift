@@ -69,6 +69,6 @@ package struct Gnuplot: Sendable {
         }
     }
 
-    /// Written by one thread before another is told so by a group.
+    /// Written by one thread; another reads it only after waiting for the dispatch group.
     private final class Collected: @unchecked Sendable { var data = Data() }
 }

@@ -7,7 +7,7 @@ struct ThemedDrawing {
     let chart: Chart
     var isNarrow = false
 
-    /// Of a chart, drawn.
+    /// Draws the chart and returns its markup.
     func markup(by gnuplot: Gnuplot) throws(Gnuplot.Failure) -> String {
         markup(of: try gnuplot.draw(ChartScript(chart: chart, width: width).text))
     }
@@ -45,7 +45,7 @@ struct ThemedDrawing {
     /// A line with the page's colours and fonts in place of the drawing's own.
     private func themed(_ line: Substring) -> String {
         var text = String(line)
-        // Of the elements only these hold texts of ours; within them nothing looks like an attribute.
+        // Leave text elements alone: they hold our labels, which must not be mistaken for attributes.
         guard !text.hasPrefix("<text>") else { return text }
         for (found, replacement) in [
             (" color=\"black\"", ""), (" color=\"white\"", ""), (" font-family=\"Arial\"", ""),

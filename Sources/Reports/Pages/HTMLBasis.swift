@@ -1,4 +1,4 @@
-/// What an answer rests on, between the answer and its charts: a few lines that say the most, and the rest behind them.
+/// The basis of an answer, shown between the answer and its charts: a short summary, with the rest folded.
 extension HTMLPage {
     func basis(of report: Report) -> String {
         [

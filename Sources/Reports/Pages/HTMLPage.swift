@@ -16,7 +16,7 @@ package struct HTMLPage {
         var figures = 0
         if reports.count > 1 { body.append(contents) }
         for (index, report) in reports.enumerated() { body.append(try article(report, index, &figures)) }
-        // The policy is the promise kept by the browser: nothing is fetched, and nothing else is executed.
+        // The content security policy makes the browser enforce that nothing is fetched and no other script runs.
         return """
             <!DOCTYPE html>
             <html lang="en">
@@ -149,7 +149,7 @@ package struct HTMLPage {
     /// More rows than these would push the next chart out of sight.
     private static let mostRows = 12
 
-    /// A long table is there for those who ask for it.
+    /// A long table is folded until the reader opens it.
     private func folded(_ table: Report.Table) -> String {
         guard table.rows.count > HTMLPage.mostRows else { return markup(table) }
         return "<details><summary>All \(table.rows.count) rows</summary>\n\(markup(table))\n</details>"

@@ -32,7 +32,7 @@ package struct MarkdownPage {
         return parts.joined(separator: "\n\n") + "\n"
     }
 
-    /// What blank lines stand between.
+    /// The section's Markdown blocks, to be joined with blank lines.
     package static func parts(of section: Report.Section) -> [String] {
         (section.heading.isEmpty ? [] : ["## \(escaped(section.heading))"]) + section.blocks.flatMap(parts)
     }

@@ -65,7 +65,7 @@ struct AdvicePage {
         ["helps", "would help"].contains { proposal["verdict"]?.text?.hasPrefix($0) == true }
     }
 
-    /// Of a placement that is known the answer has said it.
+    /// For a known placement, the answer already says this.
     private var anyMachine: [String] {
         guard !isPlaced, let share = root["survivesAnyMachine"]?.number else { return [] }
         return [
@@ -93,13 +93,13 @@ struct AdvicePage {
             "A machine is lost permanently", [.paragraph(text), .table(places("machines", "machine lost"))])
     }
 
-    /// One of many that are as likely says little.
+    /// One of many equally likely placements says little.
     private var shown: String {
         root[path: "placement.alike"]?.scalar.map { "one of \($0) placements that are about as likely" }
             ?? "the likeliest placement"
     }
 
-    /// Zones and the like, with all their machines.
+    /// Zones and other fault domains, with all their machines.
     private var zones: Report.Section {
         let kind = root["zones"]?.elements.first?["kind"]?.text ?? "zone"
         let article = kind.first.map("aeiou".contains) == true ? "An" : "A"
@@ -110,7 +110,7 @@ struct AdvicePage {
     private func places(_ list: String, _ noun: String) -> Report.Table {
         let rows = root.list(list).map { row -> [String] in
             var cells = safety(row)
-            // What the simulation has against it.
+            // Mention it if the simulation contradicts the rules.
             if let share = row["simulated"]?.number { cells[4] += ", but simulated in \(Phrase.percent(share))" }
             return cells + (isPlaced ? [] : [share(row, "recovers")]) + [afterFailover(row)]
         }
@@ -232,7 +232,7 @@ struct AdvicePage {
                 + (apply.isEmpty ? [] : [.code(apply)]))
     }
 
-    /// Each step holds when those before it are done; what no step is does the work of one.
+    /// Each step assumes the earlier ones. A proposal that is not a step is an alternative to one.
     private func heading(_ proposal: ResultValue, _ number: Int) -> String {
         let isAlternative = number > 1 && proposal["step"] == nil && proposals.contains { $0["step"] != nil }
         return "\(isAlternative ? "Or" : "\(number).") \(title(proposal)): it \(verdict(proposal))"

@@ -1,14 +1,14 @@
 import Wording
 
-/// Numbers of a result in the words of the terminal; a result has its times in ms, and null where an interval is open.
+/// Numbers of a result in the words of the terminal; a result has its times in ms, and null if an interval is open.
 enum Amounts {
     /// Milliseconds with a unit that fits.
     static func duration(_ milliseconds: Double) -> String { Phrase.duration(milliseconds * 1e6) }
 
-    /// Milliseconds that somebody chose: without zeros behind the point.
+    /// A configured duration in milliseconds, without trailing zeros.
     static func setting(_ milliseconds: Double) -> String { Phrase.setting(milliseconds * 1e6) }
 
-    /// Of `[low, high]` in milliseconds: "7.96 to 8.09 s"; an open end says so.
+    /// Formats `[low, high]` in milliseconds: "7.96 to 8.09 s"; an open end is marked as such.
     static func durations(_ interval: (low: Double?, high: Double?)) -> String {
         Phrase.interval(
             low: interval.low.map { $0 * 1e6 } ?? -.infinity, high: interval.high.map { $0 * 1e6 } ?? .infinity)
@@ -21,7 +21,7 @@ enum Amounts {
             high: interval?.high.map { $0 * 1e6 } ?? .infinity)
     }
 
-    /// Of two shares; an open end can't be beyond what a share can be.
+    /// An interval of two shares; an open end is limited to 0 or 100 %.
     static func percents(_ interval: (low: Double?, high: Double?)) -> String {
         Phrase.percentInterval(low: interval.low ?? 0, high: interval.high ?? 1)
     }
@@ -32,7 +32,7 @@ enum Amounts {
         return estimate(spread[quantile]?.number, spread[path: "intervals.\(quantile)"]?.interval)
     }
 
-    /// The same of `{value, interval}`.
+    /// The same for `{value, interval}`.
     static func estimate(_ estimate: ResultValue?) -> String {
         guard let estimate else { return "-" }
         return self.estimate(estimate["value"]?.number, estimate["interval"]?.interval)
@@ -85,7 +85,7 @@ enum Amounts {
             ? "\(Digits.shortest(milliseconds / 1e3, 3))s" : "\(Digits.shortest(milliseconds, 3))ms"
     }
 
-    /// How long some slots take no writes, as a bar in seconds; nil where that has no end.
+    /// How long some slots take no writes, as a bar in seconds; nil if that has no end.
     static func bar(_ spread: ResultValue?, _ quantile: String, at place: Double = 0) -> Chart.Bar? {
         Chart.Bar(spread?[quantile], spread?[path: "intervals.\(quantile)"], scale: 1e-3, at: place)
     }
@@ -95,7 +95,7 @@ enum Amounts {
 }
 
 extension Phrase {
-    /// How long a work takes, ns: nobody plans by tenths of a second.
+    /// The duration of a restart or drain, given in ns; rounded, because tenths of a second don't matter for planning.
     package static func workingTime(_ time: Double) -> String {
         guard time.isFinite else { return "no end" }
         return time < 120e9 ? "\(Digits.fixed(time / 1e9, 0)) s" : "\(Digits.shortest(time / 60e9, 1)) min"

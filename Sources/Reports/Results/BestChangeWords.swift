@@ -6,7 +6,7 @@ struct BestChangeWords {
     /// The sentence, and what is typed for it where no other command has that.
     let blocks: [Report.Block]
 
-    /// Nil where the result has none.
+    /// Nil if the result has none.
     init?(in root: ResultValue) {
         let change = root.advisedChange
         guard let title = change?["title"]?.text, let measure = change?["measure"]?.text else { return nil }
@@ -30,7 +30,7 @@ struct BestChangeWords {
 }
 
 extension ResultValue {
-    /// What helps most, or would if what nobody has said is so.
+    /// The change that helps most, possibly under an unverified condition.
     var advisedChange: ResultValue? {
         self["bestChange"]?["title"] == nil ? self["conditionalChange"] : self["bestChange"]
     }

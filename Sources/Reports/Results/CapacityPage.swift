@@ -87,7 +87,7 @@ package struct CapacityPage {
         (limit["subject"] ?? limit["name"])?.text?.capitalizedFirst ?? "?"
     }
 
-    /// A screen has the next ones: what holds for 50 times as much decides nothing.
+    /// A screen shows only the nearest limits: one that allows 50 times the demand is irrelevant.
     private var shown: [ResultValue] {
         guard room == .narrow else { return limits }
         let near = limits.filter { $0["exceeded"]?.boolean == true || $0["factor"]?.number ?? .infinity < 50 }
@@ -193,7 +193,7 @@ package struct CapacityPage {
 
     private var largest: Report.Section {
         let stacks = servers.flatMap { server in states(server).map { (server: server, state: $0) } }
-        // The first of equals.
+        // The first one wins a tie.
         let most = stacks.dropFirst().reduce(stacks.first) { largest, stack in
             let resident = largest?.state["resident"]?.number ?? 0
             return stack.state["resident"]?.number ?? 0 > resident ? stack : largest
@@ -325,12 +325,12 @@ package struct CapacityPage {
             [.table(["server, in / out a second", "clients", "replication", "cluster bus", "to storage"], rows)])
     }
 
-    // MARK: The scheduler's word
+    // MARK: Scheduling
 
     private var fit: Report.Section {
         func text(_ count: ResultValue?) -> String {
             let (least, most) = (count?["least"]?.scalar ?? "-", count?["most"]?.scalar ?? "-")
-            // Nothing kept the next one away: nobody looked further.
+            // Without a reason, no limit was hit, so more pods may fit.
             return (least == most ? most : "\(least) to \(most)") + (count?["reason"] == nil ? " and more" : "")
         }
         func most(_ fit: ResultValue) -> Int { fit[path: "asTheyAre.most"]?.integer ?? 0 }

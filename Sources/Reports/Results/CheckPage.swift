@@ -47,7 +47,7 @@ struct CheckPage {
         let remarks = told.enumerated().map { index, finding in
             let words = ["severity", "object", "finding"].compactMap { finding[$0]?.text }
             let advice = finding["advice"]?.text
-            // What mends several findings is said after the last of them.
+            // A fix shared by several findings is printed after the last of them.
             let isShared = index + 1 < told.count && told[index + 1]["advice"]?.text == advice
             return Report.Remark(text: words.joined(separator: ": "), remedy: isShared ? nil : advice)
         }

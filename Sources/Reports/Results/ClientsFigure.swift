@@ -15,7 +15,7 @@ struct ClientsFigure {
         return direct.isEmpty ? clients : direct
     }
 
-    /// Nil where nobody is ever back, or nobody was away.
+    /// Nil if no client ever recovers, or none was affected.
     func figure(_ numbers: Report.Table) -> Report.Picture? {
         let rows = Array(drawn.reversed())
         let back = (servers.map { [$0] } ?? []) + rows.compactMap { $0["back"] }

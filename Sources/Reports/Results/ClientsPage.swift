@@ -20,7 +20,7 @@ struct ClientsPage {
         }
     }
 
-    /// The first one has the result's own members, the others stand in a list.
+    /// The first fault is at the top level of the result; the others are in a list.
     private var faults: [Fault] {
         var first = Fault(root)
         first.servers = root["servers"]
@@ -75,12 +75,12 @@ struct ClientsPage {
             return untried.contains(name) ? "\(name) *" : name
         }
         var rows = fault.servers.map { [["(the servers)", ""] + cells($0, fault)] } ?? []
-        // Without the servers nobody is back.
+        // No client recovers unless the servers do.
         if fault.servers.map({ $0["unended"]?.number != $0["count"]?.number }) ?? true {
             rows += clients.map { [name($0), $0.words("access")] + cells($0["back"], fault) }
         }
         var header = ["client", "entry", "p50", "p90", "p99", "not back within \(fault.horizon)"]
-        // All come in the same way: a terminal's width is better spent on times.
+        // All clients connect the same way: omit that column to leave room for the times.
         if room == .narrow, Set(clients.map { $0.words("access") }).count == 1 {
             header.remove(at: 1)
             for index in rows.indices { rows[index].remove(at: 1) }
@@ -96,7 +96,7 @@ struct ClientsPage {
 
     private static let untriedWords = "* Modelled from the library's source code, and not measured."
 
-    /// Presets whose library was not run; a result of before does not say.
+    /// Presets that were not validated with the real library; older results lack this field.
     private var untried: Set<String> {
         Set(
             root.list("clients").filter { client in
@@ -105,7 +105,7 @@ struct ClientsPage {
     }
 
     private func cells(_ back: ResultValue?, _ fault: Fault) -> [String] {
-        // A terminal has room for the interval of the first. Nobody has watched for longer than the horizon.
+        // A terminal has room for the interval of the first. Nothing is known beyond the horizon.
         ["p50", "p90", "p99"].map { name in
             guard let time = back?[name]?.number else { return "> \(fault.horizon)" }
             return room != .narrow || name == "p50" ? Amounts.estimate(back, name) : Amounts.duration(time)
@@ -131,7 +131,7 @@ struct ClientsPage {
             ])
     }
 
-    /// Results of before do not say it.
+    /// Older results lack this field.
     private func trial(_ client: ResultValue) -> String {
         guard let trial = client["measured"], let version = trial["version"]?.text,
             let measured = trial[path: "p50.measured"]?.number, let forecast = trial[path: "p50.forecast"]?.number

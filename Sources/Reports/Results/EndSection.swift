@@ -1,6 +1,6 @@
 import Wording
 
-/// Who is where when a rehearsal ends, and which loss the cluster could not bear then.
+/// The placement and roles at the end of a scenario, and which loss would then be fatal.
 struct EndSection {
     let root: ResultValue
     let room: Report.Room
@@ -9,18 +9,18 @@ struct EndSection {
         Report.Section(heading, blocks, isPlain: true)
     }
 
-    /// Who serves what at the end, and which loss the cluster could not bear then.
+    /// The masters at the end, and which loss would then be fatal.
     var section: Report.Section {
         let machines = root.list("end.machines")
         func isFatal(_ machine: ResultValue) -> Double { machine[path: "fatal.value"]?.number ?? 0 }
         func mean(_ value: ResultValue?) -> String { Phrase.amount(value?.number ?? 0) }
         let most = room == .wide || room == .file ? 40 : 8
-        // Of many the most dangerous; equals as they come.
+        // The most dangerous first; ties keep their order.
         let sorted = machines.enumerated().sorted {
             (isFatal($1.element), $0.offset) < (isFatal($0.element), $1.offset)
         }
         let shown = machines.count <= most + 1 ? machines : sorted.prefix(most).map(\.element)
-        // Of a single machine it is no news that all is lost with it.
+        // With a single machine, its loss is obviously fatal.
         guard max(machines.count, root[path: "end.of"]?.integer ?? 0) > 1 else {
             return EndSection.plain("Placement at the end", masters)
         }
@@ -48,7 +48,7 @@ struct EndSection {
             ] + masters + [nextLoss].compactMap { $0.map { .line($0) } })
     }
 
-    /// Who is master of what in most cases.
+    /// The most frequent master of each slot range.
     private var masters: [Report.Block] {
         let masters = root.list("end.masters")
         let most = room == .wide || room == .file ? 40 : 6

@@ -1,6 +1,6 @@
 import Wording
 
-/// What every result has in common: what repeats it, what it rests on and what it was held against.
+/// What every result has in common: how to reproduce it, its assumptions and its validation.
 struct Envelope {
     let root: ResultValue
 
@@ -17,7 +17,7 @@ struct Envelope {
         }
     }
 
-    /// Who is taken for master where nobody has said it, and the command that ends the doubt.
+    /// The roles that were assumed because the input has none, and the command that reads the real ones.
     private var notice: [Report.Block] {
         guard let roles = root["roles"], let notice = roles["notice"]?.text, let command = roles["command"]?.text else {
             return []
@@ -28,12 +28,12 @@ struct Envelope {
         return [.paragraph("\(notice)\(condition) To use the real roles:"), .code([command])]
     }
 
-    /// How many numbers nobody has measured, and where they are listed; nil where there are none.
+    /// The number of guessed values, and where they are listed; nil if there are none.
     var guesses: String? {
         let counted = root.list("assumptions").count { $0["kind"]?.text == "guess" }
         let count = root["guesses"]?.integer ?? counted
         guard count > 0 else { return nil }
-        // What a scenario is told says nothing of the model.
+        // Scenario parameters don't change the model.
         let settings = (root["set"]?.texts ?? []).filter { !$0.hasPrefix("scenario.") }
         let words = settings.map { " --set \(Phrase.shellQuoted($0))" }.joined()
         let listing = path.map { ": rehearse check \($0) --verbose\(words)\(PipedModel.explanation(of: $0))" } ?? ""
@@ -55,7 +55,7 @@ struct Envelope {
 
     /// Only models on Kubernetes have manifests.
     var isKubernetes: Bool {
-        // Results of before don't say it.
+        // Older results lack this field.
         if let platform = root["platform"]?.text { return platform == "kubernetes" }
         return root.list("inputs.files").contains { $0["path"]?.text?.hasPrefix("kubernetes/") == true }
     }
@@ -88,7 +88,7 @@ struct Envelope {
                 subject, assumption["value"]?.scalar ?? "", source: assumption["source"]?.text ?? "",
                 isGuess: kind == "guess", isDecision: kind == "reader")
         }
-        // One wrong decision can turn an answer round, one wrong number seldom does.
+        // Decisions first: one wrong decision can reverse an answer, one wrong number seldom does.
         return all.filter(\.isDecision) + all.filter { !$0.isDecision }
     }
 

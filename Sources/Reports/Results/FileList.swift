@@ -1,7 +1,7 @@
 /// Files as a reader takes them in: the many recordings of one directory are one entry, `lab/: 72 files, kill-001.jsonl
 /// to kill-072.jsonl`.
 struct FileList {
-    /// So many of one directory are still named one by one.
+    /// Up to this many files of one directory are named individually.
     static let mostNamed = 5
 
     let paths: [String]

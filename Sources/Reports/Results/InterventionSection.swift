@@ -1,12 +1,12 @@
 import Wording
 
-/// What somebody types who is in the middle of a fault that does not end by itself.
+/// The commands for an operator during a fault that does not end by itself.
 struct InterventionSection {
     private let found: ResultValue?
 
     init(_ found: ResultValue?) { self.found = found }
 
-    /// Empty where there is nothing to type.
+    /// Empty if there is nothing to type.
     func section(_ heading: String) -> Report.Section {
         guard let found, let title = found["title"]?.text else { return Report.Section("", []) }
         let outage = found[path: "outage.p50"]?.number.map { ", \(Amounts.duration($0)) after the fault" } ?? ""

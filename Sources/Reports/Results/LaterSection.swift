@@ -6,7 +6,7 @@ struct LaterSection {
 
     private var isBare: Bool { root.list("pods").isEmpty }
 
-    /// Empty where nobody asked.
+    /// Empty if no future demand was requested.
     var section: Report.Section {
         guard let later = root["later"] else { return Report.Section("", []) }
         let months = later["months"]?.number ?? 0

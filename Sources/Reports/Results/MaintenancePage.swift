@@ -15,7 +15,7 @@ struct MaintenancePage {
                 + "it?", subject: "Maintenance of", sections: [totals, remains, pods] + hook)
     }
 
-    /// What became of a work that was not done: what it has cost so far says nothing. Results of before do not say it.
+    /// Why a restart or drain did not finish; its downtime so far is then meaningless. Older results lack this field.
     private static func failure(_ work: ResultValue) -> String? {
         work["end"]?.text.flatMap { $0 == "done" ? nil : $0 == "never done" ? "hangs" : $0 }
     }
@@ -30,7 +30,7 @@ struct MaintenancePage {
                 ?? ["anySlot", "worstSlot"].flatMap { slots in
                     ["p50", "p99"].map { Amounts.estimate(work[slots], $0) }
                 }
-            // A drain that is refused has harmed nobody either.
+            // A blocked drain has no after-effects to show either.
             guard MaintenancePage.failure(work) == nil else { return [name(work)] + figures + ["-", "-", ""] }
             let length = work["takes"].map { Phrase.workingTime(($0["p50"]?.number ?? .infinity) * 1e6) } ?? "-"
             return [name(work)] + figures + [length, Amounts.share(work["recovered"]), Amounts.stillMissing(work)]
@@ -49,7 +49,7 @@ struct MaintenancePage {
     private func figure(_ numbers: Report.Table) -> Report.Block {
         let longest = doneWorks.compactMap { Amounts.bar($0["anySlot"], "p50")?.high }.max() ?? 0
         let bars = works.compactMap { work -> (String, Chart.Bar)? in
-            // Names as short as a telephone wants them.
+            // Shorten the names for phone screens.
             let name = name(work).replacing("PodDisruptionBudget", with: "budget")
                 .replacing("CLUSTER FAILOVER", with: "failover")
             guard let failure = MaintenancePage.failure(work) else {
@@ -76,7 +76,7 @@ struct MaintenancePage {
             "What is still wrong at the end", [.table(["operation", "most often"], rows, left: [0, 1])])
     }
 
-    /// Results of before do not say it.
+    /// Older results lack this field.
     private var pods: Report.Section {
         let names = works.first?["pods"]?.elements.compactMap { $0["pod"]?.text } ?? []
         let rows = doneWorks.compactMap { work -> [String]? in
@@ -93,7 +93,7 @@ struct MaintenancePage {
             ])
     }
 
-    /// Nothing where the best change is the hook, and shown as such.
+    /// Nothing if the best change is the hook, and shown as such.
     private var hook: [Report.Section] {
         let best = root.advisedChange?["apply"]?.texts ?? []
         guard let lines = root["hook"]?.texts, !lines.isEmpty, !best.contains(where: { $0.contains("preStop") }),

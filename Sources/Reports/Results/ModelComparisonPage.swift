@@ -27,7 +27,7 @@ struct ModelComparisonPage {
 
     private static let nothing = "They have no scenario in common."
 
-    /// What can be told apart.
+    /// The statistically significant differences.
     private func answer(_ scenario: ResultValue) -> String {
         let seen = statistics(scenario).filter { $0.value["difference"]?["visible"]?.boolean == true }
         let words = seen.map { name, value in
@@ -38,7 +38,7 @@ struct ModelComparisonPage {
             + (words.isEmpty ? "no difference is visible." : "with \(names[1]) \(words.joined(separator: ", ")).")
     }
 
-    /// People at a terminal type the names of statistics; others don't know them.
+    /// A terminal shows the statistics' names as options take them; a report shows their titles.
     private func label(of statistic: String) -> String { room == .file ? StatisticWords(statistic).title : statistic }
 
     private func statistics(_ scenario: ResultValue) -> [(name: String, value: ResultValue)] {

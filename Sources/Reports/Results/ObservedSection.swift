@@ -7,7 +7,7 @@ struct ObservedSection {
 
     private var values: [ResultValue] { root.list("observed.values") }
 
-    /// Empty where the scenario observed nothing.
+    /// Empty if the scenario observed nothing.
     var section: Report.Section {
         guard !values.isEmpty else { return Report.Section("", []) }
         let source = root[path: "observed.source"]?.text.map { " (\($0))" } ?? ""

@@ -1,6 +1,6 @@
 import Wording
 
-/// What a change of files does to a cluster's page (`rehearse.overview/v1`): only what is otherwise.
+/// What a change of files does to a cluster's page (`rehearse.overview/v1`): only the differences.
 package struct OverviewDifference {
     package struct Change: Equatable {
         /// As `--fail-on` takes it.
@@ -16,7 +16,7 @@ package struct OverviewDifference {
         /// What gets worse first.
         package let changes: [Change]
         package let unchanged: Int
-        /// Of the unchanged ones: writes don't come back by themselves.
+        /// Unchanged events after which writes don't come back by themselves.
         package let stillDown: Int
     }
 
@@ -67,14 +67,14 @@ package struct OverviewDifference {
             unchanged: unchanged, stillDown: down)
     }
 
-    /// Of workers that fare differently the worst one: events stand in this order.
+    /// If workers fare differently, take the worst; events are sorted worst first.
     private static func worst(_ cluster: ResultValue) -> [ResultValue] {
         cluster.list("events").reduce(into: []) { events, event in
             if !events.contains(where: { $0["id"]?.text == event["id"]?.text }) { events.append(event) }
         }
     }
 
-    /// What can happen on one side only; nil where it costs nothing worth telling.
+    /// An event that exists on one side only; nil if its downtime is negligible.
     private static func single(_ event: ResultValue, isNew: Bool, _ isAssumed: Bool) -> Change? {
         guard event["status"]?.text != "ok" else { return nil }
         let none = "can't happen"
@@ -90,7 +90,7 @@ package struct OverviewDifference {
 
     private static let ranks = ["ok", "close", "warn", "down"]
 
-    /// Nil where nobody would notice: less than a second, or a tenth.
+    /// Nil if the change is negligible: less than a second, or a tenth.
     private static func change(from old: ResultValue, to new: ResultValue, _ isAssumed: Bool) -> Change? {
         func rank(_ event: ResultValue) -> Int { ranks.firstIndex(of: event["status"]?.text ?? "") ?? 0 }
         func isShort(_ event: ResultValue) -> Bool { event[path: "withoutReplica.value"]?.number ?? 0 > 0.5 }

@@ -9,7 +9,7 @@ package struct OverviewScreen {
 
     /// - Parameters:
     ///   - cluster: of `rehearse.overview/v1`.
-    ///   - width: signs that a line may have; below 100 what follows an event has a line of its own.
+    ///   - width: characters per line; below 100 what follows an event has a line of its own.
     package init(_ cluster: ResultValue, replications runs: Int, width: Int) {
         self.cluster = cluster
         self.width = min(max(width, 60), 110)
@@ -71,7 +71,7 @@ package struct OverviewScreen {
 
     // MARK: Events
 
-    /// From one second on whole seconds; nobody plans by tenths.
+    /// Whole seconds from one second on.
     static func time(_ milliseconds: Double?) -> String {
         guard let milliseconds else { return "no end" }
         if milliseconds < 1 { return "0 s" }
@@ -124,13 +124,13 @@ package struct OverviewScreen {
         }
     }
 
-    /// After which step, and what is left then; nil where writes don't come back with it either.
+    /// After which step, and what is left then; nil if writes don't come back with it either.
     static func fix(_ event: ResultValue) -> String? {
         guard let fix = event["fix"], let left = fix[path: "downtime.p50"]?.number else { return nil }
         return "[\(fix["step"]?.scalar ?? "?")] \(time(left))\(risk(fix["downtime"]) == nil ? "" : "?")"
     }
 
-    /// Never "never": writes that don't come back alone wait for somebody, or for what is away.
+    /// Never prints "never": such writes wait for an operator, or for the lost component to return.
     static func downtime(_ event: ResultValue) -> (String, String) {
         switch event["ends"]?.text {
         case "afterAction":
@@ -159,7 +159,7 @@ package struct OverviewScreen {
         func isLikely(_ name: String) -> Bool { event[path: "\(name).value"]?.number ?? 0 > 0.5 }
         if event[path: "withoutKeys.value"]?.number ?? 0 > 0 { return AftermathWords.withoutKeys }
         if event["ends"]?.text == "never" { return "a PodDisruptionBudget or a pod that is not Ready blocks it" }
-        // What starts without its nodes.conf is a stranger, and writes are back though.
+        // A server that starts without its nodes.conf does not rejoin, although writes are back.
         if event["ends"]?.text == "alone", event[path: "survived.value"]?.number ?? 1 < 0.5, !isLikely("withoutPod") {
             return "a server comes back with a new id, and does not rejoin"
         }

@@ -22,7 +22,7 @@ struct RecordedCase {
         ]
     }
 
-    /// Results of before do not say it.
+    /// Older results lack this field.
     private var isRepeatable: Bool { recording["repeatable"]?.boolean ?? true }
 
     private var servers: String {
@@ -66,7 +66,7 @@ struct RecordedCase {
 
     private struct Stage {
         var name: String
-        /// In s, as all of these.
+        /// In seconds, like the fields below.
         var observed: Double?
         var predicted: Chart.Bar?
         var cells: [String]

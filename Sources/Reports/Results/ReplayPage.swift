@@ -1,13 +1,13 @@
 import Wording
 
-/// Recordings held against the simulation (`rehearse.replay/v1`) as a report.
+/// Recordings compared with the simulation (`rehearse.replay/v1`) as a report.
 struct ReplayPage {
     let root: ResultValue
     let room: Report.Room
 
     private var recordings: [ResultValue] { root.list("recordings") }
 
-    /// As many recordings are shown one by one.
+    /// Up to this many recordings are shown individually.
     private static let mostShown = 3
 
     private var isFile: Bool { room == .file }
@@ -44,7 +44,7 @@ struct ReplayPage {
         return report
     }
 
-    /// What was recorded, to be played; the forecast stands beside each stage below.
+    /// What was recorded, to be played; the forecast is shown beside each stage below.
     private func draw(_ report: inout Report) {
         guard let scene = root["scene"], var builder = StoryReelBuilder(scene) else { return }
         let reel = builder.reel(end: "The recording ends.")
@@ -87,7 +87,7 @@ struct ReplayPage {
         return others + (isVain ? ["No single change of the model that was tried would fit much better."] : [])
     }
 
-    /// What the verdict asks, so that nobody takes the coverage for it.
+    /// States the verdict's criterion, so that it is not confused with the coverage.
     private static let criterion =
         "The verdict is disagrees in four cases: something happened that the protocol forbids; one time is "
         + "more extreme than in all replications; a stage's times differ from the forecast at the 1 % "
@@ -138,7 +138,7 @@ struct ReplayPage {
             bar.at = Double(known.count - index)
             return bar
         }
-        // With the zero that they are held against.
+        // Include zero, the reference for the differences.
         let (low, high) = (min(0, bars.map(\.low).min() ?? 0), max(0, bars.map(\.high).max() ?? 0))
         let margin = max(1, high - low) * 0.05
         return Report.Picture(
@@ -242,7 +242,7 @@ struct ReplayPage {
         (recording[path: "violation.seen"] ?? recording[path: "unpredicted.seen"])?.text
     }
 
-    /// Many recordings are not shown one by one: so many that are odd are named.
+    /// With many recordings, only this many outliers are named.
     private static let mostStrange = 10
 
     private var strange: Report.Section {

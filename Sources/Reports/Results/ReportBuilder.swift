@@ -39,7 +39,7 @@ package enum ReportBuilder {
         }
     }
 
-    /// Of a version that has other commands.
+    /// The report for an unknown format, such as one from another version.
     private static func stranger(_ root: ResultValue) -> Report {
         let format = root["format"]?.text ?? "it"
         var report = Report(

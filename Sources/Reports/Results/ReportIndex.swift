@@ -30,7 +30,7 @@ package struct ReportIndex {
             """
     }
 
-    /// Whose reports they are, where all are of one model.
+    /// The model's name, if all reports are about the same model.
     private var subject: String {
         let models = Set(results.compactMap { $0.root["model"]?.text })
         guard models.count == 1, let model = models.first else { return "Each report answers one question." }

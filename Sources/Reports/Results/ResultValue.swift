@@ -16,7 +16,7 @@ extension ResultValue {
 
     static var missing: ResultValue { .null }
 
-    /// The members of a list, by its name or path; none where there is no such list.
+    /// The members of a list, by its name or path; none if there is no such list.
     func list(_ path: String) -> [ResultValue] { self[path: path]?.elements ?? [] }
 
     /// One of its names as people read it: a stage's, a protection's, a client's way in.
@@ -24,7 +24,8 @@ extension ResultValue {
         self["words"]?.text ?? self[name]?.text.map(ResultValue.words(for:)) ?? "?"
     }
 
-    /// A milestone's, or those of a name for which a result of before has none: `copyOnWrite` as "copy on write".
+    /// A milestone's label, or a label derived from the name if an older result has none: `copyOnWrite` as "copy on
+    /// write".
     static func words(for name: String) -> String {
         Milestone(named: name)?.words
             ?? name.reduce(into: "") { $0 += $1.isUppercase ? " \($1.lowercased())" : String($1) }
@@ -55,13 +56,13 @@ extension ResultValue {
         return value
     }
 
-    /// Empty where it is no list.
+    /// Empty if it is no list.
     package var elements: [ResultValue] {
         guard case .list(let values) = self else { return [] }
         return values
     }
 
-    /// In the order of the text; empty where it is no object.
+    /// In the order of the text; empty if it is no object.
     package var members: [(name: String, value: ResultValue)] {
         guard case .object(let members) = self else { return [] }
         return members

@@ -1,7 +1,7 @@
 import Quantities
 import Wording
 
-/// The charts of a forecast; nil where the result lacks their numbers.
+/// The charts of a forecast; nil if the result lacks their numbers.
 struct RunFigures {
     let root: ResultValue
 

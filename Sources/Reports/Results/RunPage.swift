@@ -63,7 +63,7 @@ struct RunPage {
         let wrong = remains["wrong"]?.integer ?? replications
         let often =
             wrong < replications ? "In \(Phrase.percent(Double(wrong) / Double(replications))) of the cases" : ""
-        // Whom chance hits differs; what that comes to hardly does.
+        // Random victims differ between replications, but the outcome hardly does.
         let isExample = (remains["count"]?.integer ?? 0) < (remains["of"]?.integer ?? 0)
         let something = often.isEmpty ? "Something" : " something"
         let lead = often + (isExample ? "\(something) is wrong at the end, for instance" : "")
@@ -132,7 +132,7 @@ struct RunPage {
             ("  but then \(AftermathWords.withoutPod)", "withoutPod"),
             ("  but the drain hangs: a PodDisruptionBudget blocks it", "undrained"),
         ].filter { root[path: "probabilities.\($0.1).value"]?.number ?? 0 > 0 }
-        // Nobody calls it well where something is missing.
+        // Don't say "recovered" if something is still missing.
         let recovery = reservations.isEmpty ? "The cluster has recovered within" : "Every slot is served again within"
         let rows = ([("A replica is promoted", "promoted"), ("\(recovery) \(limit)", "recovered")] + reservations).map {
             label, name in
@@ -145,7 +145,7 @@ struct RunPage {
         return plain("How it ends", [.table([], rows, left: [0, 2])])
     }
 
-    /// Of a restart of all pods or servers, or of a drain.
+    /// The section on a rolling restart or a drain.
     private var work: Report.Section {
         guard let work = root["work"], let takes = work["takes"] else { return Report.Section("", []) }
         let name = work["name"]?.text?.capitalizedFirst ?? "?"
@@ -312,7 +312,7 @@ struct RunPage {
                 + remarks.map { .paragraph($0) })
     }
 
-    /// What the stages mean where the fault hits nobody, or where those it hit go on without the others.
+    /// What the stages mean if the fault hits no server, or if its victims keep running without the others.
     private var remarks: [String] {
         let byTheHit =
             (root[path: "probabilities.promoted.count"]?.integer ?? 0)
@@ -321,7 +321,7 @@ struct RunPage {
             "The stages are those of the nodes that the fault did not hit. In \(Digits.grouped(byTheHit)) of "
             + "\(Digits.grouped(replications)) only nodes that it hit promoted somebody, such as those of a host that "
             + "is cut off with the majority."
-        // Where a scenario has stages of its own kind, that is told instead.
+        // A scenario's own explanation of its stages takes precedence.
         if let meaning = root["stagesMean"]?.text, !meaning.isEmpty { return [meaning] }
         return byTheHit > 0 ? [others] : []
     }
@@ -364,6 +364,6 @@ struct RunPage {
 }
 
 extension [Report.Picture?] {
-    /// Those that there are.
+    /// Blocks for the pictures that exist.
     var compact: [Report.Block] { compactMap { $0.map(Report.Block.figure) } }
 }

@@ -7,7 +7,7 @@ struct RunPictures {
 
     private var horizon: Double { root["horizon"]?.number ?? 0 }
 
-    /// None where nothing is to be seen of the fault.
+    /// None if nothing is to be seen of the fault.
     var all: [ScenePicture] {
         guard let course = SceneCourse(root["picture"]) else { return [] }
         let moment = isLeftWrong ? horizon : course.worst(until: horizon) ?? horizon
@@ -22,7 +22,7 @@ struct RunPictures {
         ] + [changed(at: moment, without: after)].compactMap(\.self)
     }
 
-    /// In most cases: then the end is what counts, whatever has been on the way.
+    /// Most cases end with something wrong; the end state then matters more than the outage.
     private var isLeftWrong: Bool {
         guard root[path: "remains.sentence"] != nil else { return false }
         let replications = root["replications"]?.integer ?? 0

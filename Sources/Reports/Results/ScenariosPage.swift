@@ -34,7 +34,7 @@ struct ScenariosPage {
 
     private static let mostChoices = 6
 
-    /// What may stand in the default's place: the values, as long as a line can hold them, else their type.
+    /// The values allowed for a parameter, or their type if the list does not fit a line.
     private func legal(_ parameter: ResultValue) -> String {
         let choices = parameter["choices"]?.texts ?? []
         let shown = choices.prefix(ScenariosPage.mostChoices).joined(separator: ", ")

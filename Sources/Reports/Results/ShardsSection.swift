@@ -10,7 +10,7 @@ struct ShardsSection {
         (name: "withoutMaster", words: "Shards whose master is gone and not replaced"),
     ]
 
-    /// Of fewer shards the outage says enough.
+    /// With fewer shards than this, the outage alone is enough.
     private static let many = 5
 
     /// Rows of the table of moments on a terminal, at most.
@@ -18,7 +18,7 @@ struct ShardsSection {
 
     private var moments: [ResultValue] { root.list("shards.moments") }
 
-    /// Empty where no two shards are without writes at once, and in small clusters.
+    /// Empty if no two shards are without writes at once, and in small clusters.
     var section: Report.Section {
         let shards = root[path: "shards.of"]?.integer ?? 0
         guard !moments.isEmpty, shards >= Self.many else { return Report.Section("", []) }

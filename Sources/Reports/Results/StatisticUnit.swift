@@ -62,7 +62,7 @@ struct StatisticValue {
     /// Both ends, where the result names them.
     var ends: (low: Double, high: Double)? {
         json["interval"]?.interval.map { ends in
-            // Of a value without an end neither end is known to be lower.
+            // An infinite value has no finite lower bound unless the result gives one.
             let low = ends.low ?? (number.isFinite ? -.infinity : .infinity)
             return (low * scale, (ends.high ?? .infinity) * scale)
         }
@@ -70,7 +70,7 @@ struct StatisticValue {
 
     var interval: String { ends.map { unit.phrase(low: $0.low, high: $0.high) } ?? "-" }
 
-    /// A paired difference: shares of the same dice.
+    /// A paired difference, from replications with the same random numbers.
     static func difference(_ json: ResultValue?, _ unit: StatisticUnit) -> String {
         guard let json else { return "both endless" }
         let difference = StatisticValue(json, unit: unit)

@@ -3,9 +3,9 @@ import Quantities
 /// A statistic of a sweep, such as `outage.anySlot p50`, as a sentence says it.
 struct StatisticWords {
     private let name: String
-    /// Nil of an event like `P(elections > 1)`, and of what only another version knows.
+    /// Nil for an event like `P(elections > 1)`, and for a quantity that only another version knows.
     private let quantity: Quantity?
-    /// `p50`; empty of a probability.
+    /// `p50`; empty for a probability.
     private let measure: String
 
     init(_ name: String) {
@@ -16,7 +16,7 @@ struct StatisticWords {
         measure = event == nil && parts.count > 1 ? parts[1] : ""
     }
 
-    /// Of charts and sections.
+    /// The title of charts and sections.
     var title: String {
         guard let quantity else { return name }
         return measure.isEmpty ? quantity.title : "\(quantity.title), \(measure)"

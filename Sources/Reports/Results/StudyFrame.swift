@@ -1,13 +1,13 @@
 import Wording
 
-/// What stands around the tables of every answer to one question by many simulations.
+/// The common frame around the tables of every study's report.
 struct StudyFrame {
     let root: ResultValue
 
     /// - Parameters:
     ///   - title: "maintenance"
     ///   - subject: what the figures are of, before the model's name: "Maintenance of"
-    ///   - details: what readers of a whole page are told beside the answer.
+    ///   - details: what a full report adds to the answer.
     ///   - sections: those with nothing to show are left out.
     func report(
         _ title: String, question: String, subject: String, details: [String] = [], sections: [Report.Section]

@@ -8,7 +8,7 @@ struct SweepCurves {
     /// More could not be told apart.
     private static let mostCurves = 6
 
-    /// Nil where no factor has three such values, or the others make too many curves.
+    /// Nil if no factor has three such values, or the others make too many curves.
     ///
     /// - Parameters:
     ///   - name: a factor's short name, by its key.
@@ -77,7 +77,7 @@ struct SweepCurves {
             y: measure, marks: marks)
     }
 
-    /// Of `2000` or `1.5s`; in ms where it has a unit, which all values of a factor share.
+    /// Parses `2000` or `1.5s`; in ms if it has a unit, which all values of a factor share.
     private static func number(in text: String) -> Double? {
         if let number = Double(text) { return number.isFinite ? number : nil }
         let units = [("us", 1e-3), ("ms", 1), ("min", 60e3), ("s", 1e3), ("h", 3600e3)]

@@ -8,7 +8,7 @@ struct SweepPage {
     private var alternatives: [ResultValue] { root.list("alternatives") }
     private var factors: [String] { root["vary"]?.members.map(\.name) ?? [] }
 
-    /// The answers of an index' line: the others stand below it.
+    /// The number of answers in the index line; the others follow below it.
     private static let leading = 2
 
     var report: Report {
@@ -90,7 +90,7 @@ struct SweepPage {
 
     private var statistics: [String] { alternatives.first?["statistics"]?.members.map(\.name) ?? [] }
 
-    /// What the varied settings stand for, in a sentence; none where they say it themselves.
+    /// What the varied settings stand for, in a sentence; none if they say it themselves.
     private var meanings: [String] {
         let meanings = factors.compactMap { key in meaning(of: key).map { "\(SweepPage.short(key)) (\($0))" } }
         return meanings.isEmpty ? [] : ["Varied: \(meanings.joined(separator: ", "))."]

@@ -35,7 +35,7 @@ struct TimelinePage {
         return report
     }
 
-    /// Nil for a result of before there were pictures.
+    /// Nil for older results, which have no picture.
     private var drawing: Report.Drawing? {
         guard var builder = StoryReelBuilder(root) else { return nil }
         let reel = builder.reel(end: ending)
@@ -50,7 +50,7 @@ struct TimelinePage {
         root.list("before").map { "\(column($0["who"]?.text))  \($0["line"]?.text ?? "?")" }
     }
 
-    /// With more servers each sees what all see, and says it.
+    /// Above this many servers, identical observations are merged into one line.
     private static let mostHeard = 12
 
     private var story: [String] {

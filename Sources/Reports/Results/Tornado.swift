@@ -10,7 +10,7 @@ struct Tornado {
 
     private struct Setting {
         var name: String
-        /// Differences of the mean in s with their intervals; nil where that end was not run.
+        /// Differences of the mean in s with their intervals; nil if that end was not run.
         var low: Chart.Bar?
         var high: Chart.Bar?
         var words: [String]
@@ -68,7 +68,7 @@ struct Tornado {
                 rows: settings.map(\.words), left: [0, 1, 2, 4]), standIn: standIn)
     }
 
-    /// So many are told where nothing is drawn.
+    /// The number of rows in the text version.
     private static let told = 5
 
     private var standIn: [Report.Block] {

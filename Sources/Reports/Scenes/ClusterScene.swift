@@ -1,8 +1,8 @@
-/// Who is where in which role at one moment, as a picture shows it.
+/// The placement and roles at one moment, as a picture shows them.
 package struct ClusterScene: Sendable, Equatable {
     struct Machine: Sendable, Equatable {
         var name: String
-        /// With its kind, "zone a"; nil where there are none.
+        /// With its kind, "zone a"; nil if there are none.
         var zone: String?
         /// In words; nil while it is up.
         var outage: String?
@@ -20,7 +20,7 @@ package struct ClusterScene: Sendable, Equatable {
         var state = State.running
         /// Its own cluster_state.
         var saysOk = true
-        /// Who suspects it (PFAIL), and for whom it has failed (FAIL).
+        /// The servers that flag it as PFAIL, and as FAIL.
         var suspectedBy: Set<Int> = []
         var failedFor: Set<Int> = []
     }
@@ -29,9 +29,9 @@ package struct ClusterScene: Sendable, Equatable {
     struct Slots: Sendable, Equatable {
         var range: String
         var shard: Int
-        /// The name of who takes their writes; nil where nobody does.
+        /// The name of the server that takes their writes; nil if there is none.
         var master: String?
-        /// What a client hears that writes there.
+        /// The reply to a client that writes to these slots.
         var reply: String
     }
 
@@ -39,13 +39,13 @@ package struct ClusterScene: Sendable, Equatable {
     var servers: [Server] = []
     var slots: [Slots] = []
 
-    /// Those that nobody takes writes for.
+    /// The ranges that take no writes.
     var unserved: [Int] { slots.indices.filter { slots[$0].master == nil } }
 
     /// Servers that do not answer.
     var away: [Int] { servers.indices.filter { servers[$0].state != .running } }
 
-    /// Whoever does not run has no say.
+    /// Only running servers count.
     func observers(among servers: Set<Int>) -> Int {
         servers.count { self.servers.indices.contains($0) && self.servers[$0].state == .running }
     }

@@ -1,10 +1,10 @@
 import Wording
 
-/// Where the servers are, and what the protocol's rules make of the loss of some machines: who is elected, and which
-/// slots are gone.
+/// Where the servers are, and what the protocol's rules make of the loss of some machines: which replicas are elected,
+/// and which slots are gone.
 struct PlacedCluster {
     private(set) var scene = ClusterScene()
-    /// With cluster-require-full-coverage nobody takes writes while some slots have no master.
+    /// With cluster-require-full-coverage no server takes writes while some slots have no master.
     private let needsEverySlot: Bool
 
     /// Nil for a result that does not know the slots, or no server.
@@ -34,7 +34,7 @@ struct PlacedCluster {
     }
 
     private mutating func add(_ machine: String, _ zones: [ResultValue]) -> Int {
-        // Racks and the like come after zones, and part the same machines.
+        // Use only the first kind of domain: racks and others follow zones, and divide the same machines.
         let kind = zones.first?["kind"]?.text
         let zone = zones.first { $0["kind"]?.text == kind && $0["machines"]?.texts.contains(machine) == true }
         scene.machines.append(ClusterScene.Machine(name: machine, zone: zone?["name"]?.text))
@@ -61,7 +61,7 @@ struct PlacedCluster {
 
     private var masters: [ClusterScene.Server] { scene.servers.filter(\.isMaster) }
     private var votersLeft: Int { masters.count { $0.state == .running } }
-    /// Of all that there were, which settling leaves as they are.
+    /// The majority of the original masters; `settle` does not change their count.
     private var quorum: Int { scene.slots.count / 2 + 1 }
 
     /// Gives each range its master, where it can have one.

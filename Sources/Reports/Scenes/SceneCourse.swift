@@ -1,4 +1,4 @@
-/// A result's picture as it changes with time, for those who want single moments of it.
+/// A result's picture over time, from which single moments can be taken.
 struct SceneCourse {
     private let beginning: SceneReader
     /// In the order of time.
@@ -22,8 +22,8 @@ struct SceneCourse {
         return reader.scene
     }
 
-    /// The end of the stretch that is worst: that costs most writes, or else has servers away for longest. Nil where
-    /// all servers run all the time, and all slots take writes.
+    /// The end of the stretch that is worst: that costs most writes, or else has servers away for longest. Nil if all
+    /// servers run all the time, and all slots take writes.
     ///
     /// - Parameter end: how long the picture is watched.
     func worst(until end: Double) -> Double? {

@@ -41,7 +41,7 @@ struct SceneDrawing {
             """
     }
 
-    /// Shown while somebody is there.
+    /// Shown only while some pod has no node.
     private var nowhere: String {
         """
         <div class="machine nowhere"\(attributes(.nowhere))>

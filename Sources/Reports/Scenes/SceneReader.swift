@@ -5,7 +5,7 @@ struct SceneReader {
     private var servers: [String: Int] = [:]
     private var slots: [String: Int] = [:]
 
-    /// Nil for a result of before there were pictures.
+    /// Nil for older results, which have no picture.
     init?(_ root: ResultValue) {
         guard !root.list("servers").isEmpty else { return nil }
         for machine in root.list("machines") {
@@ -39,7 +39,7 @@ struct SceneReader {
 
     func server(named name: String) -> ScenePart? { servers[name].map(ScenePart.server) }
 
-    /// What looks different after the change, at most.
+    /// Applies a change, and returns the parts that may look different.
     mutating func apply(_ change: ResultValue) -> Set<ScenePart> {
         if let name = change["server"]?.text {
             return servers[name].map { apply(change, to: $0) } ?? []
@@ -68,7 +68,7 @@ struct SceneReader {
     private mutating func apply(_ change: ResultValue, to server: Int) -> Set<ScenePart> {
         if let state = change["state"]?.text {
             scene.servers[server].state = ClusterScene.Server.State(rawValue: state) ?? .running
-            // What it thinks of the others counts, or does no longer.
+            // Its view of the other servers starts or stops counting.
             return Set(scene.servers.indices.map(ScenePart.server))
         }
         if let opinion = change["seen"]?.text, let observer = change["by"]?.text.flatMap({ servers[$0] }) {

@@ -10,7 +10,7 @@ enum ScenePart: Hashable, Sendable {
     /// How the cluster is doing, in a sentence.
     case summary
 
-    /// By which a page finds it.
+    /// The element's id in the page.
     var id: String {
         switch self {
         case .machine(let index): "m\(index)"
@@ -57,7 +57,7 @@ extension ClusterScene {
         ]
     }
 
-    /// False of a master that has none to serve.
+    /// False for a master without slots.
     private func hasSlots(_ server: Server) -> Bool {
         !server.isMaster || slots.isEmpty || slots.contains { $0.shard == server.shard || $0.master == server.name }
     }

@@ -1,7 +1,7 @@
 /// A story as HTML: a picture with what plays it, and the whole story as a list, which needs no script.
 struct StoryDrawing {
     let reel: StoryReel
-    /// Of this story in its page.
+    /// The story's number within its page.
     let number: Int
 
     var markup: String {
@@ -33,7 +33,7 @@ struct StoryDrawing {
 
     private func id(_ moment: Int) -> String { "moment-\(number)-\(moment)" }
 
-    /// Of no use without a script, which shows them.
+    /// Hidden until the script shows them, because they don't work without it.
     private var controls: String {
         """
         <div class="controls" hidden="">

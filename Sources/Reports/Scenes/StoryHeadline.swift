@@ -44,7 +44,7 @@ struct StoryHeadline {
             + (successor.map { ", until \($0) takes over" } ?? " in all")
     }
 
-    /// The only one who is master at the end and was not before.
+    /// The new master, if there is exactly one.
     private var successor: String? {
         let new = zip(reel.beginning.servers, reel.ending.servers).filter { !$0.isMaster && $1.isMaster }
         return new.count == 1 && root["promotions"]?.integer == 1 ? new[0].1.name : nil

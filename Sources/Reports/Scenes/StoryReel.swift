@@ -1,6 +1,6 @@
 import Wording
 
-/// A story as moments that can be played: what is told of each, and what changes in the picture with it.
+/// A story as moments that can be played: the text of each, and what changes in the picture with it.
 package struct StoryReel: Sendable, Equatable {
     struct Line: Sendable, Equatable {
         /// Nil for the world's own events.
@@ -19,14 +19,14 @@ package struct StoryReel: Sendable, Equatable {
         var after: String
     }
 
-    /// A trait of a part that is another from a moment on.
+    /// A change of one trait of a part at a moment.
     struct Cue: Sendable, Equatable {
         var part: ScenePart
         var trait: SceneTrait
     }
 
     struct Moment: Sendable, Equatable {
-        /// When, for people.
+        /// The formatted time.
         var clock: String
         var lines: [Line]
         var cues: [Cue]
@@ -55,7 +55,7 @@ struct StoryChapter: Sendable, Equatable {
     var time: Double
     var title: String
 
-    /// For who looks for it, and needs no milliseconds.
+    /// The time in the chapter list, without milliseconds.
     var clock: String { "\(Digits.fixed(time / 1e3, 1)) s" }
 
     /// More would hide each other.

@@ -39,7 +39,7 @@ struct StoryReelBuilder {
 
     private var horizon: Double { root["horizon"]?.number ?? 0 }
 
-    /// Those at which something is told, or some slots lose or find a master, and the horizon.
+    /// The times of story lines, of slots losing or gaining a master, and of the horizon.
     private var times: [Double] {
         var times = Set(lines.keys).union([horizon])
         var isServed = Dictionary(
@@ -89,7 +89,7 @@ struct StoryReelBuilder {
             })
     }
 
-    /// What clients notice, which no server tells.
+    /// What clients notice, which no server reports.
     private func service(since unserved: [Int]) -> [StoryReel.Line] {
         let (scene, now) = (reader.scene, reader.scene.unserved)
         let lost = now.filter { !unserved.contains($0) }
@@ -161,7 +161,7 @@ struct StoryReelBuilder {
             (.blackout, now.count > 1 && now.count == reader.scene.slots.count ? "no slot takes writes" : nil),
             (.loss, now.count > unserved.count ? "slots without a master" : nil),
         ]
-        // Of what goes on and on the beginning is looked for.
+        // Only the first occurrence of a kind becomes a chapter, except for faults, promotions and recoveries.
         let old = known.subtracting([.fault, .promotion, .recovery])
         known.formUnion(candidates.filter { $0.title != nil }.map(\.kind))
         return candidates.first { $0.title != nil && !old.contains($0.kind) }.map { candidate in

@@ -7,7 +7,7 @@ enum StoryWords {
         let who: String?
         let text: String
         var changes: [ResultValue]
-        /// How many others say the same, and the last of them when, ms.
+        /// How many other servers report the same, and when the last one does, ms.
         var others = 0
         var until = 0.0
 
@@ -24,10 +24,10 @@ enum StoryWords {
             until: line["until"]?.number ?? 0)
     }
 
-    /// What is said again after so long is about something else, ms.
+    /// A repetition after this long counts as a new event, ms.
     private static let episode = 10_000.0
 
-    /// All of them, but that what several servers see is said by the first.
+    /// All lines, with identical observations of several servers merged into the first.
     static func gathered(_ story: [ResultValue]) -> [Line] {
         var lines: [Line] = []
         var known: [String: (place: Int, latest: Double, speakers: Set<String>)] = [:]

@@ -13,7 +13,7 @@ struct AskedWords {
     init(_ words: [String], ifNone model: String? = nil) {
         var paths = words
         if paths.count > (model == nil ? 1 : 0), let last = paths.last,
-            // A folder that is called as the scenario is, named for both.
+            // A folder with the scenario's name may be given as both model and scenario.
             AskedWords.isName(last) || paths.dropLast().contains(last) && AskedWords.isWord(last)
         {
             scenario = paths.removeLast()
@@ -48,7 +48,7 @@ struct AskedWords {
         return option ?? scenario
     }
 
-    /// The same, or what people ask first, which is told.
+    /// The same, falling back to the model's default scenario with a note on standard error.
     func scenarioOrFirst(_ option: String?, of loaded: LoadedModel, _ overrides: [String]) throws -> String {
         if let name = try scenario(or: option) { return name }
         if loaded.isScenarioGiven { return loaded.firstScenario }

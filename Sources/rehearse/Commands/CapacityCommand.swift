@@ -126,7 +126,7 @@ struct CapacityCommand: ParsableCommand {
     /// directives count as if they stood in the model; what the user sets wins over both.
     private func inputs() throws -> (LoadedModel, Demand, files: [InputFile]) {
         let (ofDemand, ofModel) = DemandReader.split(system.overrides)
-        // Before anybody is asked: what is misspelt is said at once.
+        // Read the model first, so that typos are reported before a live cluster is queried.
         let loaded = try ModelWithDataset.readToSize(system.paths, overrides: ofModel)
         tellWarnings(of: loaded)
         var files = loaded.inputFiles(scenario: nil)

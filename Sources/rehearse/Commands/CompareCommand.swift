@@ -59,7 +59,7 @@ struct CompareCommand: ParsableCommand {
     }
 
     func run() throws {
-        // A report that can't be written is better known before somebody hurts a cluster.
+        // Check that the report can be written before the user injects a fault.
         let writer = try reporting.writer()
         let loaded = try system.loadToRun()
         let scenario = try system.scenario(scenario, of: loaded)
@@ -73,7 +73,7 @@ struct CompareCommand: ParsableCommand {
         let forecast = StageForecast(
             model: loaded.model, scenario: scenario, polling: Polling(views: interval, states: interval),
             options: options)
-        // A forecast that was cut short is none, and nobody wants to record beside it.
+        // Don't start recording against an incomplete forecast.
         if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
         let session = CompareSession(
             node: node, model: loaded.model, scenario: scenario, forecast: forecast, interval: interval,

@@ -115,7 +115,7 @@ struct CompareModelsCommand: ParsableCommand {
         return scenarios
     }
 
-    /// Nil where nothing was run before an interruption.
+    /// Nil if nothing was run before an interruption.
     private func compare(
         _ name: String, _ one: Side, _ other: Side, _ statistics: [Statistic], _ plan: ReplicationPlan
     ) throws -> ModelComparison? {

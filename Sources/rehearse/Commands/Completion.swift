@@ -1,8 +1,8 @@
 import ArgumentParser
 import Foundation
 
-/// The parser's own completion scripts, taught that a key ends with its equals sign: its value follows without a blank.
-/// Fish knows that by itself.
+/// The parser's own completion scripts, patched so that a key ends with its equals sign: its value follows without a
+/// blank. Fish knows that by itself.
 enum Completion {
     static func script(for shell: CompletionCommand.Shell) -> String {
         let script = Rehearse.completionScript(for: shell.known)

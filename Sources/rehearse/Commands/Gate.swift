@@ -12,7 +12,7 @@ import Wording
 struct Gate {
     struct Condition {
         let kind: OverviewEvent.Kind
-        /// ns; nil leaves it at what the event may cost anyway.
+        /// ns; nil uses the event's default limit.
         let limit: Int64?
     }
 
@@ -27,7 +27,7 @@ struct Gate {
         for part in text?.split(separator: ",") ?? [] {
             conditions.append(try Gate.condition(String(part), .start(of: "--fail-on")))
         }
-        // A variable that is empty in a pipeline must not pass for a condition that is met.
+        // An empty variable in a pipeline must not make the gate pass.
         if text != nil, conditions.isEmpty { throw ValidationError("--fail-on names no event, as in lose-worker:15s") }
         guard let file else { return }
         let before = conditions.count

@@ -78,7 +78,7 @@ struct ImportCommand: ParsableCommand {
 
     func run() throws {
         do {
-            // Before anybody is asked.
+            // Check the folder before the cluster is queried.
             let folder = try ModelFolder(output, replaces: force)
             let model = try read(as: folder.name)
             try folder.write(model.files)
@@ -104,7 +104,7 @@ struct ImportCommand: ParsableCommand {
         }
     }
 
-    /// What is known now and what is not, as any command will read it.
+    /// Prints what is known and what is guessed, reading the model as any command would.
     private func tell(_ model: LiveModel) throws {
         let loaded = try ModelWithDataset.read([output])
         let stream = ResultStream()

@@ -114,7 +114,7 @@ struct LabCommand: ParsableCommand {
             [model, named, last].compactMap(\.self), ifNone: scenario == nil ? LabCommand.standardModel : nil)
         try words.refuseSecondScenario()
         let loaded = try teller.readToRun(words.paths, overrides)
-        // Real servers are killed: nobody is taken to have asked for that.
+        // The lab kills real servers, so it never picks a default scenario.
         guard let name = try words.scenario(or: scenario) ?? (loaded.isScenarioGiven ? loaded.firstScenario : nil)
         else {
             let names = loaded.scenarioNames.joined(separator: ", ")
@@ -160,7 +160,7 @@ private final class LabReport: Sendable {
 
     init(total: Int) { self.total = total }
 
-    /// How many were told of.
+    /// The number of trials reported so far.
     var held: Int { lines.withLock { $0.count } }
 
     func tell(_ words: String) {

@@ -18,7 +18,7 @@ enum ModelCompletion {
     /// Keys of `--set`, up to the equals sign.
     static let settings = CompletionKind.custom { typed, _, _ in
         let loaded = model(in: typed)
-        // What is guessed is what people have measured, and set.
+        // Offer the guessed settings: those are the ones that users measure and set.
         let guesses = loaded?.guessed.map(\.subject).filter { $0.contains(".") }.map { "environment.\($0)" } ?? []
         let keys =
             Override.keys + RedisDirective.all.map(\.name)
@@ -27,20 +27,20 @@ enum ModelCompletion {
         return keys.map { "\($0)=" }
     }
 
-    /// Of the scenario that has been typed, or would be asked.
+    /// The parameters of the typed scenario, or of the default one.
     private static func parameters(_ typed: [String], _ loaded: LoadedModel?) -> [String] {
         guard let loaded else { return [] }
         let name = typed.last { loaded.scenarioNames.contains($0) } ?? loaded.firstScenario
         return (try? loaded.scenario(named: name))?.parameters.map(\.name) ?? []
     }
 
-    /// All that a demand may say, each with a standard but for the keys.
+    /// All demand settings; each has a default except the number of keys.
     private static var demands: [String] {
         let demand = try? DemandReader.read(overrides: ["demand.keys=1"])
         return demand?.provenance.map(\.path) ?? []
     }
 
-    /// Of the words behind the command's name, those that are files.
+    /// Reads the model from the file arguments after the command's name.
     private static func model(in typed: [String]) -> LoadedModel? {
         // What follows an option is its value, such as the file of a report.
         let words = typed.indices.dropFirst(2).filter { !typed[$0 - 1].hasPrefix("-") }.map { typed[$0] }

@@ -34,7 +34,7 @@ struct ModelOptions: ParsableArguments {
     /// What repeats a command that takes no more than these.
     func command(_ name: String) -> String { ResultEnvelope.command(name, paths, overrides) }
 
-    /// The model as its files and `--set` say. What was decided without a word in them is told on standard error.
+    /// Reads the model from its files and `--set`. Warnings go to standard error.
     func load() throws -> LoadedModel {
         try refuseScenario()
         tellOfTerminal()
@@ -42,7 +42,7 @@ struct ModelOptions: ParsableArguments {
         return try teller.read(paths, overrides)
     }
 
-    /// The same for a command that lets the servers run: pods that never start are told as well.
+    /// The same for a command that lets the servers run: also warns of pods that never start.
     ///
     /// - Parameter scenario: what will be asked, where that is known.
     func loadToRun(toAsk scenario: String? = nil) throws -> LoadedModel {
@@ -72,21 +72,21 @@ struct ModelOptions: ParsableArguments {
         Console.error("paste the model here, and end it with Ctrl-D")
     }
 
-    /// The scenario that is named, among the words or by `--scenario`; nil where none is.
+    /// The scenario that is named, among the words or by `--scenario`; nil if none is.
     func named(_ option: String?) throws -> String? { try parts.scenario(or: option) }
 
-    /// The scenario that the command line asks; where it names none, what people ask first, which is told.
+    /// The scenario on the command line, or else the default one, with a note on standard error.
     func asked(_ option: String?, of loaded: LoadedModel) throws -> Scenario {
         try scenario(parts.scenarioOrFirst(option, of: loaded, overrides), of: loaded)
     }
 
-    /// The scenario of that name, or what people ask first.
+    /// The scenario of that name, or the default one.
     func scenario(_ name: String?, of loaded: LoadedModel) throws -> Scenario {
         try loaded.scenario(named: name ?? loaded.firstScenario, overrides: overrides)
     }
 }
 
-/// Reads models, and tells their warnings on standard error: each one once, however many alternatives share it.
+/// Reads models, and prints their warnings on standard error: each one once, however many alternatives share it.
 struct WarningTeller {
     private var told: Set<String> = []
 
@@ -96,7 +96,7 @@ struct WarningTeller {
         return loaded
     }
 
-    /// For a command that lets the servers run: pods that never start are told as well.
+    /// For a command that lets the servers run: also warns of pods that never start.
     mutating func readToRun(
         _ paths: [String], _ overrides: [String], toAsk scenario: String? = nil
     ) throws -> LoadedModel {
@@ -107,7 +107,7 @@ struct WarningTeller {
         return loaded
     }
 
-    /// What `check` calls a problem, where it comes with the settings alone: results may look the better for it.
+    /// Warns of `check` problems that only the settings introduce, because they can make results look better.
     private mutating func tellProblems(of loaded: LoadedModel, in paths: [String]) {
         guard let plain = try? ModelWithDataset.read(paths) else { return }
         for finding in loaded.newProblems(since: plain) {

@@ -43,7 +43,7 @@ struct OverviewCommand: ParsableCommand {
 
     @OptionGroup var patch: PatchOptions
 
-    /// Beyond that patience ends before a figure changes.
+    /// More replications would take too long to change a figure.
     private static let mostReplications = 25_600
 
     private var width: Double? {

@@ -18,7 +18,7 @@ struct OverviewSurvey {
 
     private static let usualClients = ["jedis", "go-redis", "lettuce", "node-redis"]
 
-    /// The workloads of each cluster; nil where there is one, or one was chosen.
+    /// The workloads of each cluster; nil if there is one, or one was chosen.
     var choices: [[String]?] {
         let hasChoice = options.system.overrides.contains { $0.hasPrefix("environment.redis.statefulSet") }
         let clusters = hasChoice ? [] : ModelReader.clusters(in: options.system.paths)
@@ -79,7 +79,7 @@ struct OverviewSurvey {
     }
 }
 
-/// A first look at the cluster, on a terminal: it is gone when the page is there.
+/// A preliminary overview on a terminal, erased when the full page is ready.
 private struct FirstLook {
     /// Enough for a first figure of each event, in a second or two.
     static let replications = 10
@@ -88,7 +88,7 @@ private struct FirstLook {
     private let width: Int
     private var shown = 0
 
-    /// Nil where nobody looks.
+    /// Nil if the output is not interactive.
     init?(_ options: StudyOptions) {
         var size = winsize()
         guard !options.quiet, options.output.output.format == .table, options.replications > Self.replications,
@@ -98,7 +98,7 @@ private struct FirstLook {
     }
 
     mutating func show(_ lines: [String]) {
-        // What has left the screen can't be taken back.
+        // Lines that have scrolled off the screen can't be erased.
         let rows = lines.reduce(0) { $0 + max(1, ($1.count + width - 1) / width) }
         guard rows + 2 < height else { return }
         Console.write("\r\u{1B}[K" + lines.map { PrintableText.line(of: $0) + "\n" }.joined())

@@ -3,9 +3,9 @@ import Wording
 
 /// A file for a queue that does all parts of a sweep, each where there is room.
 struct PartJob {
-    /// Of the scenario.
+    /// The scenario's name.
     let name: String
-    /// Asks the whole sweep, without the program's name.
+    /// The command for the whole sweep, without the program's name.
     let command: [String]
     let parts: Int
     /// Threads of each part, and so the cores that it asks the queue for.
@@ -66,7 +66,7 @@ struct PartJob {
             """
     }
 
-    /// A name that both take: letters, digits and dashes.
+    /// A name valid for both Slurm and Kubernetes: letters, digits and dashes.
     private var label: String {
         let plain = name.lowercased().map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "-" }
         return "rehearse-" + String(plain.prefix(50)).trimmingDashes

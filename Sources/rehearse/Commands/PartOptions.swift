@@ -49,7 +49,7 @@ struct PartOptions: ParsableArguments {
         if !pieces[0].isEmpty {
             number = Int(pieces[0])
         } else if let task = environment["SLURM_ARRAY_TASK_ID"].flatMap({ Int($0) }) {
-            // As it is: a task that is done again alone keeps its number.
+            // Use the task id unchanged, so that a task that is rerun alone keeps its number.
             number = task
         } else if let index = environment["JOB_COMPLETION_INDEX"].flatMap({ Int($0) }) {
             number = index + 1
@@ -65,12 +65,12 @@ struct PartOptions: ParsableArguments {
         return part
     }
 
-    /// Which part is done here; nil where the whole is asked, or a job file.
+    /// Which part is done here; nil if the whole is asked, or a job file.
     var chosen: SweepPart? {
         get throws { try part.map { try PartOptions.read($0, ProcessInfo.processInfo.environment) } }
     }
 
-    /// Prints the job file that is asked for; false where none is.
+    /// Prints the job file that is asked for; false if none is.
     func printJob(_ name: String, _ command: [String], _ threads: WorkerOptions) -> Bool {
         guard let count = slurm ?? kubernetes else { return false }
         let job = PartJob(name: name, command: command, parts: count, jobs: threads.given ?? 1)
@@ -82,7 +82,7 @@ struct PartOptions: ParsableArguments {
 
     /// Does a part under a progress bar, and says where it is.
     ///
-    /// - Parameter work: false where it was interrupted.
+    /// - Parameter work: false if it was interrupted.
     static func run(
         _ part: SweepPart, into file: String?, isQuiet: Bool,
         _ work: (_ path: String, _ onProgress: @escaping (Int, Int) -> Void) throws -> Bool
@@ -109,7 +109,7 @@ struct PartOptions: ParsableArguments {
 }
 
 extension SweepRequest {
-    /// One part of it, or the job file for all; false where the whole sweep is asked.
+    /// One part of it, or the job file for all; false if the whole sweep is asked.
     func share(_ sharing: PartOptions, file: String?, _ replication: ReplicationOptions) throws -> Bool {
         guard sharing.isAsked else { return false }
         try PartOptions.refusePiped([model])

@@ -48,7 +48,7 @@ struct PatchOptions: ParsableArguments {
 
     /// The script pauses at each comment: these are steps for a person.
     private func steps(_ proposal: Proposal) -> [String] {
-        // Lines of a manifest among them make it work for hands.
+        // If the steps include manifest lines, they must be applied by hand.
         let tools = ["#", "kubectl ", "kubeadm ", "redis-cli "]
         guard proposal.commands.allSatisfy({ line in tools.contains(where: line.hasPrefix) }) else {
             return ["pause 'this one is done by hand: see the lines in this file'"]
@@ -117,7 +117,7 @@ struct PatchFolder {
     private func runnable(_ command: String) -> [String] {
         let shell = ServerShell(loaded.model)
         let placeholder = /ADDRESS-OF-([a-z0-9][-a-z0-9.]*)/
-        // What says how to look an address up has nothing left to say.
+        // Drop the step that explains how to look up an address: the script does it.
         if command.hasPrefix("pause ") { return command.contains(placeholder) ? [] : [command] }
         let asked = command.replacing(placeholder) { match in
             "$(\(shell.kubectl("get pod", "\(match.output.1) -o jsonpath='{.status.podIP}'")))"
@@ -150,7 +150,7 @@ struct PatchFolder {
         return loaded.isListing(file) && name.contains(".") && !name.hasSuffix(".txt") ? "\(name).txt" : name
     }
 
-    /// - Parameter original: whose permissions it has: files may hold secrets.
+    /// - Parameter original: the file whose permissions to copy, because files may hold secrets.
     private func write(_ text: String, to path: String, like original: String?) throws {
         let url = URL(filePath: path)
         try FileManager.default.createDirectory(at: url.deletingLastPathComponent(), withIntermediateDirectories: true)

@@ -68,8 +68,8 @@ struct RareCommand: ParsableCommand {
 
     func run() throws { _ = try answer { try output.give($0) } }
 
-    /// - Parameter parts: what several machines have simulated; nil where this one does it all, or a part.
-    /// - Returns: false where the parts are of another model.
+    /// - Parameter parts: what several machines have simulated; nil if this one does it all, or a part.
+    /// - Returns: false if the parts are of another model.
     func answer(from parts: RareParts? = nil, give: (Document) throws -> Void) throws -> Bool {
         let event = try Expressions.event(event, option: "--event")
         let loaded = try system.loadToAsk(scenario)
@@ -111,7 +111,7 @@ struct RareCommand: ParsableCommand {
 
     // MARK: Parts
 
-    /// One part, or the job file for all; false where the whole is asked.
+    /// One part, or the job file for all; false if the whole is asked.
     private func share(_ sampler: RareEventSampler, _ scenario: Scenario, _ digest: String) throws -> Bool {
         guard sharing.isAsked else { return false }
         try PartOptions.refusePiped(system.words)

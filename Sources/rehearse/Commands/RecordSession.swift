@@ -55,7 +55,7 @@ struct RecordSession: Sendable {
         let timer = Task {
             if let duration, (try? await Task.sleep(for: duration)) != nil { end.yield(.over) }
         }
-        // nil where the task was cancelled.
+        // nil if the task was cancelled.
         var iterator = ends.makeAsyncIterator()
         let reason = await iterator.next()
         timer.cancel()

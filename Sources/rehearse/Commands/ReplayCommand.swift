@@ -3,7 +3,7 @@ import Recording
 import Replay
 import Wording
 
-/// Recordings held against the simulation.
+/// Recordings compared with the simulation.
 struct ReplayCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
@@ -74,7 +74,7 @@ struct ReplayCommand: ParsableCommand {
         var isReadable = false
         let replays = try replay(&inputs, options, &isReadable)
         if replays.isEmpty {
-            // A recording that begins when it is too late is one, and says too little.
+            // A recording that starts too late is valid input, but has too little data.
             let status = isReadable ? ReplayCommand.tooLittleData : Rehearse.wrongInput
             throw ExitCode(Interruption.isRequested ? Interruption.exitStatus : status)
         }
@@ -92,8 +92,7 @@ struct ReplayCommand: ParsableCommand {
         throw ExitCode(comparison.judgement.verdict.exitStatus)
     }
 
-    /// Those that can be read and replayed; what is wrong with the others is told. The one that an interruption cut
-    /// short is left out.
+    /// Replays the recordings, and reports those that can't be read or replayed. An interrupted replay is left out.
     private func replay(
         _ inputs: inout ReplayInputs, _ options: ReplayOptions, _ isReadable: inout Bool
     ) throws -> [(path: String, replay: RecordingReplay, scene: RecordedScene?)] {
@@ -107,7 +106,7 @@ struct ReplayCommand: ParsableCommand {
                 isReadable = true
                 let replay = try RecordingReplay(
                     recording, base: inputs.model, held: inputs.held, options: options, number: number)
-                // Of many it would be a film of hours.
+                // Only a single recording gets a playable story; many would take hours to watch.
                 let scene = inputs.recordings.count == 1 ? RecordedScene(recording, replay) : nil
                 if !Interruption.isRequested { replays.append((path, replay, scene)) }
             } catch let error as RecordingError {

@@ -59,7 +59,7 @@ struct ReplayInputs {
         assumptions = loaded?.assumptions ?? []
     }
 
-    /// Reads a recording, and keeps what was in it in mind.
+    /// Reads a recording, and adds it to the input files.
     mutating func read(_ path: String) throws(RecordingError) -> Recording {
         let bytes = try RecordingReader.contents(of: path)
         let recording = try RecordingReader.read(bytes, file: path)
@@ -68,7 +68,7 @@ struct ReplayInputs {
     }
 
     private static func recordings(at paths: [String]) throws -> [String] {
-        // A recording that is named twice is one witness still.
+        // A recording that is named twice counts once.
         var known = Set<String>()
         let all = try paths.flatMap(recordings(at:))
             .filter { known.insert(URL(filePath: $0).resolvingSymlinksInPath().path).inserted }

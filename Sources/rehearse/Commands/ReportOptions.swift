@@ -48,7 +48,7 @@ struct ReportOptions: ParsableArguments {
         if withoutFigures, file == nil { throw ValidationError("--no-figures needs --report FILE") }
     }
 
-    /// Nil where no report is wanted; ends with 69 where there is no gnuplot for it, with 74 where it can't be written.
+    /// Nil if no report is wanted; ends with 69 where there is no gnuplot for it, with 74 where it can't be written.
     func writer(hasCharts: Bool = true) throws -> ReportWriter? {
         try file.map { try ReportWriter(path: $0, withoutFigures: withoutFigures || !hasCharts) }
     }
@@ -117,7 +117,7 @@ struct ReportWriter {
             guard let file = fopen(partial, "wx") else { throw unwritable(path) }
             let bytes = Array(text.utf8)
             var failure = fwrite(bytes, 1, bytes.count, file) == bytes.count ? nil : errno
-            // What is left is written now; and some file systems tell only here that they had no room.
+            // fclose flushes the rest, and some file systems report a full disk only here.
             if fclose(file) != 0 { failure = failure ?? errno }
             if let failure { throw unwritable(path, failure) }
             guard rename(partial, path) == 0 else { throw unwritable(path) }

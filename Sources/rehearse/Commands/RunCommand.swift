@@ -108,7 +108,7 @@ struct RunCommand: ParsableCommand {
 
     /// Replications that a search for what helps looks at: more say nothing new.
     private static let looks = 10_000
-    /// Of more servers a picture shows nothing.
+    /// No picture is drawn for more servers than this.
     private static let mostDrawn = 60
 
     /// Names what is wrong at the end and looks at two cases, mostly from what was noted; finds what helps most by some
@@ -148,7 +148,7 @@ struct RunCommand: ParsableCommand {
             loaded: loaded, scenario: scenario.name, settings: system.overrides)
     }
 
-    /// Nil where it is not asked for, and where the replications are too few to compare.
+    /// Nil if it is not asked for, or if the replications are too few to compare.
     private func examined(_ table: OutcomeTable, _ scenario: Scenario, of loaded: LoadedModel) throws -> Sensitivity? {
         guard sensitivity, table.count >= 2, !Interruption.isRequested else { return nil }
         let study = SensitivityStudy(

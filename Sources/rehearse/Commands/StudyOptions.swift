@@ -40,7 +40,7 @@ struct StudyOptions: ParsableArguments {
         }
     }
 
-    /// The same, with as many replications as a cluster of that size needs where nobody says how many.
+    /// The same options, with the default number of replications for a cluster of this size.
     func suited(to model: SystemModel) -> StudyOptions {
         var options = self
         options.wantedReplications = wantedReplications ?? SampleSize(model).replications

@@ -126,7 +126,7 @@ struct SweepRequest {
     /// The first alternative's model.
     let loaded: LoadedModel
     let sweep: Sweep
-    /// Of everything that the results depend on.
+    /// A digest of everything that the results depend on.
     let digest: String
 
     init(_ command: SweepCommand) throws {
@@ -172,7 +172,7 @@ struct SweepRequest {
         return summary?.parameters.first { $0.name == name }?.description
     }
 
-    /// The longest that any alternative's rolling restart or drain takes; nil where the scenario's file is enough.
+    /// The longest that any alternative's rolling restart or drain takes; nil if the scenario's file is enough.
     private static func horizon(
         of alternatives: [Alternative], _ loaded: LoadedModel, _ seed: Int, _ workers: Int
     ) -> Int64? {
@@ -259,9 +259,9 @@ struct SweepRequest {
     }
 }
 
-/// What is compared where nobody said what.
+/// The statistics that are compared by default.
 enum ComparedStatistics {
-    /// Of a grid, whose tables are large, the two most asked for.
+    /// A grid has large tables, so it gets only the two most common statistics.
     static func usual(_ alternatives: [Alternative], grid: Bool) -> [Statistic] {
         let event = { (quantity: Quantity) in Statistic.probability(ReplicationEvent(quantity, .holds(true))) }
         if grid { return [.quantile(.anySlotUnserved, 0.99), event(.promoted)] }

@@ -5,7 +5,7 @@ import Recording
 import SavedText
 import Synchronization
 
-/// The table of `record --watch` on a terminal, drawn anew a few times a second.
+/// The table of `record --watch` on a terminal, redrawn a few times a second.
 final class WatchScreen: Sendable {
     private struct State {
         var table = LiveTable()
@@ -19,7 +19,7 @@ final class WatchScreen: Sendable {
     private static let drawsPerSecond = 5.0
     private static let mostProblems = 5
 
-    /// nil where standard output is no terminal that could show it.
+    /// nil if standard output is no terminal that could show it.
     init?() {
         guard isatty(STDOUT_FILENO) == 1, ProcessInfo.processInfo.environment["TERM"] != "dumb" else { return nil }
     }
@@ -46,7 +46,7 @@ final class WatchScreen: Sendable {
         }
     }
 
-    /// What was drawn stays, and what follows stands below.
+    /// Leaves the table on the screen; later output goes below it.
     func close() {
         _ = draw()
         state.withLock { $0.isOpen = false }
@@ -61,8 +61,8 @@ final class WatchScreen: Sendable {
             return (true, state.table.lines(width: WatchScreen.width) + state.problems)
         }
         if let lines {
-            // Servers and notes say what they like. Home; each line cleared to its end; below them nothing. What is
-            // typed stands last.
+            // Text from servers and notes is untrusted. Move the cursor home, clear each line to its end, then clear
+            // the rest. Typed input comes last.
             let drawn = lines.map { PrintableText.line(of: $0) + "\u{1b}[K\n" }.joined()
             write("\u{1b}[H\(drawn)\u{1b}[J\nnote: ")
         }

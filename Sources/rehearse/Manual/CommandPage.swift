@@ -67,7 +67,7 @@ struct CommandPage {
         return page
     }
 
-    /// A command alone; nil where there is none of that name.
+    /// A command alone; nil if there is none of that name.
     func one(named name: String, _ edition: Manual.Edition) -> Roff? {
         guard let command = root.shownSubcommands.first(where: { $0.commandName == name }) else { return nil }
         var page = Self.page(command, name: "\(root.commandName)-\(name)", edition)

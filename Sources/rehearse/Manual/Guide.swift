@@ -9,7 +9,7 @@ enum Guide: String, CaseIterable {
         self.init(rawValue: String(file.dropLast(3)))
     }
 
-    /// What a command is called, too, is the end of that command's page.
+    /// A guide with a command's name is appended to that command's page.
     var section: Int {
         switch self {
         case .models, .results, .recordings: 5

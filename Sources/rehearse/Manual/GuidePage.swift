@@ -121,7 +121,7 @@ struct GuidePage {
         for row in rows { page.item(MarkedText(row[0]).roff, MarkedText(row.dropFirst().joined(separator: " ")).roff) }
     }
 
-    /// A bar within code is none between cells.
+    /// A bar inside a code span does not separate cells.
     private static func cells(of line: Substring) -> [String] {
         var cells = [""]
         var isCode = false

@@ -3,7 +3,7 @@ import Foundation
 
 /// The manual's pages: one for all commands, one for each, and those under docs/ that are for users.
 struct Manual {
-    /// What stands at the foot of each page.
+    /// The footer of each page.
     struct Edition {
         let source = "rehearse \(Rehearse.version)"
         /// That of the source where a package is built (https://reproducible-builds.org/specs/source-date-epoch/), else
@@ -35,7 +35,7 @@ struct Manual {
 
     var overview: Page { Page(name: "rehearse", section: 1, text: commands.all(edition).text) }
 
-    /// Nil where there is none. A command whose name is that of a guide, too, has both on its page.
+    /// Nil if there is none. A command whose name is that of a guide, too, has both on its page.
     func page(on topic: String) throws -> Page? {
         let guide = Guide(rawValue: topic)
         if var page = commands.one(named: topic, edition) {

@@ -4,7 +4,7 @@ import Wording
 /// What fits a terminal of 80 columns, on which man keeps a margin of 7 on the left.
 enum ManualWidth {
     static let text = 71
-    /// Of commands and files, beyond that margin.
+    /// The indentation of commands and files, beyond that margin.
     static let indent = 2
 
     /// Lines of commands or of a file: what follows one, as a comment, stands above it where both are too long. What

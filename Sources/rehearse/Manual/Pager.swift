@@ -1,6 +1,6 @@
 import Foundation
 
-/// man, in the place of this program.
+/// Replaces this process with man.
 enum Pager {
     /// Comes back only where there is no man. The page has no name in any folder, so that nothing stays behind.
     static func show(_ page: String) {

@@ -4,7 +4,7 @@ import Wording
 /// `plain`, `bold`, `italic` and `code` make them.
 struct Roff {
     private var lines: [String]
-    /// A paragraph begins by itself where nothing stands above it.
+    /// False if nothing precedes the next paragraph, which then needs no macro.
     private var isOpen = false
 
     var text: String { lines.joined(separator: "\n") + "\n" }
@@ -70,7 +70,7 @@ struct Roff {
         isOpen = true
     }
 
-    /// Of the lines of a page's source, as mandoc wants them.
+    /// The line width of a page's source, as mandoc requires.
     private static let width = 78
 
     // MARK: Texts
@@ -100,7 +100,7 @@ struct Roff {
     static func bold(_ text: String) -> String { text.isEmpty ? "" : "\\fB\(text)\\fR" }
     static func italic(_ text: String) -> String { text.isEmpty ? "" : "\\fI\(text)\\fR" }
 
-    /// A line of text that begins as a request does is none.
+    /// Escapes a line of text that would be read as a roff request.
     private static func harmless(_ line: String) -> String {
         line.hasPrefix(".") || line.hasPrefix("'") ? "\\&" + line : line
     }

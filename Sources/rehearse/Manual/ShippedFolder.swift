@@ -1,9 +1,9 @@
 import Foundation
 
-/// What comes with the program: of an installation under PREFIX/share, beside PREFIX/bin; of a checkout, whose program
-/// is somewhere in its .build, beside that.
+/// Finds the files shipped with the program: under PREFIX/share for an installation in PREFIX/bin, or beside .build in
+/// a checkout.
 enum ShippedFolder {
-    /// Nil where none came with this program.
+    /// Nil if none came with this program.
     static func path(of name: String) -> String? {
         let program = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
         let prefix = program.deletingLastPathComponent().deletingLastPathComponent()

@@ -21,7 +21,7 @@ enum Document {
 
     static func texts(_ texts: [String]) -> Document { .list(texts.map { .text($0) }) }
 
-    /// True where it fits one line: no objects or lists inside.
+    /// True if it fits one line: no objects or lists inside.
     var isScalar: Bool {
         switch self {
         case .null, .boolean, .integer, .number, .scientific, .text: true
@@ -39,7 +39,7 @@ enum Document {
     }
 }
 
-/// Rows are made when they are written, by whoever made the document. Said outright, because the compiler runs in
-/// circles where it has to find out (Swift 6.3, "circular reference", depending on the order of the files).
+/// Rows are made when they are written, by the document's creator. Declared explicitly, because the compiler fails to
+/// infer it (Swift 6.3, "circular reference", depending on the order of the files).
 @available(*, unavailable)
 extension Document: Sendable {}

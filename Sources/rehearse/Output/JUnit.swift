@@ -44,7 +44,7 @@ enum JUnit {
             case "<": "&lt;"
             case ">": "&gt;"
             case "\"": "&quot;"
-            // XML 1.0 has no other control signs.
+            // XML 1.0 has no other control characters.
             case _ where sign.unicodeScalars.contains { $0.value < 0x20 && !"\t\n\r".unicodeScalars.contains($0) }: "?"
             default: String(sign)
             }

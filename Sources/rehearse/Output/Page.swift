@@ -46,7 +46,7 @@ struct Page {
 
     // MARK: On a terminal
 
-    /// - Parameter width: signs that a line may have.
+    /// - Parameter width: characters per line.
     func write(to stream: ResultStream, width: Int = Console.width) {
         var last: Report.Block?
         for part in parts {

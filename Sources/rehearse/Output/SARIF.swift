@@ -17,7 +17,7 @@ enum SARIF {
         ])
     }
 
-    /// First of all that findings say of masters hangs on who they are.
+    /// The notice comes first, because all findings about masters depend on the roles.
     private static func notice(_ roles: RoleNotice) -> [Document] {
         roles.text.map { text in
             [
@@ -63,7 +63,7 @@ enum SARIF {
         return .object(entries)
     }
 
-    /// A path as RFC 3986 has it: what is no plain sign by its bytes.
+    /// A path as an RFC 3986 URI, with special characters percent-encoded.
     private static func uri(_ path: String) -> String {
         path.utf8.map { byte in
             let sign = Character(Unicode.Scalar(byte))

@@ -11,7 +11,7 @@ extension Report.Table {
             ?? stacked(indent: indent, width: width)
     }
 
-    /// Nil where names can't be told apart then.
+    /// Nil if the shortened names would be ambiguous.
     private var withShortNames: Report.Table? {
         var (table, names) = (self, [String: String]())
         func short(_ word: Substring) -> String {
@@ -30,7 +30,7 @@ extension Report.Table {
     /// "ip-10-0-101-234..internal"
     private static let longestName = 26
 
-    /// Nil where it is too wide.
+    /// Nil if it is too wide.
     private func columns(indent: Int, width: Int) -> [String]? {
         let all = (header.isEmpty ? [] : [header]) + rows
         let count = all.map(\.count).max() ?? 0
@@ -44,12 +44,12 @@ extension Report.Table {
         return all.flatMap { lines(of: $0, widths, indent: indent) }
     }
 
-    /// No text is broken into less.
+    /// The minimum width of a wrapped column.
     private static let narrowest = 16
 
     private static func longestWord(_ text: String) -> Int { text.split(separator: " ").map(\.count).max() ?? 0 }
 
-    /// Takes from the widest columns of text until all fit; false where they can't.
+    /// Takes from the widest columns of text until all fit; false if they can't.
     ///
     /// - Parameter words: the longest of each column.
     private static func narrow(_ widths: inout [Int], to room: Int, _ left: Set<Int>, _ words: [Int]) -> Bool {

@@ -25,7 +25,7 @@ enum Console {
         return isatty(STDOUT_FILENO) == 1 && environment["TERM"] != "dumb" && !refused
     }()
 
-    /// Signs that a line of results may have: as COLUMNS says, else those of the terminal. In a file it may be long.
+    /// Characters per line of results: COLUMNS, or else the terminal's width. Lines in a file may be long.
     static let width: Int = {
         let stated = ProcessInfo.processInfo.environment["COLUMNS"].flatMap { Int($0) }
         if let stated, (narrowest...10_000).contains(stated) { return stated }
@@ -34,7 +34,7 @@ enum Console {
         return max(narrowest, Int(size.ws_col))
     }()
 
-    /// Nobody reads narrower ones.
+    /// Narrower output would be unreadable.
     private static let narrowest = 40
     private static let unlimited = 10_000
 

@@ -16,7 +16,7 @@ enum Interruption {
 
     fileprivate static let never: Int64 = -1
 
-    /// Signals so close are one: timeout(1) signals its child and then the child's group. In milliseconds.
+    /// Signals within this many milliseconds count as one: timeout(1) signals its child and then the child's group.
     fileprivate static let together: Int64 = 300
 
     fileprivate static var milliseconds: Int64 {
@@ -26,9 +26,9 @@ enum Interruption {
     }
 
     static func install(signals: [Int32] = [SIGINT]) {
-        // Made now, because a signal handler may not.
+        // Initialise the global now, because a signal handler must not.
         firstInterruption.store(never, ordering: .relaxed)
-        // A parent that starts programs from its worker threads hands down that they block signals.
+        // A parent that starts programs from worker threads may pass on a mask that blocks signals.
         var interrupts = sigset_t()
         sigemptyset(&interrupts)
         for number in signals {

@@ -35,7 +35,7 @@ struct AdviceReport {
         judged.prices.first.map { ", at the price of \($0.asPrice)" } ?? ""
     }
 
-    /// Servers that come back as somebody else, as simulated: whatever else is said holds until one of them goes.
+    /// Describes servers that come back with a new identity: the other results hold only until one of them restarts.
     private var strangers: String {
         let lost = study.trials.filter { trial in
             trial.obstacle == Outcome.Obstacle.filesLost.rawValue && trial.aftermath.recovered.value < 0.5
@@ -81,8 +81,8 @@ extension AdviceReport {
         } ?? .null
     }
 
-    /// Where the servers are with the change that is advised first. They have names there where the change says who
-    /// goes where.
+    /// Where the servers are with the change that is advised first. They have names only if the change says which
+    /// server goes where.
     private var proposed: Document {
         guard let best else { return .null }
         let situation = Situations(best.proposal.model).likeliest
@@ -121,7 +121,7 @@ extension AdviceReport {
                 ("shard", .integer(situation.shards.firstIndex { $0.contains(server) } ?? -1)),
             ])
         }
-        // One of many that are as likely says little.
+        // One of many equally likely placements says little.
         let all = table.situations.all
         let alike = all.count { $0.probability > 0.9 * all[0].probability }
         return .object(
@@ -155,7 +155,7 @@ extension AdviceReport {
             ),
             ("fatalAfterPromotionOf", texts(row.fatalAfter)),
         ]
-        // Only where it has something against the rules.
+        // Only if the simulation contradicts the rules.
         return .object(entries + (surprise.map { [("simulated", .number($0.survived.value, decimals: 6))] } ?? []))
     }
 
@@ -207,7 +207,7 @@ extension AdviceReport {
         return judged.verdict.conditional(onlyIf)
     }
 
-    /// Intervals hold the simulation's noise only: where a verdict hinges on what nobody has measured, it says so.
+    /// Intervals cover only simulation noise, so a verdict that depends on a guessed value says so.
     private func reservation(_ judged: JudgedProposal) -> String? {
         // Without it the verdict would be another: nothing else is better, or nothing else worse. What harms though
         // something is better does so for the sake of those that survive.

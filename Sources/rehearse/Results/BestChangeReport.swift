@@ -3,7 +3,7 @@ import Statistics
 
 /// The end of an answer: the one change that helps most, with its figure before and after, and where there is more.
 struct BestChangeReport {
-    /// Nil where nothing helps beyond chance.
+    /// Nil if nothing helps beyond chance.
     let best: BestChange?
     let modelPath: [String]
     /// The `--set` options of the model.
@@ -16,7 +16,7 @@ struct BestChangeReport {
         guard let best else { return ("bestChange", .null) }
         let measure = best.measure
         let scale = measure.unit == .duration ? 1e-6 : 1
-        // Only where it says more than this result.
+        // Only if it says more than this result.
         let more: [ResultEnvelope.Entry] =
             best.command.map { [("command", .text(ResultEnvelope.next($0, modelPath, overrides)))] } ?? []
         return (

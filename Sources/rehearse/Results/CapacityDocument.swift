@@ -6,7 +6,7 @@ import SystemModel
 /// otherwise.
 extension CapacityReport {
     var document: Document {
-        // Only where a child and its parent feel it.
+        // Only if a child and its parent feel it.
         let coreLimit = plan.model.site.coreLimit.flatMap { $0 < 2 ? [("coreLimit", number($0, 3))] : nil } ?? []
         return envelope.document(
             [

@@ -20,7 +20,7 @@ struct ClientsReport {
     let fileName: String?
     let options: StudyOptions
     let loaded: LoadedModel
-    /// Of this command only, as given.
+    /// This command's own arguments, as given.
     let arguments: [String]
 
     /// For the first fault that a client's settings can do something about.

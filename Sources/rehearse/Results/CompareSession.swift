@@ -9,7 +9,7 @@ import Synchronization
 import SystemModel
 import Wording
 
-/// Records, and tells of each stage as it is reached.
+/// Records a cluster, and reports each stage as it is reached.
 struct CompareSession: Sendable {
     let node: ServerAddress
     let model: SystemModel
@@ -18,7 +18,7 @@ struct CompareSession: Sendable {
     /// ns.
     let interval: Int64
     let connection: ConnectionOptions
-    /// redis-cli with what this cluster asks of it.
+    /// redis-cli with this cluster's connection options.
     let client: String
     let output: String
     let replaces: Bool
@@ -39,7 +39,7 @@ struct CompareSession: Sendable {
             observer: LiveObserver(entries: inbox.add, problem: { Console.error($0) }))
         var comparison = LiveComparison(
             header: Recording.Header(startedAt: 0, interval: interval / 1000), base: model)
-        // Why it failed is told by `stop`.
+        // `stop` reports why it failed.
         let failure = Task { do { try await recorder.wait() } catch { inbox.close() } }
         defer { failure.cancel() }
         let start = ContinuousClock.now

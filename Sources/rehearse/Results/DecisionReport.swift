@@ -20,7 +20,7 @@ struct DecisionReport {
     let pod: Pod
     let rules: SchedulerRules
     let decision: Decision
-    /// Nil where the pod stays pending.
+    /// Nil if the pod stays pending.
     let chosen: String?
 
     /// `nodes`, `chosen` and `tied` are a promise; so are the keys of a node.

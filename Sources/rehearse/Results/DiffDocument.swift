@@ -1,12 +1,12 @@
 import Reports
 
-/// `rehearse.diff/v1`: what is otherwise in the second of two pages.
+/// `rehearse.diff/v1`: the differences between two overviews.
 struct DiffDocument {
     let old: String
     let new: String
     let difference: OverviewDifference
     let options: StudyOptions
-    /// Of each event, on the side that has fewer.
+    /// Replications per event, on the side that has fewer.
     let replications: Int
 
     var document: Document {

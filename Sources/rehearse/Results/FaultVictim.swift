@@ -14,7 +14,7 @@ protocol FaultVictim {
 /// A server that runs as a process of its host.
 struct ProcessVictim: FaultVictim {
     let address: NodeAddress
-    /// redis-cli with what this cluster asks of it.
+    /// redis-cli with this cluster's connection options.
     let client: String
 
     var spoken: String { "\(address.ip):\(address.port)" }
@@ -49,7 +49,7 @@ struct PodVictim: FaultVictim {
     func commands(_ action: Action) -> [String] {
         switch action {
         case .deletePod(_, let grace):
-            // Without --force kubectl makes 1 of 0.
+            // Without --force, kubectl changes a grace period of 0 to 1.
             let period = grace.map { " --grace-period=\($0)\($0 == 0 ? " --force" : "")" } ?? ""
             return ["kubectl delete pod \(name)\(namespace)\(period)"]
         case .failover(_, let mode): return ["redis-cli -h \(address) -p \(port) \(mode.command)"]

@@ -19,7 +19,7 @@ extension ForecastReport {
         return shares + [0.9995, 0.9999, 0.99995, 0.99999, 0.999995, 0.999999]
     }()
 
-    /// `[share of the cases, at most so many ms]`; null where it has not ended at the horizon.
+    /// `[share of the cases, at most so many ms]`; null if it has not ended at the horizon.
     func distribution(_ length: (OutcomeTable.Row) -> Int64) -> Document {
         let lengths = (0..<table.count).map { index -> Double in
             let row = table[index]

@@ -14,11 +14,11 @@ struct ForecastReport {
     let seed: Int
     let forecast: Forecast
     let table: OutcomeTable
-    /// Of the expectations, those of the command line first.
+    /// Verdicts on the expectations, those from the command line first.
     var verdicts: [Verdict] = []
     /// What was seen of a real case like the scenario's, where its file says.
     var observed: ObservedReport? { ObservedReport(scenario, in: table) }
-    /// Nil where the number of replications was given.
+    /// Nil if the number of replications was given.
     var precision: ReplicationPlan.Reached?
     let envelope: ResultEnvelope
     /// Where it was asked for.
@@ -27,20 +27,20 @@ struct ForecastReport {
     var keys: Double?
     /// And how many writes a second.
     var writes: Double?
-    /// What is still wrong at the end, by name; nil where nothing is.
+    /// What is still wrong at the end, by name; nil if nothing is.
     var remains: EndState?
-    /// Of a scenario that restarts all pods or servers, or empties a worker.
+    /// Set if the scenario has a rolling restart or a drain.
     var work: WorkLength?
-    /// Who is where at the end.
+    /// The placement and roles at the end.
     var end: Endings?
     var best: BestChange?
     /// What ends the fault where it does not end by itself.
     var intervention: Intervention?
     var cases: [ExampleCase] = []
-    /// Of the median case.
+    /// The picture of the median case.
     var picture: Document?
 
-    /// How many shards are out of service at each moment; null where no two shards are without writes at once.
+    /// How many shards are out of service at each moment; null if no two shards are without writes at once.
     var shards: Document {
         ShardRecovery(table)?.document(
             of: model.standing.masters(model.shape).count, needsAll: model.conf.requireFullCoverage) ?? .null

@@ -8,7 +8,7 @@ struct LossesReport {
     let study: WriteLossStudy
     let options: StudyOptions
     let loaded: LoadedModel
-    /// Of this command only, as given.
+    /// This command's own arguments, as given.
     let arguments: [String]
 
     private var ending: BestChangeReport { options.ending(study.bestChange) }

@@ -22,7 +22,7 @@ struct MachineLossesText {
             let start = losses.fatal.isEmpty ? "\(zone) is not" : "Other fatal losses"
             return "\(ofMachines) \(start): \(told.joined(separator: "; "))\(more)."
         }
-        // Of a zone with a fatal machine nothing more is to be said.
+        // If a machine's loss is fatal, its zone's loss adds nothing.
         guard losses.fatal.isEmpty else { return ofMachines }
         if survived >= 1, losses.anySurvived.value >= 1 {
             return ofMachines.replacing("any one machine", with: "any one machine, or of a whole \(kind),")
@@ -49,13 +49,13 @@ struct MachineLossesText {
     }
 
     private static let mostTold = 3
-    /// What sums of probabilities are off by.
+    /// The rounding error of sums of probabilities.
     private static let nothing = 1e-9
 
     /// No machine's loss alone is likelier fatal than not.
     private var whatever: String {
         let risk = 1 - losses.anySurvived.value
-        // While nobody says who is master, any server may be.
+        // While the roles are assumed, any server may be a master.
         if let doubt = RoleDoubtWords(faults.model) { return doubt.sentence }
         guard risk > Self.nothing else {
             return "The loss of any one machine is survived"
@@ -69,7 +69,7 @@ struct MachineLossesText {
 
     private var cases: String { losses.isPlaced ? "cases simulated" : "placements that the scheduler may choose" }
 
-    /// The same of a proposal's model.
+    /// The same for a proposal's model.
     static func outlook(_ losses: MachineLosses) -> String {
         let fatal = (losses.fatal + losses.fatalDomains).map(\.name)
         guard fatal.isEmpty else { return "Single points of failure afterwards: \(fatal.joined(separator: ", "))." }

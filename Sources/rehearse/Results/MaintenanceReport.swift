@@ -180,7 +180,7 @@ struct MaintenanceReport {
         return aids.isEmpty ? work : "\(work) with \(aids.joined(separator: " and "))"
     }
 
-    /// Of work that is not done only that: what it has cost so far says nothing.
+    /// Unfinished maintenance has no figures: its downtime so far is meaningless.
     private func figures(_ row: MaintenanceStudy.Row, _ estimates: [Estimate]) -> [String] {
         guard row.end == .done else { return [row.end.rawValue] + estimates.dropFirst().map { _ in "-" } }
         return estimates.map(Phrase.estimate(ofDuration:))

@@ -1,7 +1,7 @@
 import RedisCluster
 import SystemModel
 
-/// What the simulator does not do, and what it was held against: said with every result.
+/// What the simulator does not do, and what it was validated against: said with every result.
 enum ModelBounds {
     private static let newest = [ServerVersion.Product.valkey, .redis].compactMap { Engine.newest(of: $0)?.version }
         .map { "\($0.product.spoken) \($0.number)" }.joined(separator: " and ")

@@ -13,7 +13,7 @@ struct ModelComparison {
     let result: SweepResult
 }
 
-/// What two models have otherwise, and what that does.
+/// The differences between two models, and their effects.
 struct ModelComparisonReport {
     let first: String
     let second: String
@@ -56,7 +56,7 @@ struct ModelComparisonReport {
                 ])
             )
         }
-        // Only where one was asked for.
+        // Only if one was asked for.
         let precisions = result.findings.compactMap { $0.reached.map(PrecisionReport.document) }
         return .object(
             [

@@ -9,7 +9,7 @@ struct ObservedReport {
     let source: String
     let checks: [ObservedCheck]
 
-    /// Nil where the scenario observed nothing.
+    /// Nil if the scenario observed nothing.
     init?(_ scenario: Scenario, in table: OutcomeTable) {
         guard let observed = scenario.observed else { return nil }
         source = observed.source

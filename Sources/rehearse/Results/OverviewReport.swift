@@ -11,22 +11,22 @@ import Wording
 /// One cluster as `rehearse CLUSTER` shows it.
 struct OverviewReport {
     let loaded: LoadedModel
-    /// What tells it from others of the same files; nil where it is alone.
+    /// Distinguishes it from other clusters in the same files; nil if it is the only one.
     let name: String?
     let study: OverviewStudy
     let applications: [ClientStudy.Row]
-    /// The limit that is reached first; nil where nobody says what is asked of the cluster.
+    /// The limit that is reached first; nil if no demand is given.
     let growth: LimitForecast?
     let paths: [String]
     let settings: [String]
-    /// Of each event.
+    /// Replications per event.
     let replications: Int
 
     private typealias Entry = ResultEnvelope.Entry
     private var model: SystemModel { loaded.model }
     private var timeout: Int64 { model.conf.nodeTimeout }
 
-    /// By its workloads: a folder's name is another one on each side of a change.
+    /// Named after its workloads, because the folder's name differs between the two sides of a diff.
     var cluster: String {
         guard case .kubernetes(let deployment) = model.deployment, deployment.roster.sets.count <= 3 else {
             return name ?? model.name

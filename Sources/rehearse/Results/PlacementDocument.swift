@@ -5,7 +5,7 @@ import SystemModel
 enum PlacementDocument {
     /// - Parameters:
     ///   - machines: all of them, those without a server too.
-    ///   - servers: each one's machine; nil where it has none.
+    ///   - servers: each one's machine; nil if it has none.
     static func of(
         _ model: SystemModel, on machines: [String], _ servers: [String?], probability: Double
     ) -> Document {

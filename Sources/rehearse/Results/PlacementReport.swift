@@ -116,7 +116,7 @@ struct PlacementReport {
         return "Right now, \(facts.joined(separator: "; "))."
     }
 
-    /// Who follows whom decides which placement is bad, and the files may not say it.
+    /// The pairing of masters and replicas decides which placement is bad, and the files may not give it.
     private var isPairingAssumed: Bool {
         envelope.assumptions.contains { $0.kind == .reader && $0.subject == "cluster" }
     }
@@ -159,7 +159,7 @@ struct PlacementReport {
         return envelope.document(entries)
     }
 
-    /// Of a share of trials; an exact probability has none.
+    /// The interval of a share of trials; an exact probability has none.
     private func interval(_ probability: Double) -> Interval? {
         guard let trials = distribution.trials else { return nil }
         return Proportion(Int((probability * Double(trials)).rounded()), of: trials)?.wilson()

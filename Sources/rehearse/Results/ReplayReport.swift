@@ -8,13 +8,13 @@ import SystemModel
 /// here are a promise.
 struct ReplayReport {
     let comparison: ReplayComparison
-    /// Of each recording.
+    /// The path of each recording.
     let paths: [String]
     let inputs: ReplayInputs
     let options: ReplayOptions
     /// Recordings that could not be read or replayed.
     let unreadable: Int
-    /// Of a single recording what happened, with its picture.
+    /// The story and picture, if there is only one recording.
     var scene: RecordedScene?
 
     private typealias Entry = (key: String, value: Document)

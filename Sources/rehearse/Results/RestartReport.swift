@@ -10,7 +10,7 @@ struct RestartReport {
     let race: RestartRace
     let options: StudyOptions
     let loaded: LoadedModel
-    /// Of this command only, as given.
+    /// This command's own arguments, as given.
     let arguments: [String]
     /// For a master whose pod is deleted, or whose process is killed.
     let best: BestChange?
@@ -22,7 +22,7 @@ struct RestartReport {
         }
     }
 
-    /// Nobody can take over.
+    /// The answer if no replica can take over.
     private var answerWithoutReplicas: String {
         let lead = "No master has a replica: while a master is down, its slots refuse writes."
         guard let deleted = race.asModelled, let crashed = race.crashed else { return lead }

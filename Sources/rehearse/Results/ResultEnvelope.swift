@@ -4,8 +4,8 @@ import Reports
 import SystemModel
 import Wording
 
-/// What each result says about itself beside its answer, so that a report can be made of the result alone: what
-/// repeats it, what it rests on, what it leaves out and what it was held against.
+/// What each result says about itself beside its answer, so that a report can be made of the result alone: how to
+/// reproduce it, its assumptions, its limits and its validation.
 struct ResultEnvelope {
     typealias Entry = (key: String, value: Document)
 
@@ -21,11 +21,11 @@ struct ResultEnvelope {
     let assumptions: [Assumption]
     let notModelled: [String]
     let evidence: [String]
-    /// Who is master, and how anybody knows.
+    /// The roles and their source.
     private var roles: Entry?
     /// Pods, or processes on hosts.
     private var platform: Entry?
-    /// What any advice was tried under, where nobody has said it.
+    /// The unverified condition under which the advice was simulated.
     private var advisedOnlyIf: String?
 
     /// - Parameter arguments: what reaches the result, in a fixed order; `--set` options are added.
@@ -53,7 +53,7 @@ struct ResultEnvelope {
         command(name, paths.map(PipedModel.named), settings)
     }
 
-    /// Of simulations of one model.
+    /// The envelope for simulations of one model.
     ///
     /// - Parameter scenario: the one whose file was read, if one was.
     init(_ name: String, arguments: [String], loaded: LoadedModel, scenario: String?, settings: [String]) {
@@ -63,7 +63,7 @@ struct ResultEnvelope {
         tell(of: loaded, arguments)
     }
 
-    /// Where the servers run, and how anybody knows who is master.
+    /// Records the platform and the source of the roles.
     mutating func tell(of loaded: LoadedModel, _ arguments: [String]) {
         let isKubernetes = if case .kubernetes = loaded.model.deployment { true } else { false }
         platform = ("platform", .text(isKubernetes ? "kubernetes" : "processes"))
@@ -89,7 +89,7 @@ struct ResultEnvelope {
         return .object(head + entries.flatMap(settled) + foot)
     }
 
-    /// Programs act on `bestChange`: what helps only under a condition that nobody has looked at has another name.
+    /// Programs act on `bestChange`, so a change that helps only under an unverified condition gets another key.
     private func settled(_ entry: Entry) -> [Entry] {
         guard let advisedOnlyIf, entry.key == "bestChange", case .object(let change) = entry.value else {
             return [entry]

@@ -3,7 +3,7 @@ import ModelFile
 import SystemModel
 import Wording
 
-/// Who is master, and how anybody knows: said before every answer that depends on it.
+/// The roles and their source, shown before every answer that depends on them.
 struct RoleNotice {
     private let loaded: LoadedModel
     private let name: String
@@ -39,7 +39,7 @@ struct RoleNotice {
         )
     }
 
-    /// In one line; nil where the roles are known.
+    /// In one line; nil if the roles are known.
     var text: String? {
         guard areAssumed else { return nil }
         return
@@ -66,7 +66,7 @@ struct RoleNotice {
         guard !paths.contains("-") else {
             return "\(asked) > nodes.txt    # and name nodes.txt beside the model"
         }
-        // How often it is simulated, and on which dice, is nothing that people type again.
+        // Leave the replication count and the seed out of the suggested command.
         var options: [String] = []
         var rest = arguments.dropFirst(paths.count)
         while let option = rest.popFirst() {
@@ -76,11 +76,11 @@ struct RoleNotice {
     }
 }
 
-/// What the loss of a machine hangs on while the roles are assumed, in a sentence that holds whoever is master.
+/// The condition for surviving a machine's loss while the roles are assumed, in a sentence that is true for any roles.
 struct RoleDoubtWords {
     let sentence: String
 
-    /// Nil where the roles are known, or change nothing.
+    /// Nil if the roles are known, or change nothing.
     init?(_ model: SystemModel) {
         guard let doubt = RoleDoubt(model), !doubt.isNone || doubt.mayLackReplicas else { return nil }
         let machines = doubt.machines
@@ -105,7 +105,7 @@ struct RoleDoubtWords {
         sentence = "Losing \(which) is survived only if \(conditions.joined(separator: ", and ")).\(certain)"
     }
 
-    /// Changes are tried on a cluster whose masters have replicas. Nil where that is known.
+    /// Changes are tried on a cluster whose masters have replicas. Nil if that is known.
     static func adviceHoldsOnlyIf(_ model: SystemModel) -> String? {
         RoleDoubt(model)?.mayLackReplicas == true ? "every master has a replica" : nil
     }

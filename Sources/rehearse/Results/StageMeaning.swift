@@ -1,7 +1,7 @@
 import SystemModel
 
 extension Action {
-    /// Whether it makes victims by itself, whom all stages are about.
+    /// Whether the action itself has victims, the servers to which the stages refer.
     var hitsServers: Bool {
         switch kind {
         case .serverFault, .machineFault: true
@@ -10,7 +10,7 @@ extension Action {
         }
     }
 
-    /// What the stages say where nobody is a victim.
+    /// What the stages mean if there are no victims.
     var meaningOfStages: String {
         switch kind {
         case .creation:

@@ -58,7 +58,7 @@ struct SweepReport {
         result.findings.map { ($0.alternative.name, $0.verdicts) }
     }
 
-    /// Expectations have no place in rows, and are told on standard error.
+    /// Expectations have no place in rows, and go to standard error.
     func writeCSV(to stream: ResultStream) {
         for finding in result.findings {
             VerdictReport.complain(finding.verdicts, about: finding.alternative.name)
@@ -89,7 +89,7 @@ enum DifferenceDocument {
     static func document(_ difference: SweepResult.Difference?, _ kind: Quantity.Kind) -> Document {
         guard let difference else { return .null }
         let value = kind.document(difference.estimate.value)
-        // Only where the value could be taken for no difference in any replication.
+        // Only if the value could be taken for no difference in any replication.
         let isMistakable = !difference.isIdentical && JSONWriter.compact(value) == "0"
         return .object(
             [

@@ -10,7 +10,7 @@ struct TradeoffReport {
     let tradeoff: TimeoutTradeoff
     let options: StudyOptions
     let loaded: LoadedModel
-    /// Of this command only, as given.
+    /// This command's own arguments, as given.
     let arguments: [String]
 
     private var ending: BestChangeReport {

@@ -6,13 +6,13 @@ import Wording
 struct ZonePlacement {
     private let model: SystemModel
     private let name: (Int) -> String
-    /// Nil where the scheduler places the pods.
+    /// Nil if the scheduler places the pods.
     private let situation: Situation?
     /// All of one topology.
     let domains: [FaultDomain]
     private let everyDomain: [FaultDomain]
 
-    /// Nil where the workers share no zones, or where each has one of its own.
+    /// Nil if the workers share no zones, or if each has one of its own.
     init?(_ model: SystemModel) {
         guard case .kubernetes(let deployment) = model.deployment else { return nil }
         everyDomain = deployment.faultDomains
@@ -43,8 +43,8 @@ struct ZonePlacement {
         return domains.indices.contains { here in places.count { $0 == here } > model.shape.masters / 2 }
     }
 
-    /// Of pods whose places are known: what the loss of a zone takes, and who should follow whom instead; nil where
-    /// that is nothing.
+    /// For a known placement: what the loss of a zone takes, and which replicas should follow other masters; nil if it
+    /// takes nothing.
     var present: String? {
         guard let situation else { return nil }
         let facts = domains.compactMap { domain -> String? in

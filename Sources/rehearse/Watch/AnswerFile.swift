@@ -5,7 +5,7 @@ import JSON
 struct AnswerFile {
     private let value: JSONValue
 
-    /// nil where there is none, or it is cut short.
+    /// nil if there is none, or it is cut short.
     init?(_ path: String) {
         guard let data = FileManager.default.contents(atPath: path),
             let value = try? JSONValue(parsing: Array(data)[...])

@@ -48,7 +48,7 @@ final class ClusterQuestions: Sendable {
 
     private var now: Int64 { (Instant.now - origin).nanoseconds / 1000 }
 
-    /// What was said of earlier incidents, the oldest first.
+    /// Verdicts on earlier incidents, the oldest first.
     static func judged(in folder: String) -> [Verdict] {
         IncidentStore.kept(in: folder).compactMap { kept in
             let text = try? String(contentsOfFile: "\(folder)/\(kept.name).txt", encoding: .utf8)
@@ -123,7 +123,7 @@ final class ClusterQuestions: Sendable {
             unlink(output + ".new")
             throw Refusal(description: "\(arguments[0]) ended with \(result.status): \(result.complaint)")
         }
-        // Whoever reads it meanwhile has the old one whole.
+        // Rename atomically, so that readers always see a complete file.
         guard rename(output + ".new", output) == 0 else { throw Refusal(description: "\(output): can't be written") }
     }
 
@@ -189,7 +189,7 @@ final class ClusterQuestions: Sendable {
         listener.verdict(verdict)
     }
 
-    /// Seconds after the fault, nil where nobody was promoted.
+    /// Seconds after the fault; nil if no replica was promoted.
     private static func promotion(in answer: AnswerFile?) -> (low: Double, high: Double)? {
         let stages = answer?["recordings"].list.first?["stages"].list ?? []
         guard let stage = stages.first(where: { $0["stage"].text == "promoted" }), stage["before"].number != nil,

@@ -15,7 +15,7 @@ struct FatalNowAnswers {
         nonmutating set { try? Data((newValue ?? "").utf8).write(to: URL(filePath: folder + "/cluster.txt")) }
     }
 
-    /// nil where there is nothing yet.
+    /// nil if there is nothing yet.
     func read() -> FatalNow? {
         var file = stat()
         guard stat(overview, &file) == 0, let cluster = AnswerFile(overview)?["clusters"].list.first else { return nil }
@@ -40,7 +40,7 @@ struct FatalNowAnswers {
         return found
     }
 
-    /// Of a limit's words, without the server that it is of: a series must outlive its role.
+    /// The resource in a limit's description, without its server: a metric series must survive role changes.
     private static func resource(of limit: String) -> String {
         let kinds = [
             ("memory", "memory"), ("volume", "disk"), ("disk", "disk"), ("thread", "thread"), ("cores", "cpu"),

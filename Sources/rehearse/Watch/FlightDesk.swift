@@ -5,7 +5,7 @@ import RedisClient
 import StatusServer
 import Synchronization
 
-/// Where the recorder's observations, the clock and those who ask meet. Nobody waits here.
+/// Shared state between the recorder, the clock and HTTP requests. No call waits for I/O.
 final class FlightDesk: Sendable {
     private struct State {
         var flight: FlightRecorder
@@ -36,7 +36,7 @@ final class FlightDesk: Sendable {
 
     private var now: Int64 { (Instant.now - origin).nanoseconds / 1000 }
 
-    /// Of the origin, µs since 1970, by what the wall clock says now.
+    /// The origin in µs since 1970, according to the current wall clock.
     private var wallClock: Int64 { Int64(Date().timeIntervalSince1970 * 1e6) - now }
 
     private func perform(_ change: (inout FlightRecorder) -> [FlightRecorder.Write]) {
@@ -83,7 +83,7 @@ final class FlightDesk: Sendable {
 
     private static let mostIncidents = 50
 
-    /// Told by an earlier recorder, or just judged.
+    /// Shows a verdict, either new or left by an earlier recorder.
     func show(_ verdict: ClusterQuestions.Verdict, isNew: Bool) {
         state.withLock { state in
             state.incidents.removeAll { $0.name == verdict.name }
@@ -92,7 +92,7 @@ final class FlightDesk: Sendable {
         }
     }
 
-    // MARK: Those who ask
+    // MARK: Requests
 
     private static let longestSilence = Duration.seconds(30)
 
@@ -102,7 +102,8 @@ final class FlightDesk: Sendable {
             let text = MetricText(accepting: question.accept)
             return StatusAnswer(contentType: text.contentType, body: metrics(text))
         case "/healthz", "/-/healthy":
-            // Of the recorder alone: whoever restarts it when the cluster is ill loses the incident.
+            // Liveness covers only the recorder: restarting it because the cluster is unhealthy would lose the
+            // incident.
             let isAlive = state.withLock { Instant.now - $0.heard < FlightDesk.longestSilence }
             return isAlive ? StatusAnswer("ok") : StatusAnswer(status: 503, "the recorder stands still")
         case "/readyz", "/-/ready":
@@ -130,7 +131,7 @@ final class FlightDesk: Sendable {
 
     /// For node_exporter's textfile collector, which has metrics of its own process.
     ///
-    /// - Parameter isOnce: nobody watched before, so that nothing was counted.
+    /// - Parameter isOnce: a single run, in which nothing was counted.
     func textfile(isOnce: Bool) -> String {
         let time = now
         return state.withLock { state in

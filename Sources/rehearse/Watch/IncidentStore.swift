@@ -17,7 +17,7 @@ final class IncidentStore: Sendable {
     private let retention: Retention
     private let interval: Int64
     private let log: WatchLog
-    /// Told the path of each recording that is complete.
+    /// Called with the path of each completed recording.
     private let isComplete: @Sendable (String) -> Void
     private let queue = DispatchQueue(label: "rehearse.incidents")
     private let status = Mutex(Status())
@@ -26,11 +26,11 @@ final class IncidentStore: Sendable {
     /// On the queue only.
     private final class Writing: @unchecked Sendable {
         var file: IncidentFile?
-        /// The one that goes on, cut short by the end of an earlier recorder.
+        /// The ongoing recording that an earlier recorder left unfinished.
         var interrupted: String?
         /// What the disk had no room for.
         var pending = ""
-        /// The same of incidents that are over.
+        /// The same for incidents that are over.
         var unwritten: [(name: String, text: String)] = []
         var hasComplained = false
     }
@@ -58,7 +58,7 @@ final class IncidentStore: Sendable {
 
     var current: Status { status.withLock { $0 } }
 
-    /// - Parameter wallClock: of the recorder's zero, µs since 1970.
+    /// - Parameter wallClock: the recorder's time zero, µs since 1970.
     func perform(_ actions: [FlightRecorder.Write], wallClock: Int64) {
         guard !actions.isEmpty else { return }
         queue.async { [self] in
@@ -66,7 +66,7 @@ final class IncidentStore: Sendable {
         }
     }
 
-    /// Recordings that nobody has judged yet, the newest last: an earlier recorder had no time for them.
+    /// Recordings that an earlier recorder had no time to judge, the newest last.
     static func unjudged(in folder: String) -> [Retention.Kept] {
         kept(in: folder).filter { !FileManager.default.fileExists(atPath: "\(folder)/\($0.name).txt") }
     }
@@ -130,7 +130,7 @@ final class IncidentStore: Sendable {
 
     private static let mostUnwritten = 3
 
-    /// Now and then there is room again.
+    /// Retries the pending writes, in case the disk has room again.
     private func writeRest() {
         while let (name, text) = writing.unwritten.first {
             do {

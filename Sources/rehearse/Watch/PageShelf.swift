@@ -2,7 +2,7 @@ import Foundation
 import StatusServer
 import Synchronization
 
-/// Pages of incidents for those who ask. They are read elsewhere: a volume that hangs must not stop the answers.
+/// Serves incident pages. Files are read in the background, so that a hanging volume can't block the server.
 final class PageShelf: Sendable {
     private let folder: String
     private let queue = DispatchQueue(label: "rehearse.pages")
@@ -22,7 +22,7 @@ final class PageShelf: Sendable {
         guard isOurs else { return .notFound }
         let known = pages.withLock { pages in
             let known = pages.first { $0.name == name }
-            // What is not there may come.
+            // Don't cache a missing page: it may appear later.
             if known?.answer == .notFound { pages.removeAll { $0.name == name } }
             if known == nil { pages = [(name, nil)] + pages.prefix(PageShelf.most - 1) }
             return known

@@ -1,27 +1,26 @@
 import Foundation
 import Synchronization
 
-/// This program, run once more by itself at low priority: what crashes, leaks or refuses there leaves the recorder
-/// alone.
+/// Runs this program as a low-priority child process, so that its crashes, leaks and errors don't affect the recorder.
 final class ProductJob: Sendable {
     struct Result {
         var status: Int32
         /// What it wrote to standard error first.
         var complaint: String
-        /// µs of a core.
+        /// CPU time, µs.
         var cost: Int64
     }
 
-    /// Seconds of a core, after which the system ends it, also where nobody waits for it any more.
+    /// The CPU time limit in seconds. The system enforces it even if the parent is gone.
     private static let longest = 600
-    /// The same by the clock: at low priority it may wait.
+    /// The wall-clock limit, which is longer because a low-priority job may wait.
     private static let patience: TimeInterval = 3600
 
     /// Beside a busy program of another's, 10 leaves it a tenth of a core.
     private let niceness: Int
     private let state = Mutex<(process: Process?, isStopped: Bool)>((nil, false))
 
-    /// The first to go where memory runs out; then the program itself, also where it was replaced meanwhile.
+    /// Makes the job the OOM killer's first choice, then runs this program, even if its file has been replaced.
     private var script: String {
         """
         echo 1000 2>/dev/null >/proc/self/oom_score_adj; ulimit -t \(Self.longest); exec nice -n \(niceness) "$@"
@@ -76,7 +75,7 @@ final class ProductJob: Sendable {
         }
     }
 
-    /// µs of those that have ended.
+    /// The CPU time of finished child processes, µs.
     private static var childrensTime: Int64 {
         var usage = rusage()
         getrusage(__rusage_who_t(RUSAGE_CHILDREN.rawValue), &usage)

@@ -3,8 +3,8 @@ import LiveCluster
 import RedisClient
 import Synchronization
 
-/// The recorder that is at work. One that hears nobody for long is replaced: all servers may have moved, and names may
-/// lead elsewhere now.
+/// The active recorder. It is replaced if no server answers for a long time: all servers may have moved, and names may
+/// resolve differently.
 final class RecorderSeat: Sendable {
     private struct State {
         var recorder: LiveRecorder?
@@ -51,7 +51,7 @@ final class RecorderSeat: Sendable {
 
     private static let podInterval = Duration.seconds(20)
 
-    /// What kubectl says of the pods; they are asked where nobody else is found.
+    /// Takes the pods that kubectl reports; their addresses are tried if no other server is found.
     func show(_ pods: [PodObservation]) {
         state.withLock { $0.pods = pods }
         recorder?.show(pods)
@@ -64,7 +64,7 @@ final class RecorderSeat: Sendable {
         return seeds + pods.map { ServerAddress(host: $0, port: port) }.filter { !seeds.contains($0) }
     }
 
-    /// Tries until a server answers; false where the task was cancelled. `wait` passes the time between two tries.
+    /// Tries until a server answers; false if the task was cancelled. `wait` passes the time between two tries.
     func begin(wait: () async -> Void) async -> Bool {
         var last = ""
         while !Task.isCancelled {

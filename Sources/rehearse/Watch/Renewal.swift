@@ -1,7 +1,7 @@
 import Foundation
 import Synchronization
 
-/// Files with certificates and passwords, which others renew while the recorder runs.
+/// Certificate and password files, which may be rotated while the recorder runs.
 final class Renewal: Sendable {
     private let paths: [String]
     private let ages: Mutex<[timespec]>
@@ -12,7 +12,7 @@ final class Renewal: Sendable {
         ages = Mutex(Renewal.ages(of: paths))
     }
 
-    /// Whether one of them is another one than before, or SIGHUP came.
+    /// Whether a file has changed, or SIGHUP was received.
     func isDue() -> Bool {
         let new = Renewal.ages(of: paths)
         let isSame = ages.withLock { old in

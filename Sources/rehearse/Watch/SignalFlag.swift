@@ -1,7 +1,7 @@
 import Foundation
 import Synchronization
 
-/// Whether a signal came since somebody looked.
+/// Whether a signal arrived since the last check.
 final class SignalFlag: Sendable {
     private let isRaised = Atomic<Bool>(false)
 

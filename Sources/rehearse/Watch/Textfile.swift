@@ -4,7 +4,7 @@ import Foundation
 struct Textfile {
     let path: String
 
-    /// False where it can't be written; why is told.
+    /// Returns false, and reports why, if the file can't be written.
     func write(_ text: String) -> Bool {
         let new = path + ".new"
         do {

@@ -96,7 +96,7 @@ struct WatchCommand: ParsableCommand {
         _ = try addresses()
     }
 
-    /// Where to listen: a host is needed, for `:9720` would be all the world.
+    /// Where to listen: a host is needed, because `:9720` would listen on all interfaces.
     func addresses() throws -> [StatusServer.Address] {
         try (listenAddress.isEmpty ? [Self.standardAddress] : listenAddress).map { text in
             guard let address = ServerAddress(text), text.hasSuffix(":\(address.port)"),
@@ -119,7 +119,7 @@ struct WatchCommand: ParsableCommand {
                 let text = try AsynchronousWork.run { try await session.once() }
                 try give(text)
             } else {
-                // SIGHUP reads certificates and passwords anew.
+                // SIGHUP reloads certificates and passwords.
                 try AsynchronousWork.run(endedBy: [SIGINT, SIGTERM]) { try await session.run() }
             }
         } catch let error as StatusServerError {

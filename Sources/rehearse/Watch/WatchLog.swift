@@ -4,7 +4,7 @@ import ModelFile
 import Recording
 import SavedText
 
-/// Lines on standard error for those who run the recorder: an event each, in `logfmt` or JSON.
+/// Lines on standard error for operators: one per event, in `logfmt` or JSON.
 struct WatchLog: Sendable {
     enum Level: String, CaseIterable, ExpressibleByArgument { case debug, info, warn, error }
     enum Format: String, CaseIterable, ExpressibleByArgument { case logfmt, json }

@@ -23,11 +23,11 @@ struct WatchSession: Sendable {
     private let questions: ClusterQuestions
     private let seat: RecorderSeat
 
-    /// Between two questions at rest.
+    /// The polling interval while the cluster is quiet.
     private static let rest = Duration.seconds(1)
     /// Between two moments at which a recording could begin, seconds.
     private static let wholeInterval = 30
-    /// By then everybody has answered once, seconds: before that nothing can be told from a beginning.
+    /// Seconds until every server has answered once; before that, an incident can't be distinguished from startup.
     private static let gathering = 5
     /// An incident that was cut short goes on if its recorder is back so soon, seconds.
     private static let shortBreak: Int64 = 600
@@ -112,7 +112,7 @@ struct WatchSession: Sendable {
     private static let questionInterval = 3
     private static let textfileInterval = 15
 
-    /// Who can't read the new files goes on with the old ones.
+    /// Reloads certificates and passwords; keeps the old ones if the new files can't be read.
     private func renew(_ server: StatusServer) {
         do {
             seat.recorder?.connect(with: try connect())
@@ -136,7 +136,7 @@ struct WatchSession: Sendable {
         try Task.checkCancellation()
         let standing = desk.history.standing
         let addresses = contacts(standing)
-        // Simulations may take minutes on a busy machine, and whoever ends this doesn't wait for them.
+        // Simulations may take minutes on a busy machine, so cancellation does not wait for them.
         await withTaskCancellationHandler {
             questions.know(standing, addresses: addresses)
         } onCancel: { [questions] in
@@ -178,7 +178,7 @@ struct WatchSession: Sendable {
         for incident in left { questions.add(recording: "\(store.folder)/\(incident.name).jsonl") }
     }
 
-    /// Where a model can be had: what was given, and some who answer now.
+    /// Addresses from which to import a model: the given ones, and some that answer now.
     private func contacts(_ standing: ClusterStanding) -> [String] {
         let answering = standing.servers.keys.sorted().filter { standing.servers[$0]?.answers == true }
             .prefix(3).compactMap { standing.address(of: $0) }
@@ -187,7 +187,7 @@ struct WatchSession: Sendable {
     }
 }
 
-/// The store is made before those who ask about what it has written.
+/// Connects the store to `ClusterQuestions`, which is created after it.
 private final class QuestionRelay: Sendable {
     private let state = Mutex<ClusterQuestions?>(nil)
 

@@ -3,8 +3,8 @@ import ModelFile
 import StatusServer
 import YAML
 
-/// `--web.config.file`: what of the format of Prometheus's exporters is known here. Other keys are refused, for they
-/// would keep somebody out, or let somebody in.
+/// `--web.config.file`: the supported subset of the Prometheus exporter format. Other keys are rejected, because
+/// ignoring them could change who has access.
 struct WebConfiguration {
     struct Failure: Error, CustomStringConvertible { var description: String }
 

@@ -5,7 +5,7 @@ import Replay
 import SystemModel
 
 /// A recording as a story with its picture, in the fields of `rehearse.timeline/v1`: what servers said of themselves
-/// and each other, who answered, and from that which slots took writes.
+/// and each other, which of them answered, and from that which slots took writes.
 struct RecordedScene {
     private struct Event {
         /// ns after the fault.

@@ -4,12 +4,12 @@ import RedisCluster
 import Replay
 import SystemModel
 
-/// Which slots of a recorded cluster took writes: those whose master answered, and was content with the cluster.
+/// Which slots of a recorded cluster took writes: those whose master answered, and reported cluster_state ok.
 struct RecordedService {
     struct Reply: Equatable {
         var shard: Int
         var slots: String
-        /// Nil while nobody takes writes.
+        /// Nil while no server takes writes.
         var master: Int?
         /// As clients' logs have it.
         var text: String
@@ -17,7 +17,7 @@ struct RecordedService {
 
     var states: [ObservedSilence.Kind]
     var isOk: [Bool]
-    /// By shard, who has become its master since.
+    /// The new master of each shard that has one.
     var owners: [Int: Int] = [:]
     private let parts: [(shard: Int, owner: Int, slots: String)]
     private var last: [Reply] = []
@@ -98,7 +98,7 @@ struct RecordedServer {
     static func all(of recording: Recording, _ names: [NodeName]) -> [RecordedServer] {
         var found: [NodeName: ObservedServer] = [:]
         for case .server(let server) in recording.entries where found[server.id] == nil { found[server.id] = server }
-        // What all have alike tells nobody apart.
+        // A port that all servers share does not distinguish them.
         let isOnePort = Set(found.values.map(\.address.port)).count == 1
         return names.map { name in
             guard let server = found[name] else { return RecordedServer(name: name.shortText, machine: "?") }

@@ -7,7 +7,7 @@ struct SceneMachines {
         let machine: Int
         /// ns after the fault.
         let from: Int64
-        /// Nil where it is for good.
+        /// Nil if it is for good.
         let until: Int64?
         /// `off` or `cut off`.
         let state: String
@@ -23,7 +23,7 @@ struct SceneMachines {
         case .kubernetes(let deployment):
             (names, domains) = (deployment.objects.nodes.map(\.name), deployment.faultDomains)
         }
-        // Racks and the like come after zones, and part the same machines.
+        // Use only the first kind of domain: racks and others follow zones, and divide the same machines.
         let places = domains.filter { $0.key == domains.first?.key }
         zones = Dictionary(
             places.flatMap { place in place.machines.map { ($0, place) } }, uniquingKeysWith: { first, _ in first })
@@ -33,7 +33,7 @@ struct SceneMachines {
 
     func zone(_ machine: Int) -> FaultDomain? { name(machine).flatMap { zones[$0] } }
 
-    /// Of those that hold servers then.
+    /// Outages of the machines that hold servers at the time.
     ///
     /// - Parameters:
     ///   - targets: the servers that each step hit.

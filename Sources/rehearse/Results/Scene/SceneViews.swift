@@ -51,7 +51,7 @@ struct SceneViews {
     }
 
     private mutating func learnRole(_ node: ClusterView.Node, of server: Int) -> Change? {
-        // Without its files it has another name.
+        // A server that lost its files has a new node id.
         servers[node.id] = server
         let shard = node.master.flatMap { servers[$0] }.map { shards[$0] } ?? shards[server]
         guard isMaster[server] != node.flags.has(.master) || shards[server] != shard else { return nil }

@@ -1,8 +1,8 @@
 import ClusterModel
 import RedisCluster
 
-/// Somebody who looks at a replication at each moment of its story: where the servers are, and what a client hears that
-/// writes to each part of the slots.
+/// Observes a replication at each moment of its story: where the servers are, and the reply to a write to each part of
+/// the slots.
 struct SceneWitness: WorldObserver {
     /// A server's own cluster_state turned.
     struct StateChange {
@@ -18,7 +18,7 @@ struct SceneWitness: WorldObserver {
     }
 
     struct Reply: Equatable {
-        /// Who takes the writes of the part; -1 is nobody.
+        /// The server that takes the part's writes; -1 for none.
         var master = Int.min
         var text = ""
     }
@@ -112,7 +112,7 @@ struct SceneWitness: WorldObserver {
         replies = Array(repeating: Reply(), count: pieces.count)
     }
 
-    /// What a client hears that writes to the part, in the words that its log has.
+    /// The reply to a write to the part, as a client's log shows it.
     private func text(_ part: Int, at time: Int64, _ world: ClusterSimulation) -> String {
         if masters[part] >= 0 { return "OK" }
         guard doors[part] != noAddress else { return "CLUSTERDOWN" }

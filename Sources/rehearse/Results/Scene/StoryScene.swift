@@ -4,8 +4,9 @@ import SystemModel
 
 /// What a picture of a story needs beside its words: who is where as it begins, and what changes at which moment.
 ///
-/// The replication runs three times with the same dice, each time with other questions: what its servers say, who is
-/// alive, and what clients hear at the moments that the first run has told of. Asking changes nothing.
+/// The replication runs three times with the same random numbers, each time with other questions: what its servers say,
+/// which servers are alive, and what replies clients get at the moments found by the first run. Observing does not
+/// change the run.
 struct StoryScene {
     let story: Story
     private let model: SystemModel
