@@ -41,7 +41,7 @@ struct Rehearse: ParsableCommand {
               2    an expectation is missed, a replay disagrees, or a demand does not fit
               3    too little data to decide an expectation or a replay
               64   the command line is wrong
-              69   no cluster can be had, or none answers; no gnuplot for a report's charts
+              69   no cluster starts or answers; no gnuplot for a report's charts
               70   an invariant of the simulator is broken: our bug
               74   the results can't be written
               130  interrupted; what was known by then was printed
@@ -66,13 +66,13 @@ struct Rehearse: ParsableCommand {
                     LossesCommand.self, ClientsCommand.self, CapacityCommand.self,
                 ]),
             CommandGroup(
-                name: "Meet real clusters",
+                name: "Work with real clusters",
                 subcommands: [
                     ImportCommand.self, WatchCommand.self, RecordCommand.self, CompareCommand.self, ReplayCommand.self,
                     LabCommand.self,
                 ]),
             CommandGroup(
-                name: "Around it", subcommands: [ReportCommand.self, CompletionCommand.self, ManCommand.self]),
+                name: "Other", subcommands: [ReportCommand.self, CompletionCommand.self, ManCommand.self]),
         ])
 }
 
@@ -142,7 +142,7 @@ enum Program {
         if let nearest = Suggestion.nearest(to: word, among: names) {
             hint = "did you mean \"\(nearest)\"?"
         } else if words.count > 1, FileManager.default.fileExists(atPath: words[1]) {
-            hint = "a scenario stands behind its model: rehearse run \(Phrase.shellQuoted(words[1])) \(word)"
+            hint = "the scenario comes after the model: rehearse run \(Phrase.shellQuoted(words[1])) \(word)"
         } else {
             hint = "rehearse --help lists them"
         }

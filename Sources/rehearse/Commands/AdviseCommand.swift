@@ -10,11 +10,11 @@ struct AdviseCommand: ParsableCommand {
         commandName: "advise",
         abstract: "Name the dangerous machine, now and after the next failover, and what to change.",
         discussion: """
-            Every single failure (each machine, each zone or rack, each server, the storage) is looked at by the
-            protocol's rules, and simulated. Then everything that could be changed is simulated through the same
-            faults: claims for files that vanish, where replicas and masters are, the rule of placement, a worker more,
-            a replica more, the node timeout, a disruption budget, more of a processor for servers that load slowly.
-            What helps comes first, with its figures before and after, and the commands or the YAML that do it.
+            Every single failure (each machine, each zone or rack, each server, the storage) is checked against the
+            protocol's rules, and simulated. Then each possible change is simulated with the same faults: volume claims
+            for files that are not persistent, where replicas and masters run, the placement rule, an extra worker, an
+            extra replica, the node timeout, a disruption budget, more CPU for servers that load slowly. What
+            helps comes first, with its figures before and after, and the commands or the YAML that do it.
 
               rehearse advise models/two-nodes-six-pods
               rehearse advise models/two-nodes-six-pods -o markdown > advice.md

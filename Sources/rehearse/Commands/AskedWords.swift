@@ -43,7 +43,7 @@ struct AskedWords {
     /// The one that is named, among the words or by `--scenario`.
     func scenario(or option: String?) throws -> String? {
         if let option, let scenario, option != scenario {
-            throw ValidationError("both --scenario \(option) and \(scenario) are asked: name one")
+            throw ValidationError("both --scenario \(option) and \(scenario) are given: name only one")
         }
         return option ?? scenario
     }
@@ -53,7 +53,7 @@ struct AskedWords {
         if let name = try scenario(or: option) { return name }
         if loaded.isScenarioGiven { return loaded.firstScenario }
         let others = ResultEnvelope.next("scenarios", paths, overrides)
-        Console.error("no scenario is named: this is \(loaded.firstScenario); \(others) lists others")
+        Console.error("no scenario is named: using \(loaded.firstScenario); \(others) lists others")
         return loaded.firstScenario
     }
 }

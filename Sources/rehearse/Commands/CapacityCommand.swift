@@ -26,22 +26,22 @@ struct CapacityCommand: ParsableCommand {
             The demand (keys, sizes, reads and writes, growth) is MODEL/demand.yaml, or what --demand names;
             --set demand.PATH changes it. `rehearse man models` has its schema.
 
-            --from asks the nodes of a live cluster in place of guesses: INFO twice, CONFIG GET, CLUSTER NODES, MEMORY
-            MALLOC-STATS, and for a sample of random keys TYPE, MEMORY USAGE, STRLEN, HLEN, LLEN, SCARD, ZCARD and
-            DUMP. It only reads. This user is enough:
+            --from queries the nodes of a live cluster instead of guessing: INFO twice, CONFIG GET, CLUSTER NODES,
+            MEMORY MALLOC-STATS, and for a sample of random keys TYPE, MEMORY USAGE, STRLEN, HLEN, LLEN, SCARD, ZCARD
+            and DUMP. It only reads. This ACL user is enough:
 
               ACL SETUSER rehearse on >PASSWORD ~* +cluster|nodes +info +config|get \\
                 +randomkey +select +type +memory|usage +memory|malloc-stats +strlen \\
                 +hlen +llen +scard +zcard +dump +ping +hello +auth
 
-            DUMP says how well a snapshot compresses values. Those of up to 16 KiB are asked for, 1 MB of each master at
-            most; their bytes are counted, and nothing is kept. Without +dump snapshots are sized as if nothing could be
+            DUMP shows how well a snapshot compresses values. It reads values of up to 16 KiB, at most 1 MB per master;
+            their bytes are counted, and nothing is kept. Without +dump snapshots are sized as if nothing could be
             compressed.
 
-            ACL SAVE keeps it over a restart; where no aclfile is configured, CONFIG REWRITE does.
+            To keep the user across restarts, run ACL SAVE, or CONFIG REWRITE if no aclfile is configured.
 
-            The exit status is 2 where it does not fit today, 3 where that is not known because nobody says what the
-            machines have, else 0.
+            The exit status is 2 if the demand does not fit today, 3 if that is unknown because the machines' resources
+            are not given, and 0 otherwise.
             """.flowing)
 
     /// A hard limit is exceeded today.
@@ -57,15 +57,15 @@ struct CapacityCommand: ParsableCommand {
     @Option(help: ArgumentHelp("Read the demand from a live cluster instead.", valueName: "host:port"))
     var from: [ServerAddress] = []
 
-    @Option(help: ArgumentHelp("With --from: between the two looks at each server, 1s to 1h.", valueName: "duration"))
+    @Option(help: ArgumentHelp("With --from: time between its two readings, 1s to 1h.", valueName: "duration"))
     var watch = DurationArgument(nanoseconds: 5_000_000_000)
 
-    @Option(help: ArgumentHelp("With --from: random keys of each master, 0 to 10000.", valueName: "keys"))
+    @Option(help: ArgumentHelp("With --from: random keys to sample per master, 0 to 10000.", valueName: "keys"))
     var sample = 200
 
     @Option(
         name: .customLong("in"),
-        help: ArgumentHelp("What to buy for the demand by then, such as 12months or 2y.", valueName: "time"))
+        help: ArgumentHelp("What to buy for the demand after this time, such as 12months or 2y.", valueName: "time"))
     var later: String?
 
     @Option(help: "Independent simulations of load, 2 to 1000.")
@@ -84,7 +84,7 @@ struct CapacityCommand: ParsableCommand {
             throw ValidationError("--replications \(replications) is not in 2...\(CapacityCommand.mostReplications)")
         }
         if let later, MonthsArgument(later) == nil {
-            throw ValidationError("--in \(later) is no time ahead: write a number and d, w, months or y, up to 50y")
+            throw ValidationError("--in \(later) is not a time span: write a number and d, w, months or y, up to 50y")
         }
         guard (0...10_000).contains(sample) else { throw ValidationError("--sample \(sample) is not in 0...10000") }
         guard (1_000_000_000...3_600_000_000_000).contains(watch.nanoseconds) else {
@@ -104,7 +104,7 @@ struct CapacityCommand: ParsableCommand {
         let provision = later.flatMap(MonthsArgument.init).flatMap { Provision(model, months: $0.months) }
         if later != nil, provision == nil {
             Console.error(
-                "warning: nothing is said of later: there is no demand, or 1,000 shards are not enough for it")
+                "warning: no sizing for --in: there is no demand, or 1,000 shards are not enough for it")
         }
         let report = CapacityReport(
             plan: plan, later: provision, modelPath: system.paths, overrides: system.overrides, arguments: arguments,
@@ -112,7 +112,7 @@ struct CapacityCommand: ParsableCommand {
         try output.give(report.document)
         try patch.write(report.remedy.map { ($0.title, $0.files) }, of: loaded)
         if !plan.isComplete {
-            Console.error("interrupted: of the answers under load and the largest load only what is printed is known")
+            Console.error("interrupted: the results under load and for the largest load are incomplete")
             throw ExitCode(Interruption.exitStatus)
         }
         switch plan.isEnough {

@@ -23,7 +23,7 @@ struct CheckCommand: ParsableCommand {
     @Flag(help: "List every assumption, guess and ignored field, and explain every finding, as -o wide does.")
     var verbose = false
 
-    @Flag(help: "Print an environment.yaml with all that matters to the model, as far as it is known, instead.")
+    @Flag(help: "Instead, print an environment.yaml with every known setting that matters to the model.")
     var starter = false
 
     /// For `kubectl rehearse`, which asks that server for CLUSTER NODES.

@@ -10,12 +10,12 @@ struct ClientsCommand: ParsableCommand {
         commandName: "clients",
         abstract: "Say when applications write to every slot again after a fault, by client library.",
         discussion: """
-            Clients of different behaviour (when they learn the topology anew, how they retry, what they wait for) look
-            at the same replications. Each writes a key of every part of the slots ten times a second; it is back when
-            every part's writes succeed again. With manifests each is asked twice: with the servers' addresses as
-            seeds, and with the Service's port, behind which a Ready pod answers at random, MOVED and the topology
-            naming pod addresses. A client that can't reach pod addresses at all works for the slots of one pod only,
-            with or without a fault.
+            Clients of different behaviour (when they refresh the topology, how they retry, what they wait for) run
+            against the same replications. Each writes a key in every slot range ten times a second; it has recovered
+            when writes to every range succeed again. With manifests each is simulated twice: with the servers'
+            addresses as seeds, and with the Service's port, behind which a Ready pod answers at random. MOVED replies
+            and the topology still name pod addresses. A client that can't reach pod addresses at all works for the
+            slots of one pod only, with or without a fault.
 
               rehearse clients models/two-nodes-six-pods
               rehearse clients models/two-nodes-six-pods --scenario lose-node1 --client jedis --client lettuce-both

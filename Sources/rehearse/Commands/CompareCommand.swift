@@ -12,11 +12,11 @@ import Wording
 struct CompareCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "compare",
-        abstract: "Record a live cluster while you hurt it, and see each stage beside its forecast.",
+        abstract: "Record a live cluster while you inject a fault, and see each stage beside its forecast.",
         discussion: """
-            Shows the command that inflicts the scenario's first step. You run it, or not: nothing but reading commands
-            is sent to the cluster. Ends with the scenario's horizon, counted from the fault, or with Ctrl-C, and then
-            says what `rehearse replay` says of the recording.
+            Shows the command that injects the scenario's first fault. You decide whether to run it: rehearse sends only
+            read-only commands to the cluster. Stops at the scenario's horizon, counted from the fault, or on Ctrl-C,
+            and then prints the result of `rehearse replay` for the recording.
 
             EXIT STATUS
               0    recording and simulation agree
@@ -25,12 +25,12 @@ struct CompareCommand: ParsableCommand {
               69   no node answers
             """.flowing)
 
-    @Argument(help: ArgumentHelp("One of the cluster's nodes; 6379 if without a port.", valueName: "host:port"))
+    @Argument(help: ArgumentHelp("One of the cluster's nodes; the default port is 6379.", valueName: "host:port"))
     var node: ServerAddress
 
     @OptionGroup var system: ModelOptions
 
-    @Option(help: "Which of the model's scenarios you are going to inflict.", completion: ModelCompletion.scenarios)
+    @Option(help: "Which of the model's scenarios you are going to inject.", completion: ModelCompletion.scenarios)
     var scenario: String?
 
     @Option(name: .shortAndLong, help: ArgumentHelp("The recording.", valueName: "file"))
@@ -41,7 +41,7 @@ struct CompareCommand: ParsableCommand {
 
     @OptionGroup var polling: PollingOptions
 
-    @Option(help: "How often the scenario is simulated, 1000 to 1000000.")
+    @Option(help: "How many times to simulate the scenario, 1000 to 1000000.")
     var replications = 1000
 
     @OptionGroup var random: RandomOptions

@@ -10,13 +10,13 @@ import Wording
 struct CompareModelsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "compare-models",
-        abstract: "Say what two models have otherwise, and what that does.",
+        abstract: "Show how two models differ, and what effect that has.",
         discussion: """
             rehearse compare-models models/six-processes models/mine --scenario kill-master
             rehearse compare-models models/six-processes models/mine --scenario kill-master -o json
 
-            Without --scenario every scenario that both have is run. Both models share their dice, so what the second
-            has more than the first is a paired difference with its own 95 % interval.
+            Without --scenario every scenario that both have is run. Both models use the same random numbers, so the
+            second minus the first is a paired difference with its own 95 % interval.
             """.flowing)
 
     @Argument(help: "The first model's directory.")

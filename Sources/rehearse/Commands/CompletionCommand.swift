@@ -4,7 +4,7 @@ import ArgumentParser
 struct CompletionCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "completion",
-        abstract: "Print what teaches a shell to complete rehearse's commands and options.",
+        abstract: "Print a shell completion script for rehearse's commands and options.",
         discussion: """
             EXAMPLES
               source <(rehearse completion bash)                                   # this shell

@@ -6,7 +6,7 @@ import Wording
 
 /// How to reach a live cluster: for every command that does.
 struct ConnectionArguments: ParsableArguments {
-    @Option(help: ArgumentHelp("Who to be to the servers; by default the user named default.", valueName: "name"))
+    @Option(help: ArgumentHelp("The user to log in as; by default the user named default.", valueName: "name"))
     var user: String?
 
     @Option(help: ArgumentHelp("A file whose first line is the password.", valueName: "file"))
@@ -18,10 +18,10 @@ struct ConnectionArguments: ParsableArguments {
     @Flag(help: "Connect with TLS.")
     var tls = false
 
-    @Option(help: ArgumentHelp("Trust these authorities, instead of the system's.", valueName: "file"))
+    @Option(help: ArgumentHelp("Trust these certificate authorities instead of the system's.", valueName: "file"))
     var cacert: String?
 
-    @Option(help: ArgumentHelp("Our certificate, for servers that want one; with --key.", valueName: "file"))
+    @Option(help: ArgumentHelp("The client certificate, for servers that require one; with --key.", valueName: "file"))
     var cert: String?
 
     @Option(help: ArgumentHelp("The certificate's private key.", valueName: "file"))
@@ -29,7 +29,7 @@ struct ConnectionArguments: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "The name to ask for, which certificates may bear besides the one that each server announces.",
+            "The server name to request (SNI). Certificates may have this name or the one a server announces.",
             valueName: "name"))
     var sni: String?
 

@@ -13,7 +13,7 @@ struct DiffCommand: ParsableCommand {
         abstract: "Say what a change of files does to a cluster: what gets worse, what gets better.",
         usage: "rehearse diff <old> <new> [<options>]",
         discussion: """
-            Each side is what rehearse CLUSTER takes, or the page that it printed with -o json. The answer is Markdown
+            Each side is an input for rehearse CLUSTER, or its output with -o json. The answer is Markdown
             for a merge request: only what changed.
 
               rehearse diff before/ after/
@@ -27,7 +27,7 @@ struct DiffCommand: ParsableCommand {
             throw ValidationError("name two clusters: rehearse diff OLD NEW")
         }
         guard options.system.words.count(where: { $0 == "-" }) < 2 else {
-            throw ValidationError("standard input can be read once")
+            throw ValidationError("standard input can be read only once")
         }
     }
 
@@ -54,7 +54,7 @@ struct DiffCommand: ParsableCommand {
             guard file.format == "rehearse.overview/v1" else {
                 throw ModelError([
                     Diagnostic(
-                        at: .start(of: word), "no page of a cluster", "it is a \(PrintableText.line(of: file.format))",
+                        at: .start(of: word), "not an overview", "it is a \(PrintableText.line(of: file.format))",
                         instead: "give what rehearse CLUSTER -o json printed")
                 ])
             }

@@ -12,28 +12,28 @@ import Wording
 struct ImportCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
-        abstract: "Make a model of a live cluster: who follows whom, its configuration, and what can be measured.",
+        abstract: "Make a model of a live cluster: its roles, its configuration, and what can be measured.",
         discussion: """
             EXAMPLES
               rehearse import 10.0.0.7:6379 -o models/mine
               rehearse import 10.0.0.7:6379 -o models/mine --kubernetes app=redis --namespace prod
 
             Finds all nodes through the ones given and writes environment.yaml, redis.conf and demand.yaml, each number
-            with its source; what nobody can measure from here is left to the built-in guesses. It only reads: CLUSTER
+            with its source; values that can't be measured from here use the built-in guesses. It only reads: CLUSTER
             NODES and INFO, CONFIG GET, LATENCY LATEST, MEMORY MALLOC-STATS, and for a sample of random keys TYPE,
             MEMORY USAGE, STRLEN, HLEN, LLEN, SCARD, ZCARD and DUMP (values of up to 16 KiB, of which only the length is
-            kept). Passwords are neither asked for nor written. This user is enough:
+            kept). Passwords are neither asked for nor written. This ACL user is enough:
 
               ACL SETUSER rehearse on >PASSWORD ~* +cluster|nodes +cluster|info +info \\
                 +config|get +latency|latest +randomkey +select +type +memory|usage \\
                 +memory|malloc-stats +strlen +hlen +llen +scard +zcard +dump +hello +auth
 
-            ACL SAVE keeps it over a restart; where no aclfile is configured, CONFIG REWRITE does.
+            To keep the user across restarts, run ACL SAVE, or CONFIG REWRITE if no aclfile is configured.
 
-            Round trips are those from here: best run it on one of the cluster's machines.
+            Round trips are measured from this machine, so it is best to run it on one of the cluster's machines.
             """.flowing)
 
-    @Argument(help: ArgumentHelp("One or more of the nodes; 6379 if without a port.", valueName: "host:port"))
+    @Argument(help: ArgumentHelp("One or more of the nodes; the default port is 6379.", valueName: "host:port"))
     var nodes: [ServerAddress]
 
     @Option(name: .shortAndLong, help: ArgumentHelp("The model's directory.", valueName: "directory"))
@@ -42,21 +42,21 @@ struct ImportCommand: ParsableCommand {
     @Flag(help: "Replace the files of an earlier import; others in the directory stay.")
     var force = false
 
-    @Option(help: ArgumentHelp("Between the two looks at each server, 1s to 1h.", valueName: "duration"))
+    @Option(help: ArgumentHelp("Time between the two readings of each server, 1s to 1h.", valueName: "duration"))
     var watch = DurationArgument(ImportOptions().watch)
 
     @Option(
         help: ArgumentHelp(
-            "Connections to each node, whose handshakes tell the round trip, 0 to 1000; 0 leaves it guessed.",
+            "Connections per node for measuring the round trip by handshakes, 0 to 1000; 0 keeps the guess.",
             valueName: "number"))
     var probes = ImportOptions().probes
 
-    @Option(help: ArgumentHelp("Random keys of each master, 0 to 10000.", valueName: "keys"))
+    @Option(help: ArgumentHelp("Random keys to sample per master, 0 to 10000.", valueName: "keys"))
     var sample = ImportOptions().sample
 
     @Option(
         help: ArgumentHelp(
-            "The nodes are the pods of this label selector: kubectl's objects belong to the model.",
+            "The label selector of the nodes' pods; adds their objects from kubectl to the model.",
             valueName: "selector"))
     var kubernetes: String?
 

@@ -11,23 +11,23 @@ import Wording
 struct LabCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "lab",
-        abstract: "Hold a scenario's trials on real clusters of this machine, and record them.",
+        abstract: "Run a scenario's trials on real clusters on this machine, and record them.",
         discussion: """
             EXAMPLES
               nice -n -10 rehearse lab kill-master --trials 3 --jobs 2 -o lab
               rehearse lab kill-master --settle 10s -- ./my-app
 
             Each trial starts a cluster of its own on loopback addresses, creates it as redis-cli does, lets it settle,
-            inflicts the scenario's steps with real signals and records what every node sees. DIR then holds a
-            recording for each trial and trials.jsonl, with the moments that the servers' own logs tell, in ms after the
-            fault. Nothing stays behind: no process, no file but these.
+            injects the scenario's steps with real signals and records what every node sees. DIR then holds a
+            recording for each trial and trials.jsonl, with the event times from the servers' own logs, in ms after the
+            fault. No process and no other file is left behind.
 
-            Behind -- stands a program of your own. It is at work on the cluster when the fault strikes, and what
-            becomes of its requests is seen on its connections, which needs no change to it: its cluster is in
-            REDIS_URL, REDIS_HOST and REDIS_PORT, and REDIS_NODES, and where its words say {url}, {host}, {port} or
-            {nodes}. What it prints is kept beside the recording.
+            After -- you can name your own program. It runs against the cluster during the fault, and the lab observes
+            its requests on its connections, so it needs no change. It gets the cluster's address in REDIS_URL,
+            REDIS_HOST, REDIS_PORT and REDIS_NODES, and in place of {url}, {host}, {port} or {nodes} in its arguments.
+            Its output is saved beside the recording.
 
-            Servers run at the lab's own priority: on a machine with other work, start it by nice.
+            Servers run at the lab's own priority: on a machine with other work, start it with nice.
             """.flowing)
 
     static let standardModel = "models/six-processes"
@@ -40,18 +40,18 @@ struct LabCommand: ParsableCommand {
     var model = LabCommand.standardModel
 
     @Argument(
-        help: ArgumentHelp("Which of its scenarios to hold.", valueName: "scenario"),
+        help: ArgumentHelp("Which of its scenarios to run.", valueName: "scenario"),
         completion: ModelCompletion.words)
     var named: String?
 
     @Argument(
-        help: ArgumentHelp("The same behind a file of scenarios.", valueName: "scenario"),
+        help: ArgumentHelp("The scenario's name, after a scenario file.", valueName: "scenario"),
         completion: ModelCompletion.words)
     var last: String?
 
     @Argument(
         parsing: .postTerminator,
-        help: ArgumentHelp("Your own program, at work while the fault strikes.", valueName: "command"))
+        help: ArgumentHelp("Your own program, to run during the fault.", valueName: "command"))
     var application: [String] = []
 
     @Option(
@@ -60,16 +60,16 @@ struct LabCommand: ParsableCommand {
         completion: ModelCompletion.settings)
     var overrides: [String] = []
 
-    @Option(help: "Which of the model's scenarios to hold.", completion: ModelCompletion.scenarios)
+    @Option(help: "Which of the model's scenarios to run.", completion: ModelCompletion.scenarios)
     var scenario: String?
 
     @Option(help: "How many trials, 1 to 100000.")
     var trials = 1
 
-    @Option(help: "The server: a path, or a name along PATH; \(Engine.spokenRange) are known to work.")
+    @Option(help: "The server: a path, or a name in PATH; \(Engine.spokenRange) are known to work.")
     var server = "redis-server"
 
-    @Option(help: "Clusters side by side, 1 to 64.")
+    @Option(help: "Clusters to run in parallel, 1 to 64.")
     var jobs = 1
 
     @OptionGroup var random: RandomOptions
@@ -79,18 +79,18 @@ struct LabCommand: ParsableCommand {
 
     @Option(
         help: """
-            From a cluster that is well to its fault; up to a node timeout, at random, comes on top. Pings that \
+            Wait from a healthy cluster to the fault, plus a random time of up to one node timeout. Pings that \
             began together, when the cluster was made, take several node timeouts to spread.
             """)
     var settle = DurationArgument(nanoseconds: 60_000_000_000)
 
-    @Option(help: "Between two polls of one node by the recorder, 5ms to 10s.")
+    @Option(help: "Time between the recorder's polls of a node, 5ms to 10s.")
     var interval = DurationArgument(nanoseconds: 50_000_000)
 
     @Option(help: "1, or 2: network namespaces joined by a link that can be cut. Needs root and a model of two hosts.")
     var hosts = 1
 
-    @Flag(help: "Let the servers' files wait as the environment's storage does.")
+    @Flag(help: "Delay the servers' file access like the environment's storage.")
     var slowStorage = false
 
     func validate() throws {
@@ -182,7 +182,7 @@ private final class LabReport: Sendable {
                 lines.stream.flush()
             }
         case .failed(let trial, let why, let isTriedAgain):
-            Console.error("trial \(trial) \(isTriedAgain ? "is held again" : "is given up"): \(why)")
+            Console.error("trial \(trial) \(isTriedAgain ? "is retried" : "is abandoned"): \(why)")
         }
     }
 
@@ -194,7 +194,7 @@ private final class LabReport: Sendable {
         guard let promoted = milestones[.promoted] else {
             let changes = zip(outcome.before, outcome.after).enumerated().filter { $1.0 != $1.1 }
             let told = changes.map { "process \($0) is \($1.1), and was \($1.0)" }.joined(separator: "; ")
-            return "\(actions); nobody promoted within \(Phrase.duration(Double(outcome.end) * 1000))"
+            return "\(actions); no failover within \(Phrase.duration(Double(outcome.end) * 1000))"
                 + (told.isEmpty ? "" : "; \(told)")
         }
         let healed = milestones[.healed].map { ", ok on all \(after($0))" } ?? ""

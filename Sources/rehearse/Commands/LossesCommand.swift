@@ -9,17 +9,17 @@ struct LossesCommand: ParsableCommand {
         commandName: "losses",
         abstract: "Count the acknowledged writes that each fault costs, and what min-replicas and WAIT save.",
         discussion: """
-            For each fault that can depose a master: the writes that it had acknowledged and that its successor never
-            got; the same with min-replicas-to-write 1; and with clients that send WAIT 1 after each write, for whom
-            only a confirmed write counts as done. What that costs stands beside it: how long writes are refused, or
-            go unconfirmed.
+            For each fault that can cause a master to be replaced: the writes that it had acknowledged and that its
+            successor never got; the same with min-replicas-to-write 1; and with clients that send WAIT 1 after each
+            write, for whom only a confirmed write counts as done. The cost is shown beside each: how long writes are
+            refused, or go unconfirmed.
 
               rehearse losses models/two-hosts --load 200
             """.flowing)
 
     @OptionGroup var options: StudyOptions
 
-    @Option(help: "Writes per second and master; by default the model's load, or 60 where it has none.")
+    @Option(help: "Writes per second per master; by default the model's load, or 60 if it has none.")
     var load: Double?
 
     func validate() throws {

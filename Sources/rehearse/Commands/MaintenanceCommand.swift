@@ -12,8 +12,8 @@ struct MaintenanceCommand: ParsableCommand {
         discussion: """
             How long slots are without a master that takes writes: in all, in the worst shard, and by pod. With and
             without a preStop hook that sends CLUSTER FAILOVER to a replica and waits for it; drains with the model's
-            own PodDisruptionBudget, or with and without one of maxUnavailable 1 where it has none. A drain evicts a
-            worker's pods as kubectl does: all at once, those that the budget refuses again every 5 s.
+            own PodDisruptionBudget, or with and without one of maxUnavailable 1 if it has none. A drain evicts a
+            worker's pods as kubectl does: all at once, retrying every 5 s those that the budget blocks.
 
               rehearse maintenance models/two-nodes-six-pods
             """.flowing)

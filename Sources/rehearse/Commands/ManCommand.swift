@@ -8,7 +8,7 @@ struct ManCommand: ParsableCommand {
         commandName: "man",
         abstract: "Show the manual: all commands, one of them, or a guide to models, scenarios or results.",
         discussion: """
-            On a terminal man shows the page; elsewhere it is printed as man reads it.
+            On a terminal man shows the page; otherwise its roff source is printed.
 
             EXAMPLES
               rehearse man                            # all commands
@@ -22,7 +22,7 @@ struct ManCommand: ParsableCommand {
         completion: .custom { _, _, _ in Manual.topics })
     var topic: String?
 
-    @Option(help: ArgumentHelp("Write all pages below this folder, as man wants them.", valueName: "folder"))
+    @Option(help: ArgumentHelp("Write all pages below this folder, in man's layout.", valueName: "folder"))
     var into: String?
 
     func run() throws {

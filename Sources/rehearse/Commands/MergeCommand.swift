@@ -8,14 +8,14 @@ import SavedText
 struct MergeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "merge",
-        abstract: "Join the parts of a sweep, or of a rare event, that several machines did.",
+        abstract: "Join the parts of a sweep, or of a rare event, that ran on several machines.",
         discussion: """
             EXAMPLES
               rehearse sweep experiment.yaml --part 1/2        # here
               rehearse sweep experiment.yaml --part 2/2        # and there
               rehearse merge part-*-of-2.jsonl --report sweep.html
 
-            The answer has the bytes that one machine would have given. It is worked out where it was asked, with
+            The output is byte for byte what one machine would have printed. Merge where you started the command, with
             the model at the same path. Parts that are missing or not finished are named.
             """.flowing)
 
@@ -41,7 +41,7 @@ struct MergeCommand: ParsableCommand {
         defer { if journal == nil { try? FileManager.default.removeItem(atPath: path) } }
         try merger.write(to: path)
         guard let sweep = try Rehearse.parseAsRoot(merger.command + ["--quiet", "--resume", path]) as? SweepCommand
-        else { throw ValidationError("\(parts[0]): its command is no sweep") }
+        else { throw ValidationError("\(parts[0]): its command is not a sweep") }
         do { try sweep.answer(output) } catch let error as JournalError where !error.isOutput {
             if journal != nil { try? FileManager.default.removeItem(atPath: path) }
             throw othersModel
@@ -50,11 +50,11 @@ struct MergeCommand: ParsableCommand {
 
     private func joinRareEvent(_ pile: PartPile) throws {
         guard !output.output.format.isSpecial, journal == nil else {
-            throw ValidationError("rows and a --journal are a sweep's: these are parts of a rare event")
+            throw ValidationError("rows and --journal apply only to sweeps: these are parts of a rare event")
         }
         let joined = try RareParts(pile)
         guard let rare = try Rehearse.parseAsRoot(joined.command + ["--quiet"]) as? RareCommand else {
-            throw ValidationError("\(parts[0]): its command asks no rare event")
+            throw ValidationError("\(parts[0]): its command is not about a rare event")
         }
         guard try rare.answer(from: joined, give: { try output.give($0) }) else { throw othersModel }
     }
@@ -64,7 +64,7 @@ struct MergeCommand: ParsableCommand {
             Diagnostic(
                 at: .start(of: parts[0]), "parts of another model",
                 "the model, the scenario or rehearse itself has changed since they were made",
-                instead: "merge them with what they were made with, or do the parts anew")
+                instead: "merge with the same model, scenario and version, or run the parts again")
         ])
     }
 }

@@ -10,7 +10,7 @@ struct ModelOptions: ParsableArguments {
     @Argument(
         help: ArgumentHelp(
             "What kubectl get -o yaml or CLUSTER NODES printed, as files or piped in (-), or a model's directory; "
-                + "behind it the name of a scenario, where one is asked.",
+                + "then a scenario's name, if the command takes one.",
             valueName: "model"), completion: ModelCompletion.words)
     var words: [String]
 
@@ -64,7 +64,7 @@ struct ModelOptions: ParsableArguments {
             throw ValidationError("the command comes first: rehearse \(scenario) \(model)")
         }
         throw ValidationError(
-            "there is no file \"\(PrintableText.line(of: scenario))\", and this command asks no scenario")
+            "there is no file \"\(PrintableText.line(of: scenario))\", and this command takes no scenario")
     }
 
     private func tellOfTerminal() {

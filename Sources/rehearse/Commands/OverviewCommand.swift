@@ -9,8 +9,8 @@ struct OverviewCommand: ParsableCommand {
         commandName: "overview",
         abstract: "Show on one screen what a cluster survives, for how long writes stop, and what helps most.",
         discussion: """
-            It is what rehearse does where no command is named. Each thing that happens to clusters has a line, the
-            worst first; what is fine shares one. With --fail-on a pipeline stops where something is not survived.
+            This is the default command. Each event has a line, the worst first; harmless events share one line. With
+            --fail-on a pipeline fails if the cluster does not survive an event.
 
               rehearse my.yaml
               rehearse my.yaml --client go-redis
@@ -29,8 +29,8 @@ struct OverviewCommand: ParsableCommand {
     @Option(
         name: .customLong("fail-on"),
         help: ArgumentHelp(
-            "End with 2 where one of these is not survived, or costs more: events with a comma between them, each with "
-                + "a limit if you like, as in lose-worker:15s,drain.", valueName: "events"))
+            "Exit with 2 if one of these events is not survived or exceeds its limit. Comma-separated, each with "
+                + "an optional downtime limit, as in lose-worker:15s,drain.", valueName: "events"))
     var failOn: String?
 
     @Option(help: ArgumentHelp("A file of such conditions, one a line: lose-worker: 15s", valueName: "file"))
@@ -38,7 +38,7 @@ struct OverviewCommand: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Repeat until the median downtime of each event is as well known, as in 5%.", valueName: "width"))
+            "Repeat until the median downtime of each event has this precision, as in 5%.", valueName: "width"))
     var precision: String?
 
     @OptionGroup var patch: PatchOptions
@@ -91,7 +91,7 @@ struct OverviewCommand: ParsableCommand {
         }
         if let only = reports.first, reports.count == 1 { try patch.write(only.study.steps, of: only.loaded) }
         guard reports.allSatisfy(\.study.isComplete) else {
-            Console.error("interrupted: the page is about what was simulated by then")
+            Console.error("interrupted: the page covers only what was simulated so far")
             throw ExitCode(Interruption.exitStatus)
         }
         try gate.check(reports)

@@ -60,7 +60,7 @@ struct OverviewSurvey {
     private func lines(of first: OverviewReport) -> [String] {
         let cluster = first.document.result
         return OverviewScreen(cluster, replications: FirstLook.replications, width: Console.width).lines
-            + ["More is simulated, and what helps ..."]
+            + ["Simulating more cases and possible fixes ..."]
     }
 
     private func back(_ model: SystemModel, _ effort: Effort) -> [ClientStudy.Row] {

@@ -46,7 +46,7 @@ struct PartJob {
               template:
                 spec:
                   restartPolicy: Never
-                  # Whom the shipped recipe for an image runs as may write to the claim.
+                  # Lets the user of the shipped image recipe write to the claim.
                   securityContext: {fsGroup: 65534}
                   containers:
                     - name: rehearse

@@ -7,15 +7,15 @@ import Wording
 struct PartOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Do one of so many equal parts, and keep it for `merge`: 3/40; /40 takes the number from "
+            "Run one of several equal parts, and save it for `merge`: 3/40; /40 takes the number from "
                 + "SLURM_ARRAY_TASK_ID or JOB_COMPLETION_INDEX.",
             valueName: "number/count"))
     var part: String?
 
-    @Option(help: ArgumentHelp("Print a job file for Slurm that does so many parts.", valueName: "count"))
+    @Option(help: ArgumentHelp("Print a job file for Slurm that runs this many parts.", valueName: "count"))
     var slurm: Int?
 
-    @Option(help: ArgumentHelp("Print a Kubernetes Job that does so many parts.", valueName: "count"))
+    @Option(help: ArgumentHelp("Print a Kubernetes Job that runs this many parts.", valueName: "count"))
     var kubernetes: Int?
 
     @Option(help: ArgumentHelp("With --kubernetes: the image that has rehearse in it.", valueName: "image"))
@@ -104,7 +104,7 @@ struct PartOptions: ParsableArguments {
 
     static func refusePiped(_ words: [String]) throws {
         guard words.contains("-") else { return }
-        throw ValidationError("parts are done elsewhere and later, where nothing is piped in: save the model first")
+        throw ValidationError("parts run later on other machines and can't read piped input: save the model first")
     }
 }
 
@@ -115,7 +115,7 @@ extension SweepRequest {
         try PartOptions.refusePiped([model])
         guard sweep.plan.goal == nil else {
             throw ValidationError(
-                "how many replications a --precision takes shows on the way: parts need --replications")
+                "with --precision the number of replications is not known in advance: parts need --replications")
         }
         if sharing.printJob(scenario, command, replication.threads) { return true }
         guard let part = try sharing.chosen else { return false }

@@ -13,7 +13,7 @@ struct PatchOptions: ParsableArguments {
         name: .customLong("patch"),
         help: ArgumentHelp(
             "Write what is proposed to a new folder: the model's files with the changes in them, and beside them "
-                + "commands.sh with what files can't do.", valueName: "folder"), completion: .directory)
+                + "commands.sh with the steps that files can't express.", valueName: "folder"), completion: .directory)
     var folder: String?
 
     func validate() throws {

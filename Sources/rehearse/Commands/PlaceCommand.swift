@@ -16,11 +16,12 @@ struct PlaceCommand: ParsableCommand {
               kubectl get nodes,ns,pods,svc,sts,rs,rc,pv,pvc,sc -A -o yaml | rehearse place -f - --explain
 
             With a model: the probability of each placement of its pods, of a master beside its own replica, and of
-            each split of the masters. Exact where all coin flips can be walked, else from trials.
+            each split of the masters. Exact if all of the scheduler's random choices can be enumerated, otherwise
+            estimated from trials.
 
             With -f: objects as kubectl get -o yaml prints them; the one pod that is bound to no node is placed, and
             every filter's verdict and every score on every node is printed. The scheduler is that of v1.17 or of the
-            current release, whichever is nearer to what the nodes report as their kubelet's version (v1.17 where none
+            current release, whichever is nearer to what the nodes report as their kubelet's version (v1.17 if none
             does).
 
               kubectl get nodes,ns,pods,svc,sts,rs,rc,pv,pvc,sc -A -o yaml | rehearse place -f - --explain
@@ -40,7 +41,7 @@ struct PlaceCommand: ParsableCommand {
     @Flag(help: "Print every filter's verdict and every score, not only the choice.")
     var explain = false
 
-    @Option(parsing: .unconditional, help: "Draw this many placements instead of walking all coin flips, 1 to 1000000.")
+    @Option(parsing: .unconditional, help: "Draw this many placements instead of enumerating them all, 1 to 1000000.")
     var trials: Int?
 
     @OptionGroup var random: RandomOptions

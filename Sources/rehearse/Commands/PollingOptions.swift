@@ -7,7 +7,7 @@ struct PollingOptions: ParsableArguments {
     private static let longest = DurationArgument(RecordingOptions.longestInterval)
     private static let range = "\(shortest.defaultValueDescription) to \(longest.defaultValueDescription)"
 
-    @Option(help: "Between two questions to a node, \(PollingOptions.range).")
+    @Option(help: "Time between polls of a node, \(PollingOptions.range).")
     var interval = DurationArgument(RecordingOptions().interval)
 
     func validate() throws {

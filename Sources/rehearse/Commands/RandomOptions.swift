@@ -5,7 +5,7 @@ import Foundation
 struct RandomOptions: ParsableArguments {
     @Option(
         name: .customLong("seed"), parsing: .unconditional,
-        help: ArgumentHelp("Where the random numbers start, 0 or more; 1 if not given.", valueName: "seed"))
+        help: ArgumentHelp("The random seed, 0 or more; 1 if not given.", valueName: "seed"))
     var given: Int?
 
     var seed: Int { given ?? 1 }

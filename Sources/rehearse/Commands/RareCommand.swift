@@ -8,18 +8,18 @@ import SystemModel
 struct RareCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rare",
-        abstract: "Estimate how likely an event is that plain repetition hardly ever meets.",
+        abstract: "Estimate the probability of an event that is too rare for plain repetition.",
         discussion: """
             rehearse rare models/six-processes --scenario kill-master --event 'outage.anySlot > 12s'
             rehearse rare models/six-on-nfs --scenario kill-master --event 'falseFailovers > 0'
 
-            The delays of the environment are drawn from their tails more often than they should be, and every case
-            counts as much less as that made it likelier (importance sampling). Which delays to tilt, and how much, is
-            searched for first, with replications that the estimate does not use (cross-entropy method). The estimate is
-            right whatever the search found; how wide its interval is depends on it.
+            The delays of the environment are drawn from their tails more often than normal, and each case is weighted
+            down by the same factor (importance sampling). Which delays to tilt, and how much, is searched for first,
+            with replications that the estimate does not use (cross-entropy method). The estimate is right whatever the
+            search found; how wide its interval is depends on it.
 
-            Events that take no unusual delay are found no sooner than by run. How likely they could be without having
-            been seen is printed as well. Exit status 3: too few cases for an interval that can be trusted.
+            Events that need no unusual delay are found no faster than with run. An upper bound on the probability of
+            such unseen events is printed as well. Exit status 3: too few cases for an interval that can be trusted.
             """.flowing)
 
     @OptionGroup var system: ModelOptions
@@ -29,7 +29,7 @@ struct RareCommand: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "What a replication must come to, as in 'outage.anySlot > 12s', 'falseFailovers > 0' or 'not recovered'."))
+            "The event to count, as in 'outage.anySlot > 12s', 'falseFailovers > 0' or 'not recovered'."))
     var event: String
 
     @Option(help: "Stop when the interval's half-width is this share of the estimate, 1 to 100 %.")
@@ -50,7 +50,7 @@ struct RareCommand: ParsableCommand {
 
     @OptionGroup var sharing: PartOptions
 
-    @Option(help: ArgumentHelp("With --part: keep it in this file, and continue there.", valueName: "file"))
+    @Option(help: ArgumentHelp("With --part: save the part in this file, and resume from it.", valueName: "file"))
     var resume: String?
 
     @OptionGroup var output: AnswerOptions<AnswerFormats>

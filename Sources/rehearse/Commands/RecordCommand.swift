@@ -23,7 +23,7 @@ struct RecordCommand: ParsableCommand {
     /// What sysexits.h calls EX_UNAVAILABLE: no node answers.
     static let noAnswer: Int32 = 69
 
-    @Argument(help: ArgumentHelp("One or more of the nodes; 6379 if without a port.", valueName: "host:port"))
+    @Argument(help: ArgumentHelp("One or more of the nodes; the default port is 6379.", valueName: "host:port"))
     var nodes: [ServerAddress]
 
     @Option(name: .shortAndLong, help: ArgumentHelp("The recording.", valueName: "file"))
@@ -37,7 +37,7 @@ struct RecordCommand: ParsableCommand {
 
     @OptionGroup var polling: PollingOptions
 
-    @Option(help: "For how long; until it is interrupted if not given.")
+    @Option(help: "How long to record; by default until interrupted.")
     var duration: DurationArgument?
 
     @Option(help: ArgumentHelp("A note for the beginning. Repeatable.", valueName: "text"))
@@ -59,11 +59,11 @@ struct RecordCommand: ParsableCommand {
     @OptionGroup var connection: ConnectionArguments
 
     func validate() throws {
-        if let duration, duration.nanoseconds <= 0 { throw ValidationError("--duration must be more than nothing") }
+        if let duration, duration.nanoseconds <= 0 { throw ValidationError("--duration must be greater than zero") }
         if append, force { throw ValidationError("--append and --force exclude each other") }
         if append, redact {
             throw ValidationError(
-                "--append and --redact: the pseudonyms of the first part are known to nobody any more")
+                "--append and --redact: the pseudonyms of the first part were not kept")
         }
         if namespace != nil, kubernetes == nil { throw ValidationError("--namespace needs --kubernetes") }
         guard !nodes.isEmpty else { throw ValidationError("name a node to begin with") }

@@ -43,7 +43,7 @@ struct RecordSession: Sendable {
             seeds: seeds, options: options, connection: connection, to: destination, observer: observer)
         for note in notes { try await recorder.note(note) }
         screen?.open()
-        if screen == nil { Console.error("recording to \(destination.path); a line typed is a note, Ctrl-C ends") }
+        if screen == nil { Console.error("recording to \(destination.path); typed lines become notes, Ctrl-C stops") }
         pods?.watch(pods: { recorder.show($0) }, problem: { recorder.report($0) })
         let typed = Task { await RecordSession.take(TypedNotes.lines(), to: recorder) }
         defer { typed.cancel() }

@@ -10,7 +10,7 @@ struct ReplayCommand: ParsableCommand {
         abstract: "Say whether recorded clusters and the simulation agree: what was done, what followed, and when.",
         discussion: """
             Each recording's topology, configuration and faults are simulated many times, with the latencies of a
-            model's environment, and watched as the recorder watched.
+            model's environment, and observed in the same way as the recorder did.
 
             EXIT STATUS
               0    they agree
@@ -44,8 +44,8 @@ struct ReplayCommand: ParsableCommand {
     @Option(
         help: ArgumentHelp(
             """
-            How often each recording is simulated, 100 to 1000000. If not given 1000 times, which is what a single one \
-            can be judged by, or 200 times where there are five or more.
+            Simulations per recording, 100 to 1000000. The default is 1000, which is enough to judge a single \
+            recording, or 200 if there are five or more.
             """))
     var replications: Int?
 
@@ -127,7 +127,7 @@ extension RecordingError {
     /// A line is one JSON object, so that it is the line as a whole that is wrong.
     fileprivate var diagnostic: String {
         guard let line else { return description }
-        return "\(file):\(line):1: \(what): this is no line of a recording; name a file that rehearse record or "
+        return "\(file):\(line):1: \(what): this is not a line of a recording; name a file that rehearse record or "
             + "rehearse lab wrote (`rehearse man recordings` has its format)"
     }
 }

@@ -16,13 +16,13 @@ struct ReplicationOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Repeat until a statistic is as well known, as in 'outage.anySlot p99 within 5%'.",
+            "Repeat until a statistic has this precision, as in 'outage.anySlot p99 within 5%'.",
             valueName: "statistic within width"))
     var precision: String?
 
     @Option(
         parsing: .unconditional,
-        help: "With --precision: the least and the first number of repetitions, 200 if not given.")
+        help: "With --precision: the minimum and initial number of repetitions, 200 if not given.")
     var minReplications: Int?
 
     @Option(parsing: .unconditional, help: "With --precision: the largest number of repetitions, 100000 if not given.")

@@ -16,10 +16,10 @@ struct ReportCommand: ParsableCommand {
               rehearse report failover.json replay.json -o failover.html
               rehearse report failover.json                      # Markdown on standard output
 
-            A report opens with the question and the answer, then says what repeats it, what is assumed, guesses
-            first, what is not modelled and what it was held against. The result of a replay beside others is their
+            A report opens with the question and the answer, then says how to reproduce it, what is assumed, guesses
+            first, what is not modelled and what it was validated against. The result of a replay beside others is their
             validation. The same results give the same bytes. Charts are drawn by gnuplot (Debian: gnuplot-nox);
-            without it an HTML report ends with 69, unless --no-figures is given.
+            without it an HTML report exits with 69, unless --no-figures is given.
             """.flowing)
 
     @Argument(
@@ -46,7 +46,7 @@ struct ReportCommand: ParsableCommand {
             let form = try ReportWriter.Form(of: output)
             if index, form != .markdown { throw ValidationError("--index is Markdown: write -o FILE.md") }
         }
-        if results.count(where: { $0 == "-" }) > 1 { throw ValidationError("standard input can be read once") }
+        if results.count(where: { $0 == "-" }) > 1 { throw ValidationError("standard input can be read only once") }
     }
 
     func run() throws {
@@ -96,7 +96,7 @@ struct ReportCommand: ParsableCommand {
         } catch let error as ModelError {
             throw error
         } catch {
-            throw refusal(name, "can't be read", "it is no file, or may not be read")
+            throw refusal(name, "can't be read", "it is not a file, or permission is denied")
         }
     }
 

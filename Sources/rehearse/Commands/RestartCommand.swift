@@ -19,7 +19,7 @@ struct RestartCommand: ParsableCommand {
 
     @OptionGroup var options: StudyOptions
 
-    @Option(help: "Times that the server is away, with a comma between them; by default 0.2 to 2 node timeouts.")
+    @Option(help: "How long the server is down, as a comma-separated list; by default 0.2 to 2 node timeouts.")
     var times: DurationList?
 
     func validate() throws {

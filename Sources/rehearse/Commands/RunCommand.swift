@@ -32,16 +32,16 @@ struct RunCommand: ParsableCommand {
 
     @OptionGroup var replication: ReplicationOptions
 
-    @Option(help: ArgumentHelp("Hold the answer to it, as in 'milestones.healed p99 < 12s'. Repeatable."))
+    @Option(help: ArgumentHelp("An expectation to check, as in 'milestones.healed p99 < 12s'. Repeatable."))
     var expect: [String] = []
 
     @Option(name: .shortAndLong, help: "How to print the answer.")
     var output = OutputChoice<EveryFormat>.table
 
-    @Flag(help: "With json or yaml add, with csv print instead, one row for each replication.")
+    @Flag(help: "One row per replication: added to json or yaml, or printed instead of the usual csv.")
     var samples = false
 
-    @Flag(help: "Say which guess moves the answer most too: each alone is halved and doubled.")
+    @Flag(help: "Also show which guess affects the answer most: each in turn is halved and doubled.")
     var sensitivity = false
 
     @OptionGroup var reporting: ReportOptions

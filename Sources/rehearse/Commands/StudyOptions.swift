@@ -15,8 +15,8 @@ struct StudyOptions: ParsableArguments {
     @Option(
         name: .customLong("replications"),
         help: ArgumentHelp(
-            "Independent repetitions of each case, 1 to 1000000; 100 if not given, and fewer where more than 24 "
-                + "servers are asked all there is (overview, advise, maintenance).",
+            "Independent repetitions of each case, 1 to 1000000; 100 if not given, and fewer for more than 24 "
+                + "servers in overview, advise and maintenance.",
             valueName: "replications"))
     private var wantedReplications: Int?
 
@@ -98,10 +98,10 @@ struct StudyOptions: ParsableArguments {
         switch end {
         case .complete: return
         case .interrupted:
-            Console.error("interrupted: the answer is about what was simulated by then")
+            Console.error("interrupted: the answer covers only what was simulated so far")
             throw ExitCode(Interruption.exitStatus)
         case .withoutSome:
-            Console.error("some cases came to no figure: the answer is about the others")
+            Console.error("some cases gave no result: the answer covers only the others")
             throw ExitCode(ExpectationStatus.undecided)
         }
     }

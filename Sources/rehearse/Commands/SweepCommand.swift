@@ -17,10 +17,10 @@ struct SweepCommand: ParsableCommand {
               --vary cluster-node-timeout=2000..6000:2000 --statistic 'P(promoted)'
             rehearse sweep experiment.yaml --resume results.jsonl
 
-            Alternatives share their dice: replication n meets the same luck in each. What an alternative has more than
-            the first one (or --baseline) is therefore a paired difference with its own 95 % interval.
+            Replication n uses the same random numbers in every alternative. An alternative minus the first one (or
+            --baseline) is therefore a paired difference with its own 95 % interval.
 
-            With --resume the results are kept as they come. A sweep that was stopped, even by kill -9, continues there
+            With --resume results are saved as they arrive. A sweep that was stopped, even by kill -9, continues there
             when the same command is given again, and ends with the same bytes.
 
             More than one machine: --part 3/40 does the third of 40 equal parts, and `rehearse merge` joins them. For a
@@ -60,12 +60,12 @@ struct SweepCommand: ParsableCommand {
             "The alternative to compare the others with, the first if not given.", valueName: "key=value"))
     var baseline: String?
 
-    @Option(help: ArgumentHelp("Hold every alternative to it, as in 'milestones.healed p99 < 12s'. Repeatable."))
+    @Option(help: ArgumentHelp("Expect this of each alternative, as in 'milestones.healed p99 < 12s'. Repeatable."))
     var expect: [String] = []
 
     @OptionGroup var replication: ReplicationOptions
 
-    @Option(help: ArgumentHelp("Keep results in this file as they come, and continue there.", valueName: "file"))
+    @Option(help: ArgumentHelp("Save results in this file as they arrive, and resume from it.", valueName: "file"))
     var resume: String?
 
     @OptionGroup var sharing: PartOptions

@@ -12,9 +12,9 @@ struct TradeoffCommand: ParsableCommand {
         abstract: "Weigh cluster-node-timeout: outage after a failure against false failovers a month.",
         discussion: """
             For each timeout: how long slots are without a master after one is lost (a pod deleted, a bare process
-            killed), and how often a month a master is replaced that was only late, because of fork and copy-on-write
-            pauses, storage that stalls and packets that vanish, as environment.yaml's disturbances say. The knee is
-            the point farthest below the chord of the two, on a logarithmic scale for the false failovers.
+            killed), and how often a month a master that was only slow is replaced, because of fork and copy-on-write
+            pauses, storage stalls and packet loss, as environment.yaml's disturbances say. The knee is the point
+            farthest below the chord of the two, on a logarithmic scale for the false failovers.
 
               rehearse tradeoff models/two-nodes-six-pods --timeouts 1s,2s,5s,15s
               rehearse tradeoff models/six-on-nfs --set environment.load=60 -o json
@@ -22,7 +22,7 @@ struct TradeoffCommand: ParsableCommand {
 
     @OptionGroup var options: StudyOptions
 
-    @Option(help: "Timeouts, with a comma between them; by default ten from 1s to 30s, and the model's own.")
+    @Option(help: "Comma-separated timeouts; by default ten from 1s to 30s, and the model's own.")
     var timeouts: DurationList?
 
     func validate() throws {

@@ -24,9 +24,9 @@ enum Guide: String, CaseIterable {
         case .models: "what describes a cluster: manifests, redis.conf, environment.yaml, demand.yaml"
         case .scenarios: "what can go wrong, and how to say it"
         case .results: "answers, their JSON, and exit statuses"
-        case .recordings: "what was seen of a real cluster, and how it is held against the simulation"
-        case .watch: "stay beside a cluster, and keep what happens"
-        case .accuracy: "what the simulation was held against, and what is not modelled"
+        case .recordings: "recordings of real clusters, and how they are compared with the simulation"
+        case .watch: "monitor a cluster and record its incidents"
+        case .accuracy: "what the simulation was validated against, and what is not modelled"
         }
     }
 

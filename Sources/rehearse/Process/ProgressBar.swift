@@ -20,7 +20,7 @@ struct ProgressBar {
         if !hasExplainedDelay, Interruption.age > 1 {
             hasExplainedDelay = true
             clear()
-            Console.error("interrupted: the cases under way are finished first; interrupt again to end at once")
+            Console.error("interrupted: finishing the running cases first; interrupt again to stop at once")
         }
         let elapsed = start.duration(to: .now) / .seconds(1)
         guard isWanted, elapsed > 1 else { return }

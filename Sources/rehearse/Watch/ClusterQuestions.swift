@@ -184,7 +184,7 @@ final class ClusterQuestions: Sendable {
         }
         try? Data((verdict.word + "\n" + verdict.sentence + "\n").utf8).write(to: URL(filePath: stem + ".txt"))
         log.say(
-            .info, "an incident is judged", ("recording", name), ("verdict", verdict.word), ("answer", verdict.sentence)
+            .info, "incident evaluated", ("recording", name), ("verdict", verdict.word), ("answer", verdict.sentence)
         )
         listener.verdict(verdict)
     }

@@ -105,7 +105,7 @@ final class FlightDesk: Sendable {
             // Liveness covers only the recorder: restarting it because the cluster is unhealthy would lose the
             // incident.
             let isAlive = state.withLock { Instant.now - $0.heard < FlightDesk.longestSilence }
-            return isAlive ? StatusAnswer("ok") : StatusAnswer(status: 503, "the recorder stands still")
+            return isAlive ? StatusAnswer("ok") : StatusAnswer(status: 503, "the recorder is stalled")
         case "/readyz", "/-/ready":
             let hasSeen = state.withLock { $0.hasSeenCluster }
             return hasSeen ? StatusAnswer("ok") : StatusAnswer(status: 503, "no server has answered yet")

@@ -46,7 +46,7 @@ final class IncidentStore: Sendable {
         do {
             try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         } catch {
-            throw Failure(description: "\(folder): no directory can be made there; name another one with --output")
+            throw Failure(description: "\(folder): can't create the directory; name another one with --output")
         }
         self.folder = folder
         self.retention = retention

@@ -93,7 +93,7 @@ final class RecorderSeat: Sendable {
             return Instant.now - state.heard > RecorderSeat.longestDeafness
         }
         guard isDeaf else { return }
-        log.say(.warn, "nobody answers; looking for the cluster anew")
+        log.say(.warn, "no server answers; rediscovering the cluster")
         await stop()
         _ = await begin(wait: wait)
     }

@@ -56,8 +56,8 @@ struct StatusPage {
         guard let forecast else { return "<p>What would be fatal now is not known yet.</p>\n" }
         let cures = forecast.cures.map { "<li>\(escaped($0))</li>" }.joined()
         let made = WatchLog.time(Date(timeIntervalSince1970: forecast.madeAt))
-        return "<p>As it stands: \(escaped(forecast.headline)).</p>\n"
-            + (cures.isEmpty ? "" : "<p>What would cure it:</p>\n<ol>\(cures)</ol>\n")
+        return "<p>Right now: \(escaped(forecast.headline)).</p>\n"
+            + (cures.isEmpty ? "" : "<p>What would fix it:</p>\n<ol>\(cures)</ol>\n")
             + "<p><small>Simulated \(made).</small></p>\n"
     }
 
@@ -66,7 +66,7 @@ struct StatusPage {
             first
         }
         return table(
-            "Shards", ["", "master", "takes writes", "replicas in sync", "without writes so far"],
+            "Shards", ["", "master", "takes writes", "replicas in sync", "write downtime so far"],
             history.standing.shards.map { shard in
                 [
                     "\(shard.number)", escaped(history.standing.name(of: shard.master)),
@@ -91,7 +91,7 @@ struct StatusPage {
 
     private var stories: String {
         let lasting =
-            growing.map { "<p class=\"bad\">Something happens: \(escaped($0)) is being recorded.</p>\n" } ?? ""
+            growing.map { "<p class=\"bad\">Incident in progress: \(escaped($0)) is being recorded.</p>\n" } ?? ""
         return lasting
             + table(
                 "Incidents", ["", "", "forecast"],

@@ -14,7 +14,7 @@ struct Textfile {
             return true
         } catch {
             unlink(new)
-            Console.error("\(path): can't be written; the collector's folder must exist and be ours to write")
+            Console.error("\(path): can't be written; the collector's folder must exist and be writable")
             return false
         }
     }

@@ -10,37 +10,37 @@ import StatusServer
 struct WatchCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "watch",
-        abstract: "Stay beside a live cluster: keep a recording of each incident, and serve metrics.",
+        abstract: "Monitor a live cluster: record each incident, and serve metrics.",
         discussion: """
             EXAMPLES
               rehearse watch 10.0.0.7:6379 -o incidents
               rehearse watch redis:6379 --kubernetes app=redis --web.listen-address 0.0.0.0:9720
 
-            Asks every node once a second, and every 50 ms as soon as anything stirs. What happened is kept from half a
-            minute before its first sign to two minutes after the last change, as a recording that `rehearse replay`
-            reads. It only reads: the cluster is not touched. Metrics are at /metrics, the state of affairs at /.
+            Polls every node once a second, and every 50 ms as soon as anything changes. An incident is saved from half
+            a minute before its first sign to two minutes after the last change, as a recording that `rehearse replay`
+            reads. It only reads: the cluster is not touched. Metrics are at /metrics, the status page at /.
 
-            SIGTERM and Ctrl-C end it, SIGHUP reads certificates and passwords anew, SIGUSR1 keeps the last minutes.
+            SIGTERM and Ctrl-C stop it, SIGHUP reloads certificates and passwords, SIGUSR1 saves the last minutes.
             """.flowing)
 
-    @Argument(help: ArgumentHelp("One or more of the nodes; 6379 if without a port.", valueName: "host:port"))
+    @Argument(help: ArgumentHelp("One or more of the nodes; the default port is 6379.", valueName: "host:port"))
     var nodes: [ServerAddress]
 
     @Option(name: .shortAndLong, help: ArgumentHelp("Where incidents are kept.", valueName: "directory"))
     var output = "incidents"
 
-    @Option(help: "An incident is over when nothing has happened for so long, 1s to 1h.")
+    @Option(help: "An incident is over when nothing has happened for this long, 1s to 1h.")
     var calm = DurationArgument(RecordingOptions().calmAfter)
 
-    @Option(help: "Incidents that are older are removed.")
+    @Option(help: "Remove incidents older than this.")
     var keepFor = DurationArgument(.seconds(90 * 86_400))
 
-    @Option(help: ArgumentHelp("The oldest are removed where all take more, in MB.", valueName: "MB"))
+    @Option(help: ArgumentHelp("Remove the oldest incidents when the total exceeds this, in MB.", valueName: "MB"))
     var keepSize = 1000
 
     @Option(
         name: .customLong("web.listen-address"),
-        help: ArgumentHelp("Where to answer; repeatable. 127.0.0.1:9720 if not given.", valueName: "host:port"))
+        help: ArgumentHelp("Where to listen; repeatable. 127.0.0.1:9720 if not given.", valueName: "host:port"))
     var listenAddress: [String] = []
 
     @Option(
@@ -53,10 +53,10 @@ struct WatchCommand: ParsableCommand {
             "Write the metrics there too, every 15 s, for node_exporter's textfile collector.", valueName: "file.prom"))
     var textfile: String?
 
-    @Flag(help: "Look once, print the metrics (or write --textfile), and end: for cron.")
+    @Flag(help: "Poll once, print the metrics (or write --textfile), and exit: for cron.")
     var once = false
 
-    @Option(help: "How much the simulations that it asks yield to other programs, 0 to 19.")
+    @Option(help: "The nice value of the background simulations, 0 to 19.")
     var nice = 10
 
     @Option(name: .customLong("log.level"), help: "debug, info, warn or error.")
@@ -79,7 +79,7 @@ struct WatchCommand: ParsableCommand {
         guard !nodes.isEmpty else { throw ValidationError("name a node to begin with") }
         if namespace != nil, kubernetes == nil { throw ValidationError("--namespace needs --kubernetes") }
         if connection.askPassword {
-            throw ValidationError("--ask-password: nobody is there when it starts again; use --password-file")
+            throw ValidationError("--ask-password: watch must be able to restart unattended; use --password-file")
         }
         guard (1_000_000_000...3_600_000_000_000).contains(calm.nanoseconds) else {
             throw ValidationError("--calm is not from 1s to 1h")
@@ -91,7 +91,7 @@ struct WatchCommand: ParsableCommand {
             throw ValidationError("--textfile \(textfile): the collector reads files that end in .prom")
         }
         if once, !listenAddress.isEmpty || webConfiguration != nil {
-            throw ValidationError("--once answers nobody: leave out --web.listen-address and --web.config.file")
+            throw ValidationError("--once starts no web server: leave out --web.listen-address and --web.config.file")
         }
         _ = try addresses()
     }

@@ -117,9 +117,9 @@ struct WatchSession: Sendable {
         do {
             seat.recorder?.connect(with: try connect())
             if let web { try server.renew(try web.read()) }
-            log.say(.info, "certificates and passwords were read anew")
+            log.say(.info, "certificates and passwords reloaded")
         } catch {
-            log.say(.error, "certificates and passwords stay as they were", ("reason", "\(error)"))
+            log.say(.error, "reload failed; keeping the old certificates and passwords", ("reason", "\(error)"))
         }
     }
 

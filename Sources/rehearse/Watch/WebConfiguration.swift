@@ -21,7 +21,7 @@ struct WebConfiguration {
         do {
             documents = try YAMLParser.documents(of: text, YAMLLimits(depth: 8, values: 10_000, documents: 1))
         } catch {
-            throw Failure(description: "\(path):\(error.place.line):\(error.place.column): this is no YAML")
+            throw Failure(description: "\(path):\(error.place.line):\(error.place.column): this is not valid YAML")
         }
         for entry in try documents.first.map(entries) ?? [] {
             switch entry.key {
