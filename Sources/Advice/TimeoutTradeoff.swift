@@ -35,9 +35,7 @@ package struct TimeoutTradeoff: Sendable {
         timeouts.count * (each + FalseFailovers.replications(model, each: each))
     }
 
-    /// - Parameters:
-    ///   - timeouts: ms, ascending.
-    ///   - onPoint: called with each finished point.
+    /// - Parameter timeouts: ms, ascending.
     package init(_ model: SystemModel, timeouts: [Int64], _ effort: Effort) {
         var points: [Point] = []
         for timeout in timeouts {

@@ -49,7 +49,7 @@ struct Rivals {
     }
 
     /// One run of an engine in a process of its own.
-    func run(_ engine: Engine, pending: Int, events: Int) throws -> Phold.Outcome {
+    func run(_ engine: Engine, pending: Int, events: Int) throws -> Phold.Timing {
         let arguments =
             switch engine {
             case .cimba: ["phold_cimba.py", driver.path, table.path, "\(Phold.seed)", "\(pending)", "\(events)"]
@@ -61,7 +61,7 @@ struct Rivals {
         guard fields.count == 2, let checksum = UInt64(fields[0]), let seconds = Double(fields[1]), seconds > 0 else {
             throw Failure(description: "\(engine.rawValue) printed no checksum and CPU seconds")
         }
-        return Phold.Outcome(checksum: checksum, cpuSeconds: seconds)
+        return Phold.Timing(checksum: checksum, cpuSeconds: seconds)
     }
 
     /// Returns a command's output. Throws with its error output if it fails.

@@ -31,7 +31,8 @@ struct AdviseTests {
     @Test("A verdict that hinges on guesses says so")
     func guesses() throws {
         let text = try advise("models/two-hosts", "--replications", "20", "--set", "cluster-node-timeout=1000")
-        #expect(text.contains("depends on the false failovers a month. These rest on guesses (environment.disturbances)"))
+        #expect(
+            text.contains("depends on the false failovers a month. These rest on guesses (environment.disturbances)"))
         #expect(!text.contains("pod"), "its servers are bare processes")
     }
 

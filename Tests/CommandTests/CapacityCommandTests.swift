@@ -108,7 +108,8 @@ struct CapacityCommandTests {
         }
         let silent = try size("")
         #expect(silent.status == 3, "\(silent.errors)")
-        #expect(silent.output.contains("NOT KNOWN whether it fits: the files don't say how much memory, cores and disk"))
+        #expect(
+            silent.output.contains("NOT KNOWN whether it fits: the files don't say how much memory, cores and disk"))
         let ample = try size(", memory: 64GiB, cores: 16, disk: 1TB")
         #expect(ample.status == 0)
         #expect(ample.output.contains("Each server needs") && !ample.output.contains("The manifest"))

@@ -28,7 +28,8 @@ struct FalseSurvivalTests {
         let scratch = try Scratch()
         let dump = try scratch.write("dump.yaml", ClusterDump(workers: 6).text)
         let open = try Tool.run([dump, "--fail-on", "kill-master"] + Self.few(2))
-        #expect(open.status == 3 && open.output.contains("\nOK*   ") && !open.output.contains("\nOK  "), "\(open.output)")
+        #expect(
+            open.status == 3 && open.output.contains("\nOK*   ") && !open.output.contains("\nOK  "), "\(open.output)")
         #expect(try Tool.run([dump, "--fail-on", "kill-master:1s"] + Self.few(2)).status == 2)
     }
 
@@ -48,7 +49,8 @@ struct FalseSurvivalTests {
         let run = try Tool.run(["run", Tool.twoNodes, "rolling-restart", "-o", "json"] + Self.few(4)).object()
         let works = try Tool.run(["maintenance", Tool.twoNodes, "-o", "json"] + Self.few(4)).object()["works"]
         let restart = try #require((works as? [[String: Any]])?.first)
-        #expect(try #require(run[number: "work.takes.p50"]) == restart[number: "takes.p50"])
+        let length = try #require(run[number: "work.takes.p50"])
+        #expect(length == restart[number: "takes.p50"])
         let failed = try #require(run[number: "milestones.failed.p50"])
         #expect(try #require(run[number: "milestones.electionScheduled.p50"]) - failed < 1000)
     }

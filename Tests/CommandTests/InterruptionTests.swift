@@ -37,7 +37,7 @@ struct InterruptionTests {
                 "--quiet",
             ])
         #expect(result.status == 130)
-        #expect(result.errors.contains("the cases under way are finished first"), "\(result.errors)")
+        #expect(result.errors.contains("finishing the running cases first"), "\(result.errors)")
         #expect(result.errors.contains("interrupted after "), "\(result.errors)")
     }
 

@@ -101,7 +101,7 @@ struct ReportCommandTests {
             (["report", "/nonexistent.json"], 1, "/nonexistent.json:1:1: can't be read"),
             (["report", result, "-o", "report.pdf"], 64, "FILE.html or FILE.md"),
             (["report", result, "--index", "-o", "x.html"], 64, "--index is Markdown"),
-            (["report", "-", "-"], 64, "standard input can be read once"),
+            (["report", "-", "-"], 64, "standard input can be read only once"),
             (ReportCommandTests.forecast + ["--report", "x.txt"], 64, "FILE.html or FILE.md"),
             (ReportCommandTests.forecast + ["--report", "/nonexistent/x.md"], 74, "the report can't be written"),
         ] as [([String], Int32, String)] {

@@ -84,7 +84,11 @@ struct SharedWorkTests {
         let named = Set(rules.compactMap { $0["id"] as? String })
         #expect(named == Set(results.compactMap { $0["ruleId"] as? String }) && named.count > 5, "\(named)")
         // They are made of the names of Swift properties, and users' baselines have them.
-        #expect(named.sorted() == ["append-only-on-n-f-s", "clients-from-outside", "full-coverage", "majority-in-one-place", "no-budget", "note", "one-server-for-all", "save-points", "shard"])
+        #expect(
+            named.sorted() == [
+                "append-only-on-n-f-s", "clients-from-outside", "full-coverage", "majority-in-one-place", "no-budget",
+                "note", "one-server-for-all", "save-points", "shard",
+            ])
         // Each is in the file of its own object.
         let files = Set(text.matches(of: /"uri": "(.*?)"/).map { String($0.1) })
         #expect(files.isSuperset(of: ["nodes", "redis"].map { "\(Tool.twoNodes)/kubernetes/\($0).yaml" }), "\(files)")

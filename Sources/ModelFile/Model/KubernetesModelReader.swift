@@ -81,12 +81,8 @@ struct KubernetesModelReader {
             ports: Set(ports).count > 1 ? ports : nil, dataOnNFS: data.contains(where: \.isNFS),
             nfsServerNode: data.lazy.compactMap(\.servers.first).first.flatMap(node(ofServer:)),
             placement: placement(of: roster, containers))
-        // Without a release the rules are those of the current one, but for a model that names 1.17.
-        if let release { deployment.rhythm = KubeletRhythm(of: release) }
         takeDown(&deployment)
-        deployment.refreshesPeers = pods.contains(where: refreshesPeers)
-        deployment.release = release
-        deployment.login = pods.lazy.map { ClientAccess($0).login }.first { $0 != ServerLogin() } ?? ServerLogin()
+        describe(&deployment, pods)
         notes.findings += deployment.sharedAddresses
         notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings
         let rollouts = DeploymentRollouts(deployment, manifests, &notes)
@@ -94,6 +90,15 @@ struct KubernetesModelReader {
         deployment.changeRoster(rollouts.apply(to:))
         UpdateGate.settle(&deployment, release, &notes)
         return (deployment, shape)
+    }
+
+    /// Adds what the release and the containers say beyond the objects.
+    private func describe(_ deployment: inout KubernetesDeployment, _ pods: [PodConfigurationReader]) {
+        deployment.release = release
+        // Without a release the current rules apply, unless the model names 1.17.
+        if let release { deployment.rhythm = KubeletRhythm(of: release) }
+        deployment.refreshesPeers = pods.contains(where: refreshesPeers)
+        deployment.login = pods.lazy.map { ClientAccess($0).login }.first { $0 != ServerLogin() } ?? ServerLogin()
     }
 
     private func refreshesPeers(_ pods: PodConfigurationReader) -> Bool {

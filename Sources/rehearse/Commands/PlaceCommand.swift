@@ -23,8 +23,6 @@ struct PlaceCommand: ParsableCommand {
             every filter's verdict and every score on every node is printed. The scheduler is that of v1.17 or of the
             current release, whichever is nearer to what the nodes report as their kubelet's version (v1.17 if none
             does).
-
-              kubectl get nodes,ns,pods,svc,sts,rs,rc,pv,pvc,sc -A -o yaml | rehearse place -f - --explain
             """.flowing)
 
     static let mostTrials = 1_000_000
