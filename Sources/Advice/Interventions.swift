@@ -130,15 +130,17 @@ package struct InterventionSearch {
         let pods = deployment.placement.map { places in
             places.indices.filter { places[$0].map(lost.contains) ?? false }.map(faults.name(of:))
         }
-        let names =
-            pods.map { $0.map(Phrase.shellQuoted).joined(separator: " ") }
-            ?? "THE-PODS-OF-\(lost.joined(separator: "-AND-"))"
-        guard !names.isEmpty else { return nil }
+        guard pods?.isEmpty != true else { return nil }
+        // Where the scheduler places the pods, kubectl has to find them.
+        let selector = Phrase.shellQuoted(deployment.roster.selector.option)
+        let targets =
+            pods.map { [$0.map(Phrase.shellQuoted).joined(separator: " ")] }
+            ?? lost.map { "-l \(selector) --field-selector \(Phrase.shellQuoted("spec.nodeName=\($0)"))" }
         let places = EndStateReader.list(lost)
         return Candidate(
             title: "Delete the pods of \(places) by force",
             actions: lost.map { .deletePod(.node($0), graceSeconds: 0) },
-            commands: [shell.kubectl("delete pod", "\(names) --force --grace-period=0")],
+            commands: targets.map { shell.kubectl("delete pod", "\($0) --force --grace-period=0") },
             risk:
                 "Risk: be sure that \(places) \(lost.count == 1 ? "is" : "are") really off, or two servers "
                 + "write to the same files.",

@@ -82,7 +82,7 @@ struct JudgementTests {
     func volumes() throws {
         func asks(_ model: SystemModel) throws -> Bool {
             let grown = try #require(AdvicePlan(model).proposals.first { $0.kind == .anotherReplica })
-            return grown.apply.contains { $0.contains("PersistentVolumes more") }
+            return grown.apply.contains { $0.contains("more PersistentVolumes") }
         }
         #expect(try asks(Self.kubernetes { _ in }))
         #expect(try !asks(Self.kubernetes { $0.objects.persistentVolumes = [] }))
@@ -260,7 +260,7 @@ struct JudgementTests {
     func roomForReplicas() throws {
         let model = try ThreeZones().load("min-replicas-to-write=1").model
         let proposal = try #require(AdvicePlan(model).proposals.first { $0.kind == .anotherReplica })
-        #expect(proposal.title == "2 replicas for each master, on 3 workers more")
+        #expect(proposal.title == "2 replicas for each master, on 3 more workers")
         #expect(proposal.apply.count { $0.hasPrefix("kubeadm token create") } == 3)
         let machines = Situations(proposal.model).likeliest.machines.compactMap(\.self)
         #expect(Set(machines).count == 9, "\(machines)")
@@ -288,7 +288,7 @@ struct JudgementTests {
             deployment.placement = [1, 2, 3, 6, 4, 5].map { "w\($0)" }
         }
         let proposals = AdvicePlan(model).proposals.filter { $0.kind == .anotherWorker }
-        #expect(proposals.map { $0.title.prefix(48) } == ["Two more workers, node1 and node2, in a third zone"])
+        #expect(proposals.map { $0.title.prefix(50) } == ["Two more workers, node1 and node2, in a third zone"])
         #expect(proposals.first?.apply.contains { $0.hasPrefix("kubectl cordon") && $0.contains("node2") } == true)
     }
 

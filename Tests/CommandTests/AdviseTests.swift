@@ -14,9 +14,11 @@ struct AdviseTests {
     func placements() throws {
         let text = try advise("models/incidents/operator-pods", "--replications", "2")
         #expect(text.contains("The loss of some machine is fatal in 66.7 % of the placements"))
-        #expect(text.contains("shown is one of 36 placements that are about as likely"))
+        #expect(text.contains("This is one of 36 placements that are about as likely"))
         #expect(
-            text.contains("2 replicas for each master: it helps Then some machine is fatal in 27.8 % of the placements")
+            text.contains(
+                "2 replicas for each master: it helps Afterwards some machine is a single point of failure in "
+                    + "27.8 % of the placements")
         )
     }
 

@@ -11,6 +11,8 @@ struct FalseSurvivalTests {
         let answer = try Tool.run(["run", manifests, "lose-worker", "-o", "json"] + Self.few(8)).object()
         #expect((answer["parameters"] as? [String: Any])?["node"] as? String == "node1")
         #expect(try #require(answer[number: "probabilities.recovered.value"]) < 0.5)
+        let commands = (answer["intervention"] as? [String: Any])?["commands"] as? [String]
+        #expect(commands?.first?.contains(" --field-selector spec.nodeName=node1 --force") == true)
     }
 
     @Test("A loss that is fatal in some placements is the headline, though its median ends")
@@ -52,7 +54,8 @@ struct FalseSurvivalTests {
         let length = try #require(run[number: "work.takes.p50"])
         #expect(length == restart[number: "takes.p50"])
         let failed = try #require(run[number: "milestones.failed.p50"])
-        #expect(try #require(run[number: "milestones.electionScheduled.p50"]) - failed < 1000)
+        let scheduled = try #require(run[number: "milestones.electionScheduled.p50"])
+        #expect((0..<1000).contains(scheduled - failed))
     }
 }
 

@@ -189,7 +189,7 @@ struct ResultReportTests {
                 #expect(reported.page.contains("| \(try duration(median)) |"))
             }
         }
-        #expect(reported.page.contains("| work | redis-app-0 | redis-app-1 |"))
+        #expect(reported.page.contains("| operation | redis-app-0 | redis-app-1 |"))
         #expect(try reported.list("works").allSatisfy { reported.page.contains("| \($0["name"] as? String ?? "?") |") })
         try checkRepetition(reported)
     }
@@ -201,7 +201,7 @@ struct ResultReportTests {
         #expect(reported.page.contains("A rolling restart hangs"))
         #expect(reported.page.contains("| draining node1 with a PodDisruptionBudget | hangs | - | - |"))
         let answer = try #require(reported.json["answer"] as? String)
-        #expect(answer.contains("kubectl drain hangs on some") && !answer.contains("with a PodDisruptionBudget"))
+        #expect(answer.contains("would make the drain of node1 hang") && !answer.contains("with a PodDisruptionBudget"))
     }
 
     @Test("place: what is likely, and every placement")

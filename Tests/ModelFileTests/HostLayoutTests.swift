@@ -125,7 +125,7 @@ struct HostLayoutTests {
             "six-processes", ["cluster.masters=50", "cluster.zones=3", "cluster.racks-per-zone=4"])
         #expect(try deployment(asked.model).placement == deployment(spread.model).placement)
         let scenario = try loaded.scenario(named: "lose-rack")
-        #expect(scenario.question.hasSuffix("Taken: 3 zones with 4 racks each."))
+        #expect(scenario.question.hasSuffix("Assumed: 3 zones with 4 racks each."))
         #expect(try asked.scenario(named: "lose-rack").timeline[0].action == scenario.timeline[0].action)
     }
 

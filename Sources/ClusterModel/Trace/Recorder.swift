@@ -188,6 +188,10 @@ extension ClusterSimulation {
             let isFalse = subject >= 0 && !faults.isVictim(subject)
             if isFalse { outcome[.falseFailovers] += 1 }
             if isFalse || subject < 0 || faults.isAccused(subject) { reach(.failed, after) }
+        case .failLearned:
+            // The server that counted the majority may be a victim itself, as in a rolling restart.
+            let subject = recorder.process(of: observation.subject, count: count)
+            if subject >= 0, faults.isAccused(subject) { reach(.failed, after) }
         case .stateFail: reach(.stateDown, after)
         case .electionScheduled: reach(.electionScheduled, after)
         case .electionStarted: reach(.electionStarted, after)

@@ -37,11 +37,20 @@ extension ModelDirectory {
         var isDirectory: ObjCBool = false
         let isMixed = paths.contains { path in
             FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory) && isDirectory.boolValue
-                || !isYAML(path) && name(of: path).contains(".") && !path.hasSuffix(".txt") && !path.hasSuffix(".conf")
+                || hasOtherSuffix(path)
         }
         // Reading a folder skips copies and backups, but a backup that is named explicitly is meant.
-        return isMixed && !paths.contains(where: isBackup) && Set(names) == Set(found.filter { !$0.hasPrefix(".") })
-            ? folder : nil
+        guard isMixed, !paths.contains(where: isBackup), Set(names) == Set(found.filter { !$0.hasPrefix(".") })
+        else { return nil }
+        // So is CLUSTER NODES under a name that a folder would skip.
+        let hasRoles = paths.contains {
+            hasOtherSuffix($0) && (try? SourceFile.read($0)).map(PastedListing.isOne) == true
+        }
+        return hasRoles ? nil : folder
+    }
+
+    private static func hasOtherSuffix(_ path: String) -> Bool {
+        !isYAML(path) && name(of: path).contains(".") && !path.hasSuffix(".txt") && !path.hasSuffix(".conf")
     }
 
     private static func isBackup(_ path: String) -> Bool {

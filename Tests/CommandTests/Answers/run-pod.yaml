@@ -735,7 +735,7 @@ end:
         value: 0.95
         interval: [0.834961, 0.986179]
 bestChange:
-  title: "A preStop hook that has a replica take over first (CLUSTER FAILOVER)"
+  title: "A preStop hook that hands over to a replica first (CLUSTER FAILOVER)"
   measure: "some slot takes no writes, p50"
   unit: "ms"
   before:
@@ -744,7 +744,7 @@ bestChange:
   after:
     value: 144.610512
     interval: [66.385695, 173.34736]
-  apply: ["# if the servers have a password: set REDISCLI_AUTH in the container's env, from the Secret;", "# redis-cli reads it, and gets nothing but NOAUTH without", "# in the StatefulSet's spec.template.spec.containers, beside the image", "lifecycle:", "  preStop:", "    exec:", "      command:", "        - sh", "        - -c", "        - |", "          master() { redis-cli ROLE | head -n 1 | grep -q master; }", "          master || exit 0", "          replica=$(redis-cli INFO replication | tr -d '\\r' |", "            sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)", "          [ -n \"$replica\" ] && redis-cli $replica CLUSTER FAILOVER || exit 0", "          for turn in $(seq 100); do master || exit 0; sleep 0.1; done"]
+  apply: ["# applying this restarts every pod once, and masters may change: run rehearse advise again afterwards", "# if the servers have a password: set REDISCLI_AUTH in the container's env, or redis-cli gets NOAUTH", "# in the StatefulSet's spec.template.spec.containers, beside the image", "lifecycle:", "  preStop:", "    exec:", "      command:", "        - sh", "        - -c", "        - |", "          master() { redis-cli ROLE | head -n 1 | grep -q master; }", "          master || exit 0", "          replica=$(redis-cli INFO replication | tr -d '\\r' |", "            sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)", "          [ -n \"$replica\" ] && timeout 2 redis-cli $replica CLUSTER FAILOVER || exit 0", "          for turn in $(seq 100); do master || exit 0; sleep 0.1; done"]
   outage: 144.611
   picture:
     machines:

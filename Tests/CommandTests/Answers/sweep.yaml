@@ -184,7 +184,7 @@ assumptions:
     kind: "default"
   -
     subject: "dataset"
-    value: "it is taken to be empty, so that a server is back as soon as it starts; demand.yaml tells its size, or environment.process.loading how long it takes to read"
+    value: "it is assumed to be empty, so a server is back as soon as it starts; demand.yaml gives its size, or environment.process.loading its loading time"
     source: "the files leave it open"
     kind: "reader"
   -
