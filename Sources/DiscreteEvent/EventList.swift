@@ -1,3 +1,5 @@
+public import CProcessor
+
 /// The future of one simulation: payloads in order of time, ties in order of scheduling.
 ///
 /// Times are integer nanoseconds. Each pending event has a place (a slot in the list) with a 128-bit key:
@@ -143,7 +145,19 @@ extension EventList {
     mutating func takeFirst(_ time: Int64) -> Payload {
         isFirstTaken = true
         clock = time
+        if _slowPath(tournament.width > Self.cachedWidth) { Self.prefetchUpcoming(tournament, payloads) }
         return payloads[placeOfFirst]
+    }
+
+    /// Up to this many places the list stays in the processor's nearer caches.
+    @inlinable @inline(__always) static var cachedWidth: Int { 4096 }
+
+    /// Starts to load what the likely next event will need, while this one is handled.
+    @inlinable @inline(never)
+    static func prefetchUpcoming(_ tournament: EventTournament, _ payloads: UnsafeMutablePointer<Payload>) {
+        let place = place(tournament.likelyFirst(without: place(tournament.first))) & (tournament.width &- 1)
+        prefetch(payloads + place)
+        tournament.prefetchPath(from: place)
     }
 
     /// Gives up the place of the event taken last, if no schedule reused it.

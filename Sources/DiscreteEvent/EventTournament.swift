@@ -67,6 +67,12 @@ struct EventTournament {
         return best
     }
 
+    /// Starts to load the lowest levels above a place; the higher ones are used often enough to be cached.
+    @inlinable @inline(__always)
+    func prefetchPath(from place: Int) {
+        for level in 0..<6 { prefetch(nodes + (width &+ place) &>> level) }
+    }
+
     @inlinable
     func removeAll() { nodes.update(repeating: Self.nobody, count: 2 * width) }
 }

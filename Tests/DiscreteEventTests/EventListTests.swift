@@ -66,7 +66,7 @@ private final class ListUnderTest<Payload: BitwiseCopyable> {
         #expect(list.count == 0)
     }
 
-    @Test(arguments: [1, 3, 64, 1000]) func tiesComeFirstInFirstOut(count: Int) {
+    @Test(arguments: [1, 3, 64, 1000, 5000]) func tiesComeFirstInFirstOut(count: Int) {
         let list = ListUnderTest<Int>(minimumCapacity: 4)
         for index in 0..<count { list.schedule(index, at: 7) }
         var taken: [Int] = []
