@@ -141,8 +141,10 @@ reports/live.html:
 	$(REHEARSE) report $(LIVE)/*.json -o $@
 
 # The last line of the index counts the verdicts of live.md.
-reports/README.md: $(REPORTS:%=reports/%.html)
-	$(REHEARSE) report --index $(patsubst %,reports/%.json,$(filter-out live,$(REPORTS))) -o $@
+# Naming the results here makes a deleted one count as missing.
+INDEXED := $(patsubst %,reports/%.json,$(filter-out live,$(REPORTS)))
+reports/README.md: $(INDEXED) $(REPORTS:%=reports/%.html)
+	$(REHEARSE) report --index $(INDEXED) -o $@
 	@printf '| [Does the simulation agree with what was recorded of real clusters?](live.html) | %s of %s sets of trials on real servers agree with the simulation. | [in Markdown](live.md) |\n' \
 		"$$(grep -c '^\*\*Held against.*: agrees' reports/live.md)" "$$(grep -c '^\*\*Held against' reports/live.md)" >> $@
 
