@@ -31,6 +31,20 @@ struct FollowedAdviceTests {
         #expect(try Tool.shell("sh -n \(folder)/commands.sh").status == 0)
     }
 
+    @Test("Piped objects with the roles among them, as from kubectl rehearse, are written as manifests")
+    func piped() throws {
+        let scratch = try Scratch()
+        let roles = ClusterDump.roles().split(separator: "\n").map { "  \($0)\n" }.joined()
+        let text = ClusterDump().text + "---\napiVersion: rehearse/v1\nkind: ClusterNodes\ntext: |\n" + roles
+        try scratch.write("input", text)
+        let result = try Tool.shell(
+            """
+            "$REHEARSE" run - delete-master --replications 12 --patch better <input >/dev/null
+            ls better; "$REHEARSE" check better -o json | grep -c '"source": "observed"'
+            """, in: scratch.url)
+        #expect(result.output == "cluster.yaml\n1\n", "\(result.errors)")
+    }
+
     @Test("A hook for servers with TLS has their port and certificates")
     func tls() throws {
         let directives = [

@@ -44,7 +44,11 @@ extension LoadedModel {
 
     /// Whether the file at a path holds the output of CLUSTER NODES.
     package func isListing(_ path: String) -> Bool {
-        modelFiles.contains { $0.path == path && PastedListing.isOne($0) }
+        modelFiles.contains { file in
+            // Manifests may hold such lines too, in a ConfigMap or a ClusterNodes document.
+            file.path == path && PastedListing.isOne(file)
+                && !file.lines.contains { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") }
+        }
     }
 
     /// The directory that they lie in; nil if they were named one by one.
