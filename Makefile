@@ -71,8 +71,9 @@ standalone: build
 package-test: package
 	packaging/test .build/packages
 
+## BUILD_FLAGS go to swift build.
 test: dependencies test-dependencies
-	swift build --build-tests $(CHECKED)
+	swift build --build-tests $(CHECKED) $(BUILD_FLAGS)
 	swift test --skip-build
 
 ## What is worth running on each save: rules, files and words, without long simulations and without servers.

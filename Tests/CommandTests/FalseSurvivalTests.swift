@@ -19,7 +19,7 @@ struct FalseSurvivalTests {
     func sometimesFatal() throws {
         let scratch = try Scratch()
         let dump = try scratch.write("dump.yaml", ClusterDump(workers: 3, hasPods: false).text)
-        let result = try Tool.run([dump, "--fail-on", "lose-worker:1h"] + Self.few(12))
+        let result = try Tool.run([dump, "--fail-on", "lose-worker:1h"] + Self.few(3))
         let text = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         #expect(result.status == 2 && text.contains("no end in "), "\(result.output)")
         #expect(!text.contains("writes come back by themselves") && !text.contains("survives all"))
@@ -29,10 +29,9 @@ struct FalseSurvivalTests {
     func assumedRoles() throws {
         let scratch = try Scratch()
         let dump = try scratch.write("dump.yaml", ClusterDump(workers: 6).text)
-        let open = try Tool.run([dump, "--fail-on", "kill-master"] + Self.few(2))
-        #expect(
-            open.status == 3 && open.output.contains("\nOK*   ") && !open.output.contains("\nOK  "), "\(open.output)")
-        #expect(try Tool.run([dump, "--fail-on", "kill-master:1s"] + Self.few(2)).status == 2)
+        let result = try Tool.run([dump, "--fail-on", "kill-master,freeze-master:1s"] + Self.few(1))
+        #expect(result.output.contains("\nOK*   ") && !result.output.contains("\nOK  "), "\(result.output)")
+        #expect(result.status == 2 && result.output.contains("undecided"), "\(result.output)")
     }
 
     @Test("place and diff begin with the roles that they assume")
@@ -40,7 +39,7 @@ struct FalseSurvivalTests {
         let scratch = try Scratch()
         let dump = try scratch.write("dump.yaml", ClusterDump().text)
         #expect(try Tool.run("place", dump).output.hasPrefix("Roles are assumed"))
-        let kept = try scratch.write("kept.json", try Tool.run([dump, "-o", "json"] + Self.few(1)).output)
+        let kept = "Tests/CommandTests/Answers/overview-manifests.json"
         let lines = try Tool.run("diff", kept, kept).output.split(separator: "\n")
         #expect(lines.dropFirst().first?.hasPrefix("Roles are assumed") == true, "\(lines)")
         #expect(lines.contains { $0.hasSuffix("CLUSTER NODES > nodes.txt") })

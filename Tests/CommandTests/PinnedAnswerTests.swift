@@ -64,6 +64,9 @@ struct PinnedAnswerTests {
         if Self.tables.contains(command.name) { formats.merge(["csv": "csv", "yaml": "yaml"]) { $1 } }
         // It simulates for as long as all others together.
         if command.name == "capacity" { formats["markdown"] = nil }
+        // ReportCommandTests holds their Markdown to the page that their JSON draws, without simulating again.
+        let isDrawn = ["advise", "maintenance", "tradeoff", "restart", "losses", "rare"].contains(command.name)
+        if isDrawn, ProcessInfo.processInfo.environment["REHEARSE_PIN_ANSWERS"] == nil { formats["markdown"] = nil }
         for (format, suffix) in formats.sorted(by: { $0.key < $1.key }) {
             let line = command.line.split(separator: " ").map { String($0).replacing("_", with: " ") }
             let words: [String] = line + ["-o", format]
