@@ -19,7 +19,7 @@ struct FalseSurvivalTests {
     func sometimesFatal() throws {
         let scratch = try Scratch()
         let dump = try scratch.write("dump.yaml", ClusterDump(workers: 3, hasPods: false).text)
-        let result = try Tool.run([dump, "--fail-on", "lose-worker:1h"] + Self.few(3))
+        let result = try Tool.run([dump, "--fail-on", "lose-worker:1h", "--seed", "2"] + Self.few(3))
         let text = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         #expect(result.status == 2 && text.contains("no end in "), "\(result.output)")
         #expect(!text.contains("writes come back by themselves") && !text.contains("survives all"))
