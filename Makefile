@@ -6,7 +6,7 @@ CHECKED  := --explicit-target-dependency-import-check error
 
 REPORTS  := failover advice placement timeout restart maintenance storage slow-storage capacity live
 
-.PHONY: run build test quick answers soak reports $(REPORTS:%=%-report) bench capacity-checks servers lint
+.PHONY: run build test test-build quick answers soak reports $(REPORTS:%=%-report) bench capacity-checks servers lint
 .PHONY: install uninstall package standalone package-test static-libraries
 .PHONY: dependencies test-dependencies report-dependencies bench-dependencies package-dependencies system-packages
 # Results are kept beside their pages.
@@ -71,10 +71,12 @@ standalone: build
 package-test: package
 	packaging/test .build/packages
 
-## BUILD_FLAGS go to swift build.
-test: dependencies test-dependencies
+## BUILD_FLAGS go to swift build, TEST_FLAGS to swift test.
+test: test-build
+	swift test --skip-build $(TEST_FLAGS)
+
+test-build: dependencies test-dependencies
 	swift build --build-tests $(CHECKED) $(BUILD_FLAGS)
-	swift test --skip-build
 
 ## What is worth running on each save: rules, files and words, without long simulations and without servers.
 quick: dependencies
