@@ -10,7 +10,7 @@ let settings: [SwiftSetting] = [
     .enableUpcomingFeature("MemberImportVisibility"),
     .enableUpcomingFeature("ExistentialAny"),
     .treatAllWarnings(as: .error),
-    // Exclusivity is proven in debug and test builds; in release its dynamic checks cost a third of an event.
+    // Dynamic checks of exclusivity cost a third of an event. `make soak` has them everywhere.
     .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
 ]
 
@@ -31,11 +31,13 @@ func busy(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
 }
 
 /// What every event passes through: optimised in debug builds too, as one module each, where the tests run millions of
-/// events. Checks stay on.
+/// events. Assertions stay on.
 func hot(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
     // With more than one thread whole-module optimisation writes an object file a source, as a debug build links them.
     let whole = ["-O", "-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode"]
-    let optimised: [SwiftSetting] = [.unsafeFlags(whole, .when(configuration: .debug))]
+    let optimised: [SwiftSetting] = [
+        .unsafeFlags(whole + ["-enforce-exclusivity=unchecked"], .when(configuration: .debug))
+    ]
     return .target(name: name, dependencies: dependencies, swiftSettings: settings + optimised)
 }
 
@@ -82,9 +84,9 @@ let package = Package(
         // The protocol of Redis Cluster as a value: no clock, no socket, no file.
         hot("RedisCluster", ["Randomness"]),
         // Kubernetes' rules as functions of objects: scheduler, binder, controllers.
-        busy("Kubernetes", ["Randomness"]),
+        hot("Kubernetes", ["Randomness"]),
         // What the user said, validated: topology, environment, scenario.
-        busy("SystemModel", ["Quantities", "DiscreteEvent", "Kubernetes", "RedisCluster"]),
+        hot("SystemModel", ["Quantities", "DiscreteEvent", "Kubernetes", "RedisCluster"]),
         // How much a system needs and how much it has: memory, files, traffic, threads, and load by simulation.
         hot(
             "Capacity",

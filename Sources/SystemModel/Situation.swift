@@ -105,7 +105,7 @@ package struct Situations: Sendable {
                 trials = nil
                 return
             }
-            let distribution = deployment.placementStudy.likely()
+            let distribution = deployment.likelyPlacements
             all = distribution.outcomes.map { outcome in
                 WeightedSituation(
                     situation: Situation(machines: outcome.assignment.map(\.node), shape: model.shape)

@@ -83,5 +83,7 @@ struct AdviseTests {
         #expect(script.contains("kubectl rollout status statefulset/r\n"))
         #expect(script.contains("add-node $(kubectl get pod r-3 -o jsonpath='{.status.podIP}'):6379"))
         #expect(!script.contains("ADDRESS-OF-r"))
+        let manifest = try String(contentsOfFile: "\(folder)/cluster.yaml", encoding: .utf8)
+        #expect(manifest.contains("\n  replicas: 6\n") && !script.contains("set the same replicas"))
     }
 }

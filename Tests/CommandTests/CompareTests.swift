@@ -4,7 +4,7 @@ import Testing
 @Suite("rehearse compare", .enabled(if: LoneServer.canRun, LoneServer.advice))
 struct CompareTests {
     /// Starts a comparison with a model's scenario `x`, whose only step is given, and runs lines once it records.
-    /// `$TOOL` is its pid, `shown` what it printed.
+    /// `$TOOL` is its pid, `shown` what it printed. Without replicas the forecast takes a quarter of the time.
     private func compare(_ model: String, step: String, then lines: String) throws -> Tool.Result {
         try LoneServer.shell(
             """
@@ -21,7 +21,7 @@ struct CompareTests {
             END
             trap '' XFSZ
             "$REHEARSE" compare $HOST model --scenario x --set cluster-node-timeout=1000 \\
-                -o r.jsonl >shown 2>errors & TOOL=$!
+                --set cluster.replicas-per-master=0 -o r.jsonl >shown 2>errors & TOOL=$!
             until grep -q 'Ctrl-C ends it' shown; do kill -0 $TOOL || { cat errors; exit 9; }; sleep 0.05; done
             \(lines)
             """)

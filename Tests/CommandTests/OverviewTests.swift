@@ -49,7 +49,7 @@ struct OverviewTests {
         kind: StatefulSet
         metadata: {name: \(name)}
         spec:
-          replicas: 6
+          replicas: 3
           selector: {matchLabels: {app: \(name)}}
           template:
             metadata: {labels: {app: \(name)}}

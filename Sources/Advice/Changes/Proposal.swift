@@ -8,6 +8,10 @@ package struct Proposal: Sendable {
         case moreProcessor, handOver, dataBeforeNext, spareWorker, lazyFlush
     }
 
+    /// The line among the commands that `filesAfterCommands` makes needless.
+    package static let keepReplicas =
+        "# set the same replicas in the manifest, or the next kubectl apply removes the new pods"
+
     package let kind: Kind
     /// What to do, as a headline.
     package let title: String
@@ -16,6 +20,8 @@ package struct Proposal: Sendable {
     package let apply: [String]
     /// The part that changes the user's files.
     package let files: FileChange
+    /// What the files must say once the commands have run, or applying them would undo the commands.
+    package var filesAfterCommands = FileChange()
     /// The commands to run as well, in order.
     package let commands: [String]
     /// The baseline for the comparison, if it is not the unchanged model.

@@ -49,7 +49,7 @@ extension Proposals {
             case 1: ", on one more worker"
             default: ", on \(workers.count) more workers"
             }
-        return Proposal(
+        var proposal = Proposal(
             kind: .anotherReplica, title: "\(title) for each master\(place)", model: changed, commands: commands,
             names: chosen.map { chosen in
                 let faults = StandardFaults(settled)
@@ -58,6 +58,9 @@ extension Proposals {
             condition: first?.mayMeetTheirMasters == true
                 ? "This holds only if the scheduler puts no new pod on its master's worker"
                     + (faults.domains.isEmpty ? "." : ", or in its zone.") : nil)
+        proposal.filesAfterCommands = FileChange(
+            grownSets(of: settled).map { .only($0.name, .workload([.init("replicas", .plain("\($0.replicas)"))])) })
+        return proposal
     }
 
     /// With workers for the new pods that find none, if workers are all that is missing.
@@ -80,15 +83,17 @@ extension Proposals {
         return left == 0 || roomier.podsWithoutNode(beside: model) == 0 ? (roomier, workers) : (larger, [])
     }
 
+    private func grownSets(of changed: SystemModel) -> [StatefulSet] {
+        guard let roster, let larger = StandardFaults(changed).deployment?.roster else { return [] }
+        return zip(larger.sets, roster.sets).filter { $0.replicas != $1.replicas }.map(\.0)
+    }
+
     private func scaling(to changed: SystemModel) -> [String] {
-        guard let roster, let grown = StandardFaults(changed).deployment else { return [] }
-        let larger = grown.roster
+        guard let grown = StandardFaults(changed).deployment else { return [] }
         let isByHand = !grown.objects.persistentVolumes.isEmpty && !grown.makesVolumes
         let volumes = isByHand ? ["# \(model.shape.masters) more PersistentVolumes, like the existing ones"] : []
         return volumes
-            + zip(larger.sets, roster.sets).filter { $0.replicas != $1.replicas }.map { set, _ in
-                shell.kubectl("scale", "statefulset/\(set.name) --replicas=\(set.replicas)")
-            }
-            + ["# set the same replicas in the manifest, or the next kubectl apply removes the new pods"]
+            + grownSets(of: changed).map { shell.kubectl("scale", "statefulset/\($0.name) --replicas=\($0.replicas)") }
+            + [Proposal.keepReplicas]
     }
 }

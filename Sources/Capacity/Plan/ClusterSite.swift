@@ -123,7 +123,7 @@ package struct ClusterSite: Sendable {
     /// The node of each pod: as the model pins it, else where the scheduler most likely puts it.
     private static func places(_ deployment: KubernetesDeployment) -> [String?] {
         if let placement = deployment.placement { return placement }
-        return deployment.placementStudy.likely().outcomes.first?.assignment.map(\.node) ?? []
+        return deployment.likelyPlacements.outcomes.first?.assignment.map(\.node) ?? []
     }
 
     private static func worker(_ node: KubernetesNode, _ deployment: KubernetesDeployment) -> Worker {

@@ -135,8 +135,9 @@ package struct OverviewScreen {
         switch event["ends"]?.text {
         case "afterAction":
             let at = event[path: "then.at"]?.number ?? 0
-            let more = event[path: "then.outage.p50"]?.number.map { " +\(Self.time(max(0, $0 - at)))" } ?? ""
-            return ("until you act", more.trimmingBlank)
+            // An outage that begins after the fault may be shorter than the operator's delay.
+            let more = event[path: "then.outage.p50"]?.number.flatMap { $0 - at >= 1 ? "+\(Self.time($0 - at))" : nil }
+            return ("until you act", more ?? "")
         case "withTheFault": return ("until it's back", "")
         case "never": return ("it hangs", "")
         default:
@@ -248,8 +249,4 @@ package struct OverviewScreen {
         let guesses = (cluster["guesses"]?.integer ?? 0) > 0 ? ", latencies are guesses" : ""
         return "Forecast from \(Phrase.count(runs, "simulation")) per event\(guesses). Every number: -o json"
     }
-}
-
-extension String {
-    fileprivate var trimmingBlank: String { String(drop { $0 == " " }) }
 }

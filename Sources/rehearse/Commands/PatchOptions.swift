@@ -34,10 +34,9 @@ struct PatchOptions: ParsableArguments {
             ["", "# \(PrintableText.line(of: proposal.title))"]
                 + (index == needsFiles && proposal.kind != .ownClaims ? [application] : []) + steps(proposal)
         }
-        if !commands.isEmpty, needsFiles == nil, proposals.contains(where: { !$0.files.isEmpty }) {
-            commands += ["", application]
-        }
-        try write(proposals.reduce(FileChange()) { $0 + $1.files }, commands, of: loaded, isAny: !proposals.isEmpty)
+        let change = proposals.reduce(FileChange()) { $0 + $1.files + $1.filesAfterCommands }
+        if !commands.isEmpty, needsFiles == nil, !change.isEmpty { commands += ["", application] }
+        try write(change, commands, of: loaded, isAny: !proposals.isEmpty)
         if let folder, let caution, commands.isEmpty { Console.error("\(folder): \(caution)") }
     }
 
@@ -54,7 +53,7 @@ struct PatchOptions: ParsableArguments {
             return ["pause 'this one is done by hand: see the lines in this file'"]
                 + proposal.commands.map { "# \($0)" }
         }
-        return proposal.commands.flatMap { line -> [String] in
+        return proposal.commands.filter { $0 != Proposal.keepReplicas }.flatMap { line -> [String] in
             if line.hasPrefix("#") { return ["pause \(Phrase.shellQuoted(String(line.drop { "# ".contains($0) })))"] }
             // Only a person can fill in such a placeholder.
             if line.contains(/-OF-(THE|ANOTHER|PROCESS)/) { return ["pause \(Phrase.shellQuoted("by hand: \(line)"))"] }

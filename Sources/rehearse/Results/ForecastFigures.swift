@@ -83,7 +83,7 @@ extension ForecastReport {
             if let pinned = deployment.placement {
                 return PlacementDocument.of(model, on: nodes, pinned, probability: 1)
             }
-            guard let likeliest = deployment.placementStudy.likely().outcomes.first else { return .null }
+            guard let likeliest = deployment.likelyPlacements.outcomes.first else { return .null }
             return PlacementDocument.of(
                 model, on: nodes, likeliest.assignment.map(\.node), probability: likeliest.probability)
         }

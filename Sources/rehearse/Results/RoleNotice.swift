@@ -35,7 +35,7 @@ struct RoleNotice {
                     ("notice", .text(notice)),
                     ("survivedOnlyIf", RoleDoubtWords(model).map { .text($0.sentence) } ?? .null),
                     ("command", .text(command)),
-                ] + (RoleDoubt(model)?.mayLackReplicas == true ? [("replicas", .text("assumed"))] : []))
+                ] + (model.roles.knowsReplicas ? [] : [("replicas", .text("assumed"))]))
         )
     }
 
@@ -49,6 +49,9 @@ struct RoleNotice {
             .joined(separator: " ")
     }
 
+    /// No pod runs, and the files don't count replicas. Where pods run, the condition of survival says so.
+    private var isPlanOpen: Bool { !loaded.model.roles.knowsReplicas && RoleDoubt(loaded.model) == nil }
+
     private var notice: String {
         let model = loaded.model
         let names = (0..<min(model.shape.masters, 4)).map(StandardFaults(model).name(of:))
@@ -56,7 +59,7 @@ struct RoleNotice {
             model.shape.masters > names.count ? "\(names[0]) and \(model.shape.masters - 1) others" : Phrase.list(names)
         return "Roles are assumed: \(masters) "
             + "\(model.shape.masters == 1 ? "is master" : "are the masters"), as redis-cli --cluster create "
-            + "assigns them."
+            + "assigns them." + (isPlanOpen ? " Nothing says that the other pods are their replicas." : "")
     }
 
     /// Asks any server, and then the same question again.
