@@ -251,6 +251,23 @@ struct PlanTests {
         #expect(fits[0].podsWithVolumes.most - fits[1].podsWithVolumes.most == 20)
     }
 
+    @Test("Room for more pods of other sets does not hide a pod that stays pending")
+    func fitOfSeveralSets() throws {
+        let shards = Self.models.deletingLastPathComponent().appending(path: "Tests/FixedModels/three-shards").path
+        guard case .kubernetes(var deployment) = try Self.model(shards).model.deployment else {
+            throw CancellationError()
+        }
+        for index in deployment.objects.nodes.indices { deployment.objects.nodes[index].allocatablePods = 5 }
+        deployment.changeRoster { roster in
+            roster.changeSets { set in
+                if set.name == "redis-shard-0" { set.template.spec.nodeSelector = ["kubernetes.io/hostname": "a"] }
+            }
+        }
+        let fits = PodFit.all(deployment, workers: ["a", "b"], seed: 1)
+        #expect(fits[0].pods.least > 6 && fits[1].pods.most == 4 && fits[2].pods.least > 6)
+        #expect(fits[1].pods.reason?.contains("selector") == true)
+    }
+
     @Test("The same seed gives the same plan; bare processes are sized too")
     func others() throws {
         let (one, other) = (try Self.model("six-on-nfs"), try Self.model("six-on-nfs"))

@@ -43,25 +43,30 @@ package struct PodFit: Sendable, Equatable {
         let admitted = isKnown ? objects.nodes.reduce(0) { $0 + ($1.name == lost ? 0 : $1.allocatablePods) } : 0
         let present = roster.count
         for number in present..<max(present, min(most, admitted + 1)) { roster.grow(like: number % present) }
-        let asTheyAre = count(roster, objects, deployment.version, seed)
+        let asTheyAre = count(roster, present: present, objects, deployment.version, seed)
         roster.changeSets { $0.volumeClaimTemplates = [] }
-        return PodFit(
-            lost: lost, pods: asTheyAre, podsWithVolumes: count(roster, objects, deployment.version, seed))
+        let withVolumes = count(roster, present: present, objects, deployment.version, seed)
+        return PodFit(lost: lost, pods: asTheyAre, podsWithVolumes: withVolumes)
     }
 
+    /// - Parameter present: how many of the roster's first pods are the cluster's own; the others are added ones.
     private static func count(
-        _ roster: PodRoster, _ objects: ClusterObjects, _ version: KubernetesVersion, _ seed: UInt64
+        _ roster: PodRoster, present: Int, _ objects: ClusterObjects, _ version: KubernetesVersion, _ seed: UInt64
     ) -> Count {
         // The roster may list masters first, but pods are created in ordinal order.
-        var serial = PodRoster(
-            roster.sets, order: roster.seats.sorted { ($0.ordinal, $0.set) < ($1.ordinal, $1.set) })
+        let order = [roster.seats.prefix(present), roster.seats.dropFirst(present)].flatMap { seats in
+            seats.sorted { ($0.ordinal, $0.set) < ($1.ordinal, $1.set) }
+        }
+        var serial = PodRoster(roster.sets, order: order)
         // One by one, so that the first that fits nowhere ends its set.
         serial.changeSets { $0.podManagementPolicy = .orderedReady }
         let study = PlacementStudy(objects: objects, roster: serial, version: version)
         var counts: [Int] = []
         var reason: String?
         for trial in study.run(trials: trials, seed: seed) {
-            counts.append(trial.assignment.count { $0.node != nil })
+            // Added pods of other sets don't make up for one of the cluster's own that stays pending.
+            let own = trial.assignment.prefix(present).count { $0.node != nil }
+            counts.append(own < present ? own : trial.assignment.count { $0.node != nil })
             for case .pending(let why) in trial.assignment where reason == nil { reason = why }
         }
         return Count(least: counts.min() ?? 0, most: counts.max() ?? 0, reason: reason)

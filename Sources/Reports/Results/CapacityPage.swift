@@ -337,8 +337,9 @@ package struct CapacityPage {
         let rows = pods.map { fit in
             [fit["lost"]?.text.map { "\($0) lost" } ?? "all there", text(fit["asTheyAre"]), text(fit["withVolumes"])]
         }
-        let next = [("The next one", "asTheyAre"), ("With volumes", "withVolumes")].compactMap { what, name in
-            pods.first?["\(name)"]?["reason"]?.text.map { "\(what) stays pending: \($0)" }
+        let subjects = [("The next pod", "asTheyAre"), ("With volumes for all, the next pod", "withVolumes")]
+        let next = subjects.compactMap { what, name in
+            pods.first?["\(name)"]?["reason"]?.text.map { "\(what) stays Pending: \($0)" }
         }
         let without = pods.compactMap { fit -> String? in
             guard let lost = fit["lost"]?.text, let reason = fit[path: "asTheyAre.reason"]?.text,
