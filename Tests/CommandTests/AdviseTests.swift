@@ -86,4 +86,49 @@ struct AdviseTests {
         let manifest = try String(contentsOfFile: "\(folder)/cluster.yaml", encoding: .utf8)
         #expect(manifest.contains("\n  replicas: 6\n") && !script.contains("set the same replicas"))
     }
+
+    @Test("A new pod whose affinity keeps it from its set's master follows that master")
+    func replicasOfOwnSet() throws {
+        let objects = (0..<3).map { number in
+            """
+            kind: Node
+            metadata: {name: n\(number), labels: {kubernetes.io/hostname: n\(number)}}
+            status: {allocatable: {cpu: "8", memory: 32Gi, pods: "110"}}
+            ---
+            kind: Pod
+            metadata: {name: s\(number)-0, labels: {app: r, set: s\(number)}}
+            spec: {nodeName: n\(number), containers: [{name: redis, image: "redis:7.0"}]}
+            status: {phase: Running, podIP: 10.0.0.\(number + 1)}
+            ---
+            apiVersion: apps/v1
+            kind: StatefulSet
+            metadata: {name: s\(number)}
+            spec:
+              replicas: 1
+              selector: {matchLabels: {app: r, set: s\(number)}}
+              template:
+                metadata: {labels: {app: r, set: s\(number)}}
+                spec:
+                  containers: [{name: redis, image: "redis:7.0", args: [--cluster-enabled, "yes"]}]
+                  affinity:
+                    podAntiAffinity:
+                      preferredDuringSchedulingIgnoredDuringExecution:
+                        - weight: 100
+                          podAffinityTerm:
+                            labelSelector: {matchLabels: {set: s\(number)}}
+                            topologyKey: kubernetes.io/hostname
+            """
+        }
+        let scratch = try Scratch()
+        let file = try scratch.write("cluster.yaml", objects.joined(separator: "\n---\n"))
+        let answer = try Tool.run("advise", file, "--replications", "1", "-o", "json").object()
+        let proposals = try #require(answer["proposals"] as? [[String: Any]])
+        let grown = try #require(proposals.first { $0["kind"] as? String == "anotherReplica" })
+        #expect(grown["dangerous"] as? [String] == [])
+        let joins = try #require(grown["apply"] as? [String]).filter { $0.contains("add-node") }
+        #expect(joins.count == 3)
+        for (number, line) in joins.enumerated() {
+            #expect(line.contains("ADDRESS-OF-s\(number)-1:") && line.contains("$(kubectl exec s\(number)-0 "))
+        }
+    }
 }

@@ -5,7 +5,7 @@ import SystemModel
 /// Assigns masters to a cluster's first replicas before their pods are scheduled: each gets the master with which it is
 /// least likely to share a machine.
 struct NewReplicas {
-    /// The cluster with them, each on the emptiest worker that takes it.
+    /// The cluster with them, each on the emptiest worker that its affinity prefers.
     let model: SystemModel
     let situation: Situation
     /// The scheduler may put one beside its master, or in its zone where that can be avoided, all the same.
@@ -34,7 +34,9 @@ struct NewReplicas {
                 }
             }
         }
-        let pairs = NewReplicas.cheapest(costs)
+        // Where each shard has its own StatefulSet, a new pod follows the master of its set unless that is worse.
+        let step = deployment.roster.sets.count == masters ? 0 : 1
+        let pairs = NewReplicas.cheapest(costs, from: (0..<masters).map { ($0 + step) % masters })
         func meetings(_ places: [Placement]) -> Int {
             pairs.enumerated().reduce(0) { sum, pair in
                 let met = meet(pair.offset, pair.element, places)
@@ -58,8 +60,8 @@ struct NewReplicas {
             })
     }
 
-    /// Where the scheduler may put the new pods: first each on the emptiest worker that takes it, as if zones did not
-    /// count, then with random tie-breaks.
+    /// Where the scheduler may put the new pods: first each on the emptiest worker that its affinity prefers, as if
+    /// zones did not count, then with random tie-breaks.
     private static func places(
         of grown: SystemModel, beside before: SystemModel
     ) -> [(places: [Placement], weight: Int)] {
@@ -68,7 +70,10 @@ struct NewReplicas {
         var dice = RandomStream(seed: 1, replication: 0, purpose: .scheduler, entity: 0)
         let emptiest = grown.places(beside: before) { decision, places in
             let taken = places.compactMap(\.node).reduce(into: [:]) { $0[$1, default: 0] += 1 }
-            return decision.nodes.filter(\.feasible).map(\.node).min { (taken[$0] ?? 0, $0) < (taken[$1] ?? 0, $1) }
+            func rank(_ verdict: NodeVerdict) -> (Int, Int, String) {
+                (-(verdict.score("InterPodAffinity") ?? 0), taken[verdict.node] ?? 0, verdict.node)
+            }
+            return decision.nodes.filter(\.feasible).min { rank($0) < rank($1) }?.node
         }
         return [(emptiest, draws / 2)]
             + (0..<draws).map { _ in
@@ -81,8 +86,8 @@ struct NewReplicas {
     }
 
     /// A master for each: pairs change places until that gains nothing.
-    private static func cheapest(_ costs: [[Int]]) -> [Int] {
-        var pairs = costs.indices.map { ($0 + 1) % costs.count }
+    private static func cheapest(_ costs: [[Int]], from start: [Int]) -> [Int] {
+        var pairs = start
         var isBetter = true
         while isBetter {
             isBetter = false
