@@ -292,6 +292,18 @@ struct JudgementTests {
         #expect(proposals.first?.apply.contains { $0.hasPrefix("kubectl cordon") && $0.contains("node2") } == true)
     }
 
+    @Test("Beside two workers in a zone each, a new one is advised in a third zone")
+    func zoneForEachWorker() throws {
+        let model = try Self.kubernetes { deployment in
+            for index in deployment.objects.nodes.indices {
+                deployment.objects.nodes[index].labels["topology.kubernetes.io/zone"] = "z\(index)"
+            }
+        }
+        let proposal = try #require(AdvicePlan(model).proposals.first { $0.kind == .anotherWorker })
+        #expect(proposal.title.contains(", in a third zone,"))
+        #expect(SafetyTable(proposal.model).domains.isEmpty)
+    }
+
     /// The rules count who is left; a master that wants a replica refuses all the same.
     @Test("Where the simulation refutes the rules, it has the last word")
     func refutedRules() throws {

@@ -7,10 +7,10 @@ extension Proposals {
     var anotherWorker: [Proposal] {
         // With two zones, one always holds the majority.
         let zones = faults.domains.filter { $0.key == faults.domains.first?.key }
-        let zone = zones.count == 2 ? zones.first : nil
+        let zone = zones.count == 2 ? zones.first : zoneOfTwoWorkers
         guard faults.isKubernetes, faults.machines.count < 3 || zone != nil else { return [] }
         // An existing worker that is cordoned and empty is cheaper than a new one.
-        if let idle = idleWorker, zone == nil { return [idle].compactMap(\.self) }
+        if let idle = idleWorker, zones.count != 2 { return [idle].compactMap(\.self) }
         let name = newWorker(besides: [])
         let grown = model.withAnotherWorker(named: name, alone: zone?.key)
         let place = zone.map { ", in a third \($0.kind)" } ?? ""
@@ -45,6 +45,17 @@ extension Proposals {
                     names: names(in: apart.result)))
         }
         return proposals
+    }
+
+    /// One of the zones, if there are two workers in a zone each. Such zones are no fault domains yet, but a third
+    /// worker in one of them would make it one.
+    private var zoneOfTwoWorkers: FaultDomain? {
+        let workers = faults.deployment?.objects.nodes.filter { faults.machines.contains($0.name) } ?? []
+        guard workers.count == 2 else { return nil }
+        return KubernetesNode.zoneKeys.lazy.compactMap { key -> FaultDomain? in
+            guard let one = workers[0].labels[key], let other = workers[1].labels[key], one != other else { return nil }
+            return FaultDomain(key: key, name: one, machines: [workers[0].name])
+        }.first
     }
 
     /// A name that no worker has.
