@@ -71,9 +71,9 @@ standalone: build
 package-test: package
 	packaging/test .build/packages
 
-## BUILD_FLAGS go to swift build, TEST_FLAGS to swift test.
+## BUILD_FLAGS go to swift build.
 test: test-build
-	swift test --skip-build $(TEST_FLAGS)
+	swift test --skip-build
 
 test-build: dependencies test-dependencies
 	swift build --build-tests $(CHECKED) $(BUILD_FLAGS)

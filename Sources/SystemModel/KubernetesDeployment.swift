@@ -2,11 +2,11 @@ package import Kubernetes
 
 /// The manifests' objects that matter to a run, and the choices made among them.
 package struct KubernetesDeployment: Sendable {
-    package var version: KubernetesVersion { didSet { placements = PlacementCache() } }
+    package var version: KubernetesVersion { didSet { placementCache = PlacementCache() } }
     package var rhythm: KubeletRhythm
-    package var objects: ClusterObjects { didSet { placements = PlacementCache() } }
+    package var objects: ClusterObjects { didSet { placementCache = PlacementCache() } }
     /// The pods that run Redis: process p of the cluster runs in pod p. Other sets may share the name of one of theirs.
-    package private(set) var roster: PodRoster { didSet { placements = PlacementCache() } }
+    package private(set) var roster: PodRoster { didSet { placementCache = PlacementCache() } }
     /// The container in which redis-server runs, by set of the roster.
     package var containers: [Container]
     /// How it is stopped, by set of the roster.
@@ -33,7 +33,7 @@ package struct KubernetesDeployment: Sendable {
     /// persists.
     package var down: [Int] = []
     /// Shared with copies until one of them changes what the scheduler sees.
-    private var placements = PlacementCache()
+    private var placementCache = PlacementCache()
 
     /// Updates the objects so that their sets match the roster's.
     package init(
@@ -72,7 +72,7 @@ package struct KubernetesDeployment: Sendable {
     }
 
     /// The probability of each such placement. Advice asks for it dozens of times, and it takes up to seconds.
-    package var likelyPlacements: PlacementDistribution { placements.distribution { placementStudy.likely() } }
+    package var likelyPlacements: PlacementDistribution { placementCache.distribution { placementStudy.likely() } }
 
     /// Whether a set's pods have disks that attach to one worker at a time.
     package func hasDisks(_ set: StatefulSet) -> Bool { Attachment.isExclusive(toPodsOf: set, in: objects) }

@@ -29,9 +29,10 @@ struct FalseSurvivalTests {
     func assumedRoles() throws {
         let scratch = try Scratch()
         let dump = try scratch.write("dump.yaml", ClusterDump(workers: 6).text)
-        let result = try Tool.run([dump, "--fail-on", "kill-master,freeze-master:1s"] + Self.few(1))
-        #expect(result.output.contains("\nOK*   ") && !result.output.contains("\nOK  "), "\(result.output)")
-        #expect(result.status == 2 && result.output.contains("undecided"), "\(result.output)")
+        let open = try Tool.run([dump, "--fail-on", "kill-master"] + Self.few(2))
+        #expect(
+            open.status == 3 && open.output.contains("\nOK*   ") && !open.output.contains("\nOK  "), "\(open.output)")
+        #expect(try Tool.run([dump, "--fail-on", "kill-master:1s"] + Self.few(2)).status == 2)
     }
 
     @Test("place and diff begin with the roles that they assume")

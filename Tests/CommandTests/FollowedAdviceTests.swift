@@ -71,14 +71,14 @@ struct FollowedAdviceTests {
         #expect(result.output == "master\n", "\(result.errors)")
     }
 
-    @Test("Only what an old release knows is advised")
-    func release() throws {
+    @Test("Only what a release knows is advised", arguments: [("v1.20.4", false), ("v1.31.4", true)])
+    func release(kubelet: String, isNew: Bool) throws {
         let scratch = try Scratch()
-        let paths = try files(ClusterDump(kubelet: "v1.20.4"), in: scratch)
+        let paths = try files(ClusterDump(kubelet: kubelet), in: scratch)
         let answer = try Tool.run(["advise"] + paths + ["--replications", "1", "-o", "json"]).object()
         let lines = try #require(answer["proposals"] as? [[String: Any]]).flatMap { $0["apply"] as? [String] ?? [] }
-        #expect(!lines.contains { $0.hasPrefix("minReadySeconds") })
-        #expect(lines.contains("apiVersion: policy/v1beta1"), "\(lines)")
+        #expect(lines.contains { $0.hasPrefix("minReadySeconds") } == isNew)
+        #expect(lines.contains("apiVersion: policy/\(isNew ? "v1" : "v1beta1")"), "\(lines)")
     }
 
     @Test("A later step is shown as it is after the earlier ones")

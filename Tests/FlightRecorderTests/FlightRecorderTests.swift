@@ -163,21 +163,21 @@ struct FlightRecorderTests {
         #expect(flight.recorder.history.timeWithoutWrites(at: flight.cluster.now).allSatisfy { $0.microseconds == 0 })
     }
 
-    @Test("Two days in fast motion: an incident each hour, and memory as in the first hours")
-    func days() {
+    @Test("A week in fast motion: an incident each hour, and memory as on the first day")
+    func week() {
         var flight = Flight()
         var first = 0
-        for hour in 1...48 {
+        for hour in 1...7 * 24 {
             // Only a quarter of each hour is simulated; in the rest only the clock advances.
             flight.pass(seconds: 900)
             for batch in hour % 2 == 1 ? flight.cluster.killFirst() : flight.cluster.failBack() { flight.take(batch) }
             flight.pass(seconds: 300)
             flight.cluster.now += 2_400_000_000
-            if hour == 4 { first = flight.largestMemory }
+            if hour == 24 { first = flight.largestMemory }
         }
-        #expect(flight.recordings.count == 48 && !flight.isOpen)
+        #expect(flight.recordings.count == 168 && !flight.isOpen)
         #expect(flight.largestMemory < first + first / 10)
-        #expect(flight.recorder.history.elections == 24 && flight.recorder.history.orders == 24)
+        #expect(flight.recorder.history.elections == 84 && flight.recorder.history.orders == 84)
         #expect(flight.recorder.history.outages.isEmpty)
     }
 

@@ -50,7 +50,7 @@ struct RoleNotice {
     }
 
     /// No pod runs, and the files don't count replicas. Where pods run, the condition of survival says so.
-    private var isPlanOpen: Bool { !loaded.model.roles.knowsReplicas && RoleDoubt(loaded.model) == nil }
+    private var assumesReplicasOfManifests: Bool { !loaded.model.roles.knowsReplicas && RoleDoubt(loaded.model) == nil }
 
     private var notice: String {
         let model = loaded.model
@@ -59,7 +59,8 @@ struct RoleNotice {
             model.shape.masters > names.count ? "\(names[0]) and \(model.shape.masters - 1) others" : Phrase.list(names)
         return "Roles are assumed: \(masters) "
             + "\(model.shape.masters == 1 ? "is master" : "are the masters"), as redis-cli --cluster create "
-            + "assigns them." + (isPlanOpen ? " Nothing says that the other pods are their replicas." : "")
+            + "assigns them."
+            + (assumesReplicasOfManifests ? " Nothing says that the other pods are their replicas." : "")
     }
 
     /// Asks any server, and then the same question again.
