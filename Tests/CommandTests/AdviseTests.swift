@@ -84,7 +84,19 @@ struct AdviseTests {
         #expect(script.contains("add-node $(kubectl get pod r-3 -o jsonpath='{.status.podIP}'):6379"))
         #expect(!script.contains("ADDRESS-OF-r"))
         let manifest = try String(contentsOfFile: "\(folder)/cluster.yaml", encoding: .utf8)
-        #expect(manifest.contains("\n  replicas: 6\n") && !script.contains("set the same replicas"))
+        // Pods without Pod objects would make the folder forget where the others run.
+        #expect(manifest.contains("\n  replicas: 3\n") && script.contains("set the same replicas"))
+    }
+
+    @Test("Where no pod has a place yet, more replicas are written into the manifest")
+    func scaledManifest() throws {
+        let objects = Self.alone.components(separatedBy: "---\n").filter { !$0.contains("kind: Pod") }
+        let scratch = try Scratch()
+        let file = try scratch.write("cluster.yaml", objects.joined(separator: "---\n"))
+        let folder = scratch.url.appending(path: "fix").path
+        _ = try advise(file, "--replications", "4", "--patch", folder)
+        #expect(try String(contentsOfFile: "\(folder)/cluster.yaml", encoding: .utf8).contains("\n  replicas: 6\n"))
+        #expect(try !String(contentsOfFile: "\(folder)/commands.sh", encoding: .utf8).contains("set the same"))
     }
 
     @Test("A new pod whose affinity keeps it from its set's master follows that master")
