@@ -63,6 +63,25 @@ struct CompareTests {
         #expect(result.output.hasSuffix("137\n"), "\(result.output) \(result.errors)")
     }
 
+    @Test("A node that doesn't answer is reported before the forecast")
+    func unreachable() throws {
+        let result = try LoneServer.shell(
+            "\"$REHEARSE\" compare $HOST:1 '\(Tool.package.path)/\(Tool.sixProcesses)' 2>&1; echo \"ended $?\"")
+        #expect(result.output.hasSuffix("ended 69\n") && !result.output.contains("simulating"), "\(result.output)")
+    }
+
+    @Test("Ctrl-C during the forecast records nothing")
+    func interrupted() throws {
+        let result = try LoneServer.shell(
+            """
+            "$REHEARSE" compare $HOST '\(Tool.package.path)/\(Tool.sixProcesses)' --scenario kill-master \\
+                --replications 1000000 -o r.jsonl 2>errors & TOOL=$!
+            until grep -q simulating errors; do kill -0 $TOOL || { cat errors; exit 9; }; sleep 0.05; done
+            kill -INT $TOOL; wait $TOOL; echo "ended $?"; ls
+            """)
+        #expect(result.output.contains("ended 130\n") && !result.output.contains("r.jsonl"), "\(result.output)")
+    }
+
     @Test("It ends when its recording can't be written any more")
     func fullDisk() throws {
         let result = try compare(

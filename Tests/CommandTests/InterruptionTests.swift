@@ -4,20 +4,6 @@ import Testing
 /// Ctrl-C of commands that do one thing after another.
 @Suite("What Ctrl-C leaves")
 struct InterruptionTests {
-    @Test("A comparison whose forecast is cut short records nothing")
-    func compare() throws {
-        let scratch = try Scratch()
-        let recording = scratch.url.appending(path: "r.jsonl").path
-        let result = try Tool.interrupt(
-            after: 3,
-            [
-                "compare", "127.253.252.251:1", Tool.sixProcesses, "--scenario", "kill-master", "--replications",
-                "1000000", "-o", recording,
-            ])
-        #expect(result.status == 130, "\(result.errors)")
-        #expect(!FileManager.default.fileExists(atPath: recording))
-    }
-
     @Test("A sizing prints what formulas say")
     func capacity() throws {
         let result = try Tool.interrupt(after: 3, ["capacity", Tool.twoNodes, "--replications", "1000", "-o", "json"])

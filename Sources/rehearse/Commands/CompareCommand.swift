@@ -68,6 +68,7 @@ struct CompareCommand: ParsableCommand {
             replications: replications, seed: UInt64(random.seed), jobs: workers.count,
             shouldStop: { Interruption.isRequested })
         let connection = try connection.options()
+        try greetNode(connection)
         Console.error("simulating \(scenario.name) \(Phrase.count(replications, "time")), then recording")
         let interval = polling.interval.nanoseconds
         let forecast = StageForecast(
@@ -88,6 +89,13 @@ struct CompareCommand: ParsableCommand {
         // What is known by now is judged, however it ended.
         Interruption.install()
         try judge(loaded, options, writer)
+    }
+
+    /// A wrong address or password should not cost the minutes that the forecast can take.
+    private func greetNode(_ connection: ConnectionOptions) throws {
+        try AsynchronousWork.run { [node] in
+            _ = try await LiveRecorder.start(seeds: [node], connection: connection).stop()
+        }
     }
 
     private func judge(_ loaded: LoadedModel, _ options: ReplayOptions, _ writer: ReportWriter?) throws {
