@@ -32,6 +32,11 @@ struct Comparison {
             measures.append(outage("outage of a lost machine, p50", now.p50, then.p50))
         }
         measures += ofDomains(now, then)
+        // Such replicas count as having no node, so that the next measure would mislead.
+        guard before.model.standing.unsynced.isEmpty else {
+            let isMended = Estimate(exactly: after.model.standing.unsynced.isEmpty ? 1 : 0)
+            return measures + [share("every replica is in sync", Estimate(exactly: 0), isMended)]
+        }
         guard case .kubernetes = before.model.deployment else { return measures }
         return measures + [
             Measure(

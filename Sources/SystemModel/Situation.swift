@@ -33,7 +33,7 @@ package struct Situation: Sendable, Equatable {
     package var replicas: [Int] { shards.flatMap { $0.dropFirst() }.sorted() }
 
     /// Replicas that have lost their masters don't count as copies: they are treated as unplaced.
-    func without(_ unsynced: Set<Int>) -> Situation {
+    package func without(_ unsynced: Set<Int>) -> Situation {
         guard !unsynced.isEmpty else { return self }
         return Situation(
             machines: machines.enumerated().map { unsynced.contains($0.offset) ? nil : $0.element }, shards: shards)

@@ -19,6 +19,8 @@ package struct StandingCluster: Sendable, Equatable {
 
     /// Replicas that had lost their masters before, and don't get them back: they are never promoted.
     package var unsynced: Set<Int> = []
+    /// Those of them that CLUSTER NODES does not list: they were never added to the cluster.
+    package var unlisted: Set<Int> = []
 
     package init() {}
 

@@ -84,19 +84,34 @@ struct AdviseTests {
         #expect(script.contains("add-node $(kubectl get pod r-3 -o jsonpath='{.status.podIP}'):6379"))
         #expect(!script.contains("ADDRESS-OF-r"))
         let manifest = try String(contentsOfFile: "\(folder)/cluster.yaml", encoding: .utf8)
-        // Pods without Pod objects would make the folder forget where the others run.
-        #expect(manifest.contains("\n  replicas: 3\n") && script.contains("set the same replicas"))
+        #expect(manifest.contains("\n  replicas: 6\n") && !script.contains("set the same replicas"))
     }
 
-    @Test("Where no pod has a place yet, more replicas are written into the manifest")
-    func scaledManifest() throws {
-        let objects = Self.alone.components(separatedBy: "---\n").filter { !$0.contains("kind: Pod") }
+    @Test("Pods that were never added to the cluster are no replicas, and the advice is to add them")
+    func neverAdded() throws {
         let scratch = try Scratch()
-        let file = try scratch.write("cluster.yaml", objects.joined(separator: "---\n"))
-        let folder = scratch.url.appending(path: "fix").path
-        _ = try advise(file, "--replications", "4", "--patch", folder)
-        #expect(try String(contentsOfFile: "\(folder)/cluster.yaml", encoding: .utf8).contains("\n  replicas: 6\n"))
-        #expect(try !String(contentsOfFile: "\(folder)/commands.sh", encoding: .utf8).contains("set the same"))
+        let grown = (3..<6).map { number in
+            """
+            ---
+            kind: Pod
+            metadata: {name: r-\(number), labels: {app: r}}
+            spec: {nodeName: n\(number - 3), containers: [{name: redis, image: "redis:7.0"}]}
+            status: {phase: Running, podIP: 10.0.0.\(number + 1)}
+
+            """
+        }
+        let manifest = Self.alone.replacing("replicas: 3", with: "replicas: 6") + "\n" + grown.joined()
+        let lines = ["0-5460", "5461-10922", "10923-16383"].enumerated().map { number, slots in
+            String(repeating: "\(number + 1)", count: 40)
+                + " 10.0.0.\(number + 1):6379@16379 master - 0 0 \(number + 1) connected \(slots)\n"
+        }
+        let text = try advise(
+            try scratch.write("cluster.yaml", manifest), try scratch.write("nodes.txt", lines.joined()),
+            "--replications", "2")
+        #expect(text.contains("1. Add the pods that are outside the cluster as replicas: it helps"), "\(text)")
+        #expect(text.contains("Single points of failure afterwards: none"), "\(text)")
+        #expect(
+            text.contains("add-node 10.0.0.4:6379 10.0.0.1:6379 --cluster-slave") && !text.contains("kubectl scale"))
     }
 
     @Test("A new pod whose affinity keeps it from its set's master follows that master")

@@ -29,6 +29,8 @@ struct Proposals {
         let repair = Repair(model)?.proposal
         // If the servers can't form a cluster, no other change helps.
         if let repair, model.defect?.separatesServers == true { return [repair] }
+        // Other changes would give roles to servers that can't take them.
+        if !model.standing.unsynced.isEmpty { return [repair ?? syncedReplicas] }
         return [repair, OwnClaims(model, homes)?.proposal(reader)].compactMap(\.self) + ofRoles
             + [zoneSpread, setPerShard, requiredAntiAffinity].compactMap(\.self) + anotherWorker
             + [anotherReplica, handOver, dataBeforeNext, disruptionBudget, spareWorker].compactMap(\.self)

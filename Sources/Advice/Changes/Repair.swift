@@ -9,6 +9,7 @@ struct Repair {
         guard let defect = model.defect else { return nil }
         var mended = model
         mended.defect = nil
+        if defect == .refusedReplicas { mended.standing.unsynced = model.standing.unlisted }
         proposal = Proposal(kind: .connection, title: defect.remedy, model: mended, commands: defect.lines)
     }
 }

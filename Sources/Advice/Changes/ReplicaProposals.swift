@@ -25,17 +25,8 @@ extension Proposals {
         let chosen = first?.situation ?? apart?.result
         let changed = chosen.map(settled.placed) ?? settled
         let shards = (chosen ?? situation).shards
-        if roster != nil, let pod = news.first.map(StandardFaults(settled).name(of:)) {
-            commands.append("# ADDRESS-OF-\(pod): kubectl get pod \(pod) -o jsonpath='{.status.podIP}'")
-        }
-        for (index, server) in news.enumerated() {
-            let master = shards.first { $0.contains(server) }?.first ?? index
-            let words =
-                "--cluster add-node \(grown.address(of: server)) \(shell.address(of: 0)) --cluster-slave "
-                + "--cluster-master-id \(shell.id(of: master))"
-            // Where the servers have a password, redis-cli has it in their container.
-            commands.append(roster == nil ? "redis-cli \(words)" : shell.redis(0, words))
-        }
+        commands += grown.add(
+            news.enumerated().map { index, server in (server, shards.first { $0.contains(server) }?.first ?? index) })
         if first?.mayMeetTheirMasters == true {
             commands.append(
                 "# kubectl get pods -o wide: if a new pod shares a worker with its master, run rehearse advise again")
@@ -61,6 +52,33 @@ extension Proposals {
         proposal.filesAfterCommands = FileChange(
             grownSets(of: settled).map { .only($0.name, .workload([.init("replicas", .plain("\($0.replicas)"))])) })
         return proposal
+    }
+
+    /// Adds the pods that CLUSTER NODES does not list, and has replicas whose link is down looked at.
+    var syncedReplicas: Proposal {
+        let unlisted = model.standing.unlisted.sorted()
+        let unlinked = model.standing.unsynced.subtracting(unlisted).sorted()
+        var mended = model
+        (mended.standing.unsynced, mended.standing.unlisted) = ([], [])
+        // The files give unlisted pods a master without regard to where they run.
+        let situation = Situations(mended).likeliest
+        let apart =
+            unlisted.isEmpty || !table.situations.isKnown
+            ? nil : Rearrangement(separating: situation, domains: faults.domains)
+        let shards = (apart?.result ?? situation).shards
+        let commands =
+            unlinked.map {
+                "# the log of \(faults.name(of: $0)) says why its link is down: masterauth, a firewall, ..."
+            }
+            + shell.add(unlisted.map { server in (server, shards.first { $0.contains(server) }?.first ?? 0) })
+            + shell.replicate(apart?.moves.filter { !unlisted.contains($0.replica) } ?? [])
+        return Proposal(
+            kind: .connection,
+            title: unlisted.isEmpty
+                ? "Reconnect the replicas whose link is down" : "Add the pods that are outside the cluster as replicas",
+            model: apart.map { mended.placed($0.result) } ?? mended,
+            commands: commands + ["# when all replicas are in sync, run rehearse advise again"],
+            names: apart.map { names(in: $0.result) })
     }
 
     /// With workers for the new pods that find none, if workers are all that is missing.

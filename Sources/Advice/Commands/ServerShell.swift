@@ -77,6 +77,22 @@ package struct ServerShell: Sendable {
         ] + moves.map(replicate)
     }
 
+    /// Commands that add running servers to the cluster, each as a replica of its master.
+    func add(_ replicas: [(server: Int, master: Int)]) -> [String] {
+        let unknown = replicas.first { address(of: $0.server).hasPrefix("ADDRESS-OF-") }
+        let lookup = unknown.map { faults.name(of: $0.server) }.map { pod in
+            "# ADDRESS-OF-\(pod): kubectl get pod \(pod) -o jsonpath='{.status.podIP}'"
+        }
+        return (roster == nil ? [] : [lookup].compactMap(\.self))
+            + replicas.map { server, master in
+                let words =
+                    "--cluster add-node \(address(of: server)) \(address(of: 0)) --cluster-slave "
+                    + "--cluster-master-id \(id(of: master))"
+                // Where the servers have a password, redis-cli has it in their container.
+                return roster == nil ? "redis-cli \(words)" : redis(0, words)
+            }
+    }
+
     func failover(_ replica: Int) -> String { redis(replica, "CLUSTER FAILOVER") }
 
     /// One command for each server.

@@ -8,6 +8,8 @@ import SystemModel
 struct PresentPlaces {
     let model: SystemModel
     let roster: PodRoster
+    /// Servers that are down, or not in sync with a master.
+    let withoutCopy: Set<Int>
     /// The role changes that would separate co-located shards (`apart`) and spread the masters (`spread`).
     let apart: Rearrangement?
     let spread: Promotions?
@@ -29,9 +31,11 @@ struct PresentPlaces {
 
     /// Nil if the files don't say where all pods are.
     init?(_ model: SystemModel, _ deployment: KubernetesDeployment, usableWorkers: Int, _ domains: [FaultDomain]) {
-        guard let situation = deployment.situation(model.shape), situation.machines.count == model.shape.nodes
+        guard let situation = deployment.situation(model.shape)?.without(model.standing.unsynced),
+            situation.machines.count == model.shape.nodes
         else { return nil }
         self.model = model
+        withoutCopy = Set(situation.machines.indices.filter { situation.machines[$0] == nil })
         roster = deployment.roster
         let workers = deployment.objects.nodes.map(\.name).filter(situation.machines.contains)
         apart = Rearrangement(separating: situation, domains: domains)

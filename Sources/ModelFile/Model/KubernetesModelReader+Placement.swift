@@ -3,38 +3,38 @@ import SavedText
 import SystemModel
 
 extension KubernetesModelReader {
-    /// Marks the pods that exist but are not running, if the placement is known.
-    mutating func takeDown(_ deployment: inout KubernetesDeployment) {
-        let down = PodsThatAreDown(manifests, deployment.roster, deployment.containers)
-        guard deployment.placement != nil, file.placement.isEmpty, !down.pods.isEmpty else { return }
-        deployment.down = down.pods.map(\.number)
-        notes.findings += down.findings
-    }
-
-    /// The node of each pod, by number: as environment.yaml pins it, or as the Pod objects say. Nil unless all pods
-    /// have one; the scheduler then places them in each replication.
-    mutating func placement(of roster: PodRoster, _ containers: [Container]) -> [String?]? {
+    /// Sets the node of each pod, as environment.yaml pins it or as the Pod objects say, and marks those that don't run.
+    /// Where the files place no pod, the scheduler places them in each replication.
+    mutating func placePods(_ deployment: inout KubernetesDeployment, _ shape: ClusterShape) {
+        let roster = deployment.roster
         for pin in file.placement { check(pin, of: roster) }
         let pinned = file.placement.compactMap { pin in roster.number(ofPod: pin.pod).map { ($0, pin.node) } }
         let pins = Dictionary(pinned) { _, last in last }
         let nodes = roster.seats.indices.map { pins[$0] ?? nodeName(ofPod: $0, of: roster) }
-        let waiting = PodsThatAreDown(manifests, roster, containers).pods.filter { $0.why == "Pending" }.map(\.number)
-        let missing = nodes.indices.first { nodes[$0] == nil && !waiting.contains($0) }
-        guard let missing else { return waiting.count < nodes.count ? nodes : nil }
         let known = nodes.count { $0 != nil }
-        if file.isResized, known > 0 {
-            notes.assume("placement", "what the files say is for another size; the scheduler places the pods")
+        guard known > 0 else { return }
+        let down = PodsThatAreDown(manifests, roster, deployment.containers)
+        let waiting = down.pods.filter { $0.why == "Pending" }.map(\.number)
+        let missing = nodes.indices.filter { nodes[$0] == nil && !waiting.contains($0) }
+        if missing.isEmpty {
+            deployment.placement = nodes
+        } else if file.isResized {
+            return notes.assume("placement", "what the files say is for another size; the scheduler places the pods")
         } else if let pin = file.placement.first {
-            log.error(
-                at: pin.place, "a placement without \(roster.name(of: missing))",
+            return log.error(
+                at: pin.place, "a placement without \(roster.name(of: missing[0]))",
                 "\(known) of \(nodes.count) pods have a node, and the scheduler places all or none",
                 instead: "write a node for each pod, or delete the placement")
-        } else if known > 0 {
-            notes.assume(
-                "placement",
-                "\(known) of \(nodes.count) pods are on a node; the scheduler places all of them again")
+        } else {
+            let absent = AbsentPods(missing, beside: nodes, down: down.pods.map(\.number), of: deployment, shape)
+            let warning = absent.warning(at: place(of: roster.set(of: absent.numbers[0])))
+            notes.warnings.append(warning)
+            notes.assume("placement", "\(warning.what): \(warning.why)")
+            (deployment.placement, deployment.down) = (absent.nodes, absent.withoutNode)
         }
-        return nil
+        guard file.placement.isEmpty else { return }
+        deployment.down = (deployment.down + down.pods.map(\.number)).sorted()
+        notes.findings += down.findings
     }
 
     private func check(_ pin: EnvironmentFile.Pin, of roster: PodRoster) {

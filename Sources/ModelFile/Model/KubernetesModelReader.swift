@@ -23,6 +23,8 @@ struct KubernetesModelReader {
     private(set) var nodes: [KubernetesNode] = []
     /// How the roles are known.
     private(set) var roles = RoleKnowledge(.assumed)
+    /// Pods, by number, that CLUSTER NODES does not list.
+    private(set) var unlisted: [Int] = []
 
     init(_ directory: ModelDirectory, _ file: EnvironmentFile, _ overrides: [Override], log: DiagnosticLog) {
         self.directory = directory
@@ -62,7 +64,7 @@ struct KubernetesModelReader {
         var reader = ShapeReader(
             file, directory, pods: manifests.podsWithRoles, place: self.place(of: sets[0]), log: log)
         let cluster = reader.read(sets, &notes)
-        roles = reader.roles
+        (roles, unlisted) = (reader.roles, reader.unlisted)
         guard let (roster, shape) = cluster else { return nil }
         if reader.isObserved, let listing = directory.listing, listing.shape.pairing == shape.pairing,
             listing.shape.masters == shape.masters
@@ -79,9 +81,8 @@ struct KubernetesModelReader {
             stops: pods.map { ContainerStopReader($0, &notes).stop }, files: files(data, pods),
             announced: pods.map { AnnouncedAddressReader($0, &notes).address },
             ports: Set(ports).count > 1 ? ports : nil, dataOnNFS: data.contains(where: \.isNFS),
-            nfsServerNode: data.lazy.compactMap(\.servers.first).first.flatMap(node(ofServer:)),
-            placement: placement(of: roster, containers))
-        takeDown(&deployment)
+            nfsServerNode: data.lazy.compactMap(\.servers.first).first.flatMap(node(ofServer:)))
+        placePods(&deployment, shape)
         describe(&deployment, pods)
         notes.findings += deployment.sharedAddresses
         notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings

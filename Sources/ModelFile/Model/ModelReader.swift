@@ -129,6 +129,8 @@ package enum ModelReader {
         }
         notes += reader.notes
         model.standing.unsynced = UnsyncedReplicas(directory.infos, shape, model.standing, &notes).replicas
+        model.standing.unlisted = Set(reader.unlisted)
+        model.standing.unsynced.formUnion(reader.unlisted)
         notes.warnings += LooseConfiguration.warnings(directory, reader.conf, reader.file.engine)
         return LoadedModel(
             model: model, directory: directory, conf: reader.conf, notes: notes,

@@ -30,15 +30,12 @@ struct PatchOptions: ParsableArguments {
         let caution = proposals.compactMap(\.caution).first
         let application =
             "pause \(Phrase.shellQuoted("apply the changed files now" + (caution.map { "; \($0)" } ?? "")))"
-        // With more replicas than Pod objects the folder would be read as if no pod had a place, and could call a fatal
-        // worker safe.
-        let scales = !loaded.model.hasPlacedPods
         var commands = proposals.enumerated().filter { !$0.element.commands.isEmpty }.flatMap { index, proposal in
             ["", "# \(PrintableText.line(of: proposal.title))"]
                 + (index == needsFiles && proposal.kind != .ownClaims ? [application] : [])
-                + steps(proposal, inScaledFiles: scales)
+                + steps(proposal)
         }
-        let change = proposals.reduce(FileChange()) { $0 + $1.files + (scales ? $1.filesAfterCommands : FileChange()) }
+        let change = proposals.reduce(FileChange()) { $0 + $1.files + $1.filesAfterCommands }
         if !commands.isEmpty, needsFiles == nil, !change.isEmpty { commands += ["", application] }
         try write(change, commands, of: loaded, isAny: !proposals.isEmpty)
         if let folder, let caution, commands.isEmpty { Console.error("\(folder): \(caution)") }
@@ -50,14 +47,14 @@ struct PatchOptions: ParsableArguments {
     }
 
     /// The script pauses at each comment: these are steps for a person.
-    private func steps(_ proposal: Proposal, inScaledFiles: Bool) -> [String] {
+    private func steps(_ proposal: Proposal) -> [String] {
         // If the steps include manifest lines, they must be applied by hand.
         let tools = ["#", "kubectl ", "kubeadm ", "redis-cli "]
         guard proposal.commands.allSatisfy({ line in tools.contains(where: line.hasPrefix) }) else {
             return ["pause 'this one is done by hand: see the lines in this file'"]
                 + proposal.commands.map { "# \($0)" }
         }
-        return proposal.commands.filter { !inScaledFiles || $0 != Proposal.keepReplicas }.flatMap { line -> [String] in
+        return proposal.commands.filter { $0 != Proposal.keepReplicas }.flatMap { line -> [String] in
             if line.hasPrefix("#") { return ["pause \(Phrase.shellQuoted(String(line.drop { "# ".contains($0) })))"] }
             // Only a person can fill in such a placeholder.
             if line.contains(/-OF-(THE|ANOTHER|PROCESS)/) { return ["pause \(Phrase.shellQuoted("by hand: \(line)"))"] }
@@ -72,12 +69,6 @@ struct PatchOptions: ParsableArguments {
         guard let folder else { return }
         guard isAny else { return Console.error("--patch: there is no advice, so nothing was written") }
         try PatchFolder(path: folder, loaded: loaded).write(change, commands)
-    }
-}
-
-extension SystemModel {
-    fileprivate var hasPlacedPods: Bool {
-        if case .kubernetes(let deployment) = deployment { deployment.placement != nil } else { false }
     }
 }
 

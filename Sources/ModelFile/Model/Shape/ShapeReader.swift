@@ -16,6 +16,8 @@ struct ShapeReader {
     private var notes = Notes()
     /// How the roles are known.
     private(set) var roles = RoleKnowledge(.assumed)
+    /// Pods, by number, that CLUSTER NODES does not list.
+    private(set) var unlisted: [Int] = []
 
     init(_ file: EnvironmentFile, _ directory: ModelDirectory, pods: [Pod], place: Place, log: DiagnosticLog) {
         self.file = file
@@ -226,7 +228,10 @@ struct ShapeReader {
         let strangers = created.strangers.compactMap { seat in
             roster.seats.firstIndex(of: seat).map(roster.name(of:))
         }
-        if !strangers.isEmpty {
+        if !strangers.isEmpty, creation.isObserved, file.follows == nil {
+            unlisted = created.strangers.compactMap(roster.seats.firstIndex(of:))
+            warnOfUnlisted(strangers, at: creation.place)
+        } else if !strangers.isEmpty {
             notes.warn(
                 at: creation.place, "nothing adds \(strangers.joined(separator: ", ")) to the cluster",
                 "they are assumed to be replicas of the masters that have the fewest",
@@ -247,6 +252,17 @@ struct ShapeReader {
                 "others have some: its slots are gone until it returns",
                 instead: "give each master one: --cluster-master-id chooses it")
         }
+    }
+
+    /// A raised `replicas` starts servers, but does not add them to the cluster.
+    private mutating func warnOfUnlisted(_ pods: [String], at place: Place) {
+        let names = pods.joined(separator: ", ")
+        let consequence = "a pod outside the cluster holds no copy of the data, and can't replace a master"
+        let remedy = "add such pods as replicas (rehearse advise has the commands), then save CLUSTER NODES again"
+        notes.warn(at: place, "CLUSTER NODES does not list \(names)", consequence, instead: remedy)
+        notes.findings.append(
+            Finding(
+                .problem, "pod/\(names)", "not in CLUSTER NODES: \(consequence)", advice: remedy, isFundamental: true))
     }
 
     private mutating func sayPairs(_ shape: ClusterShape, _ roster: PodRoster, _ custom: String) {
