@@ -32,12 +32,10 @@ struct Comparison {
             measures.append(outage("outage of a lost machine, p50", now.p50, then.p50))
         }
         measures += ofDomains(now, then)
-        // Such replicas count as having no node, so that the next measure would mislead.
-        guard before.model.standing.unsynced.isEmpty else {
-            let isMended = Estimate(exactly: after.model.standing.unsynced.isEmpty ? 1 : 0)
-            return measures + [share("every replica is in sync", Estimate(exactly: 0), isMended)]
+        // Replicas that are never promoted count as having no node, so that the last measure would mislead.
+        guard case .kubernetes = before.model.deployment, before.model.standing.unsynced.isEmpty else {
+            return measures
         }
-        guard case .kubernetes = before.model.deployment else { return measures }
         return measures + [
             Measure(
                 name: "every pod has a node", unit: .share, isBetterWhenSmaller: false, isVital: true, isDue: true,

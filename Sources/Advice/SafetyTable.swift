@@ -48,10 +48,10 @@ package struct SafetyTable: Sendable {
         _ losing: (Situation) -> Situation.Verdict
     ) -> Row {
         let verdict = losing(situations.likeliest)
-        let replicas = situations.likeliest.replicas
+        let replicas = situations.likeliest.successors
         var after = 0.0
         for weighted in situations.all {
-            let next = weighted.situation.replicas
+            let next = weighted.situation.successors
             guard !next.isEmpty else {
                 if losing(weighted.situation).recovers { after += weighted.probability }
                 continue

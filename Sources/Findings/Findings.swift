@@ -10,7 +10,8 @@ extension LoadedModel {
         var groups = [readersFindings]
         switch model.deployment {
         case .processes(let deployment):
-            groups += FindingList.ofHosts(HostedCluster(shape: model.shape, deployment: deployment))
+            groups += FindingList.ofHosts(
+                HostedCluster(shape: model.shape, deployment: deployment, voters: model.standing.masters(model.shape)))
             groups += FindingList.ofStorage(configured)
         case .kubernetes(let deployment):
             let sets = deployment.roster.sets.indices.map { ServerSet(model: model, deployment: deployment, index: $0) }

@@ -39,9 +39,7 @@ package struct RoleDoubt: Sendable, Equatable {
 
     /// Nil if the roles are known, or if the placement is unknown too.
     package init?(_ model: SystemModel) {
-        guard model.roles.source == .assumed, case .kubernetes(let deployment) = model.deployment,
-            let situation = deployment.situation(model.shape)
-        else { return nil }
+        guard model.roles.source == .assumed, let situation = model.placedPods else { return nil }
         masters = model.shape.masters
         mayLackReplicas = model.shape.isReplicated && !model.roles.knowsReplicas
         mostMasters = masters - situation.quorum

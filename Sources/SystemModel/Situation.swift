@@ -29,14 +29,19 @@ package struct Situation: Sendable, Equatable {
         return Situation(machines: machines, shards: shards)
     }
 
-    /// Every replica that the next failover can promote.
     package var replicas: [Int] { shards.flatMap { $0.dropFirst() }.sorted() }
 
-    /// Replicas that have lost their masters don't count as copies: they are treated as unplaced.
-    package func without(_ unsynced: Set<Int>) -> Situation {
-        guard !unsynced.isEmpty else { return self }
+    /// Every replica that the next failover can promote.
+    package var successors: [Int] { replicas.filter { machines[$0] != nil } }
+
+    /// Replicas that are never promoted don't count as copies: they are treated as unplaced. Masters without slots have
+    /// no vote and nothing to lose; CLUSTER NODES is read so that they come last.
+    package func counting(_ standing: StandingCluster) -> Situation {
+        let owning = (standing.slots?.lastIndex { $0 != nil } ?? shards.count - 1) + 1
+        guard !standing.unsynced.isEmpty || owning < shards.count else { return self }
         return Situation(
-            machines: machines.enumerated().map { unsynced.contains($0.offset) ? nil : $0.element }, shards: shards)
+            machines: machines.enumerated().map { standing.unsynced.contains($0.offset) ? nil : $0.element },
+            shards: Array(shards.prefix(owning)))
     }
 
     /// What is left when these servers are gone for good.
@@ -93,14 +98,13 @@ package struct Situations: Sendable {
         switch model.deployment {
         case .processes(let deployment):
             let machines = deployment.placement.map { Optional(deployment.hosts[$0]) }
-            let situation = Situation(machines: machines, shape: model.shape).without(model.standing.unsynced)
+            let situation = Situation(machines: machines, shape: model.shape).counting(model.standing)
             all = [WeightedSituation(situation: situation, probability: 1)]
             isKnown = true
             trials = nil
         case .kubernetes(let deployment):
-            if let situation = deployment.situation(model.shape) {
-                let usable = situation.without(model.standing.unsynced)
-                all = [WeightedSituation(situation: usable, probability: 1)]
+            if let situation = model.placedPods {
+                all = [WeightedSituation(situation: situation, probability: 1)]
                 isKnown = true
                 trials = nil
                 return
@@ -109,7 +113,7 @@ package struct Situations: Sendable {
             all = distribution.outcomes.map { outcome in
                 WeightedSituation(
                     situation: Situation(machines: outcome.assignment.map(\.node), shape: model.shape)
-                        .without(model.standing.unsynced),
+                        .counting(model.standing),
                     probability: outcome.probability)
             }
             isKnown = false
@@ -126,10 +130,18 @@ package struct Situations: Sendable {
     package var likeliest: Situation { all[0].situation }
 }
 
+extension SystemModel {
+    /// The pods' situation, with only the servers that count; nil for bare processes, and if the scheduler places them.
+    package var placedPods: Situation? {
+        guard case .kubernetes(let deployment) = deployment else { return nil }
+        return deployment.situation(shape)?.counting(standing)
+    }
+}
+
 extension KubernetesDeployment {
     /// The placement and roles that the files state; nil if the scheduler places the pods. Pods that are down are
     /// unplaced, and a master that is down has been replaced by one of its replicas.
-    package func situation(_ shape: ClusterShape) -> Situation? {
+    fileprivate func situation(_ shape: ClusterShape) -> Situation? {
         guard let placement else { return nil }
         let machines = placement.enumerated().map { down.contains($0.offset) ? nil : $0.element }
         var situation = Situation(machines: machines, shape: shape)

@@ -17,10 +17,10 @@ package struct StandingCluster: Sendable, Equatable {
     /// By master: one range each, all 16384 slots together; nil for a master that owns none, and so has no vote.
     package var slots: [ClosedRange<Int>?]?
 
-    /// Replicas that had lost their masters before, and don't get them back: they are never promoted.
+    /// Replicas that are never promoted. They are simulated without a link to their masters.
     package var unsynced: Set<Int> = []
-    /// Those of them that CLUSTER NODES does not list: they were never added to the cluster.
-    package var unlisted: Set<Int> = []
+    /// Why, by server; `outOfSync` for those that it lacks.
+    package var hindrances: [Int: Hindrance] = [:]
 
     package init() {}
 

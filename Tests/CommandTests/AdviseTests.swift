@@ -108,8 +108,8 @@ struct AdviseTests {
         let text = try advise(
             try scratch.write("cluster.yaml", manifest), try scratch.write("nodes.txt", lines.joined()),
             "--replications", "2")
-        #expect(text.contains("1. Add the pods that are outside the cluster as replicas: it helps"), "\(text)")
-        #expect(text.contains("Single points of failure afterwards: none"), "\(text)")
+        #expect(text.contains("1. Make r-3, r-4 and r-5 replicas that can take over: it helps"), "\(text)")
+        #expect(text.contains("If n0 dies you keep the quorum but lose the slots of r-0"), "\(text)")
         #expect(
             text.contains("add-node 10.0.0.4:6379 10.0.0.1:6379 --cluster-slave") && !text.contains("kubectl scale"))
     }

@@ -77,9 +77,12 @@ struct CompareTests {
             "$REHEARSE" compare $HOST '\(Tool.package.path)/\(Tool.sixProcesses)' --scenario kill-master \\
                 --replications 1000000 -o r.jsonl 2>errors & TOOL=$!
             until grep -q simulating errors; do kill -0 $TOOL || { cat errors; exit 9; }; sleep 0.05; done
+            # A shell reports a death by the signal as 130 too: bit 2 of SigCgt says that it is caught.
+            echo "caught $(( 0x$(awk '/SigCgt/ {print $2}' /proc/$TOOL/status) & 2 ))"
             kill -INT $TOOL; wait $TOOL; echo "ended $?"; ls
             """)
-        #expect(result.output.contains("ended 130\n") && !result.output.contains("r.jsonl"), "\(result.output)")
+        #expect(
+            result.output.contains("caught 2\nended 130\n") && !result.output.contains("r.jsonl"), "\(result.output)")
     }
 
     @Test("It ends when its recording can't be written any more")

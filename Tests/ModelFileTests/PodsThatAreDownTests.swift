@@ -44,7 +44,7 @@ struct PodsThatAreDownTests {
         // Its master's machine holds the shard's last copy.
         let master = try #require(loaded.model.shape.master(of: 4))
         let worker = "w\(master % 3 + 1)"
-        let situation = try #require(deployment.situation(loaded.model.shape))
+        let situation = try #require(loaded.model.placedPods)
         #expect(situation.losing(machine: worker).shardsWithoutCopy == [master])
     }
 

@@ -13,7 +13,15 @@ extension SystemModel {
         func ordered<Value>(_ values: [Value]) -> [Value] {
             order.allSatisfy(values.indices.contains) ? order.map { values[$0] } : values
         }
-        let machines = ordered(situation.machines)
+        // A replica that is never promoted has no machine in a situation, but it stays where it is.
+        let machines = ordered(
+            situation.machines.enumerated().map {
+                standing.unsynced.contains($0.offset) ? machine(of: $0.offset) : $0.element
+            })
+        model.standing.unsynced = Set(order.indices.filter { standing.unsynced.contains(order[$0]) })
+        model.standing.hindrances = order.enumerated().reduce(into: [:]) {
+            $0[$1.offset] = standing.hindrances[$1.element]
+        }
         model.standing.nodeIDs = standing.nodeIDs.map(ordered)
         model.standing.addresses = standing.addresses.map(ordered)
         model.standing.endpoints = standing.endpoints.map(ordered)
@@ -30,6 +38,13 @@ extension SystemModel {
             model.deployment = .kubernetes(kubernetes)
         }
         return model
+    }
+
+    private func machine(of server: Int) -> String? {
+        switch deployment {
+        case .processes(let processes): processes.hosts[processes.placement[server]]
+        case .kubernetes(let kubernetes): kubernetes.placement?[server]
+        }
     }
 
     /// With different scheduler rules; all pods are scheduled again.

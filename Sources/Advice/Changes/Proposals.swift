@@ -29,11 +29,15 @@ struct Proposals {
         let repair = Repair(model)?.proposal
         // If the servers can't form a cluster, no other change helps.
         if let repair, model.defect?.separatesServers == true { return [repair] }
-        // Other changes would give roles to servers that can't take them.
-        if !model.standing.unsynced.isEmpty { return [repair ?? syncedReplicas] }
-        return [repair, OwnClaims(model, homes)?.proposal(reader)].compactMap(\.self) + ofRoles
-            + [zoneSpread, setPerShard, requiredAntiAffinity].compactMap(\.self) + anotherWorker
-            + [anotherReplica, handOver, dataBeforeNext, disruptionBudget, spareWorker].compactMap(\.self)
+        let mends = [runningPods, workingReplicas].compactMap(\.self)
+        // Replicas are not rearranged or added while some can't take their roles.
+        let placing =
+            mends.isEmpty
+            ? ofRoles + [zoneSpread, setPerShard, requiredAntiAffinity].compactMap(\.self) + anotherWorker
+                + [lacksPods ? nil : anotherReplica].compactMap(\.self)
+            : mends + ofRoles.filter { $0.kind == .mastersElsewhere }
+        return [repair, failoverAllowed, OwnClaims(model, homes)?.proposal(reader)].compactMap(\.self) + placing
+            + [handOver, dataBeforeNext, disruptionBudget, spareWorker].compactMap(\.self)
             + [lazyFlush, minReplicas, processor?.proposal].compactMap(\.self)
     }
 

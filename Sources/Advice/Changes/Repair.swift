@@ -9,7 +9,9 @@ struct Repair {
         guard let defect = model.defect else { return nil }
         var mended = model
         mended.defect = nil
-        if defect == .refusedReplicas { mended.standing.unsynced = model.standing.unlisted }
+        if defect == .refusedReplicas {
+            mended.standing.unsynced = Set(model.standing.hindrances.filter { $0.value != .outOfSync }.keys)
+        }
         proposal = Proposal(kind: .connection, title: defect.remedy, model: mended, commands: defect.lines)
     }
 }

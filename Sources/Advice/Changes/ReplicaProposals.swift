@@ -54,33 +54,6 @@ extension Proposals {
         return proposal
     }
 
-    /// Adds the pods that CLUSTER NODES does not list, and has replicas whose link is down looked at.
-    var syncedReplicas: Proposal {
-        let unlisted = model.standing.unlisted.sorted()
-        let unlinked = model.standing.unsynced.subtracting(unlisted).sorted()
-        var mended = model
-        (mended.standing.unsynced, mended.standing.unlisted) = ([], [])
-        // The files give unlisted pods a master without regard to where they run.
-        let situation = Situations(mended).likeliest
-        let apart =
-            unlisted.isEmpty || !table.situations.isKnown
-            ? nil : Rearrangement(separating: situation, domains: faults.domains)
-        let shards = (apart?.result ?? situation).shards
-        let commands =
-            unlinked.map {
-                "# the log of \(faults.name(of: $0)) says why its link is down: masterauth, a firewall, ..."
-            }
-            + shell.add(unlisted.map { server in (server, shards.first { $0.contains(server) }?.first ?? 0) })
-            + shell.replicate(apart?.moves.filter { !unlisted.contains($0.replica) } ?? [])
-        return Proposal(
-            kind: .connection,
-            title: unlisted.isEmpty
-                ? "Reconnect the replicas whose link is down" : "Add the pods that are outside the cluster as replicas",
-            model: apart.map { mended.placed($0.result) } ?? mended,
-            commands: commands + ["# when all replicas are in sync, run rehearse advise again"],
-            names: apart.map { names(in: $0.result) })
-    }
-
     /// With workers for the new pods that find none, if workers are all that is missing.
     private func withRoom(_ larger: SystemModel) -> (model: SystemModel, workers: [String]) {
         let waiting = larger.podsWithoutNode(beside: model)

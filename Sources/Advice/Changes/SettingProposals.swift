@@ -16,6 +16,13 @@ extension Proposals {
         ) { $0.conf.minReplicasToWrite = other }
     }
 
+    var failoverAllowed: Proposal? {
+        guard model.shape.isReplicated, model.conf.replicaNoFailover else { return nil }
+        return setting(.connection, "cluster-replica-no-failover", "no", title: "cluster-replica-no-failover no") {
+            $0.conf.replicaNoFailover = false
+        }
+    }
+
     /// A replica with many keys is silent while it frees them before a copy, unless another thread does it.
     var lazyFlush: Proposal? {
         let time = model.environment.process.emptying.quantile(0.5)

@@ -6,10 +6,11 @@ extension PresentPlaces {
     var majorityInOnePlace: [Finding] {
         let grave = placesByKind.lazy.map { $0.filter(takesMajority) }.first { !$0.isEmpty } ?? []
         return grave.map { place in
-            Finding(
+            let lost = place.verdict.mastersLost.count
+            return Finding(
                 .problem, place.object,
                 "it holds too many masters: when it is lost, nothing is promoted (it has "
-                    + "\(place.verdict.mastersLost.count) of the \(shape.masters))",
+                    + "\(lost) of the \(lost + place.verdict.votersLeft))",
                 advice: spreadingAdvice(place))
         }
     }

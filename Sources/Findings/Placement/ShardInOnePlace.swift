@@ -20,12 +20,13 @@ extension PresentPlaces {
 
     private func shard(_ master: Int, _ place: FailureDomain) -> Finding {
         let replicas = shape.replicas(of: master)
-        let idle = ([master] + replicas).filter(withoutCopy.contains).map(roster.name).joined(separator: ", ")
-        guard idle.isEmpty else {
+        let idle = ([master] + replicas).filter(idleServers.contains).map(roster.name).joined(separator: ", ")
+        guard idle.isEmpty, !replicas.isEmpty else {
             return Finding(
                 .problem, place.object,
-                "no other \(place.kind) has a copy of \(roster.name(of: master))'s shard: \(slots(of: master)) lost with it",
-                advice: "first get \(idle) running and in sync")
+                "no server of another \(place.kind) can take over for \(roster.name(of: master)): "
+                    + "\(slots(of: master)) lost with it",
+                advice: idle.isEmpty ? "give it a replica" : "first get \(idle) running as a replica, and in sync")
         }
         let whom = replicas.count == 1 ? "its only replica" : "all its replicas"
         let names = replicas.map(roster.name).joined(separator: ", ")

@@ -4,4 +4,6 @@ import SystemModel
 struct HostedCluster {
     let shape: ClusterShape
     let deployment: ProcessDeployment
+    /// The masters that own slots: only they vote.
+    let voters: [Int]
 }

@@ -9,7 +9,7 @@ struct PresentPlaces {
     let model: SystemModel
     let roster: PodRoster
     /// Servers that are down, or not in sync with a master.
-    let withoutCopy: Set<Int>
+    let idleServers: Set<Int>
     /// The role changes that would separate co-located shards (`apart`) and spread the masters (`spread`).
     let apart: Rearrangement?
     let spread: Promotions?
@@ -31,11 +31,9 @@ struct PresentPlaces {
 
     /// Nil if the files don't say where all pods are.
     init?(_ model: SystemModel, _ deployment: KubernetesDeployment, usableWorkers: Int, _ domains: [FaultDomain]) {
-        guard let situation = deployment.situation(model.shape)?.without(model.standing.unsynced),
-            situation.machines.count == model.shape.nodes
-        else { return nil }
+        guard let situation = model.placedPods, situation.machines.count == model.shape.nodes else { return nil }
         self.model = model
-        withoutCopy = Set(situation.machines.indices.filter { situation.machines[$0] == nil })
+        idleServers = Set(situation.machines.indices.filter { situation.machines[$0] == nil })
         roster = deployment.roster
         let workers = deployment.objects.nodes.map(\.name).filter(situation.machines.contains)
         apart = Rearrangement(separating: situation, domains: domains)

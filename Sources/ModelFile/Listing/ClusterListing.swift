@@ -14,7 +14,11 @@ struct ClusterListing {
     var hosts: [String]
     /// Where it begins.
     let place: Place
-    /// Assumptions, and warnings about current faults that the simulation starts without.
+    /// Nodes without slots that have failed, or that follow no listed master.
+    let leftOut: [ClusterView.Node]
+    /// Members that own slots, and that the cluster gets no answer from.
+    let silentMasters: [Int]
+    /// Assumptions, and warnings about the listing itself.
     private(set) var notes = Notes()
 
     /// Nil, with an error logged, if there is no cluster in it to begin with.
@@ -54,21 +58,18 @@ struct ClusterListing {
             return nil
         }
         members = roles.masters + roles.replicas
+        (leftOut, silentMasters) = (roles.leftOut, roles.silentMasters(in: view))
         standing = Self.standing(members, slots, view, masters: roles.masters.count)
         hosts = members.map { Self.host(of: $0.address) }
         if let text = slots.remark { roles.remarks.append(text) }
         for remark in roles.remarks { notes.assume("cluster", remark, at: place) }
-        notes.warnings = Self.warnings(roles, members, view, text, at: place) + Self.doubts(members, shape, at: place)
+        notes.warnings = Self.warnings(view, text, masters: roles.owners.count, at: place)
     }
 
-    private static func warnings(
-        _ roles: ListedRoles, _ members: [ClusterView.Node], _ view: ClusterView, _ text: PastedListing, at place: Place
-    ) -> [Diagnostic] {
-        var warnings = roles.failed.map { name in
-            Diagnostic(
-                at: place, "\(name) owns slots and has failed", "a rehearsal begins with all masters running",
-                instead: "read the answer as that of the cluster once it is back")
-        }
+    private static func warnings(_ view: ClusterView, _ text: PastedListing, masters: Int, at place: Place)
+        -> [Diagnostic]
+    {
+        var warnings: [Diagnostic] = []
         if let other = text.otherView, other.isOfSameCluster {
             warnings.append(
                 Diagnostic(
@@ -83,33 +84,37 @@ struct ClusterListing {
                     "it has just started, loads its data or is cut off, and does not know what has happened meanwhile",
                     instead: "ask another node"))
         }
-        if let node = members.first(where: { $0.flags.has(.noFailover) }) {
+        if masters == 2 {
             warnings.append(
-                Diagnostic(
-                    at: place, "\(node.id.text.prefix(8)) is flagged nofailover",
-                    "it never starts a failover, but in the simulation it does",
-                    instead: "read the answer as that without cluster-replica-no-failover"))
-        }
-        return warnings
-    }
-
-    /// Warnings about signs of an unhealthy cluster.
-    private static func doubts(
-        _ members: [ClusterView.Node], _ shape: ClusterShape, at place: Place
-    ) -> [Diagnostic] {
-        var doubts = members.filter { $0.flags.has(.pfail) }.map { node in
-            Diagnostic(
-                at: place, "\(PrintableText.line(of: "\(node.address.ip):\(node.address.port)")) is flagged fail?",
-                "the node that printed this gets no answer from it; a rehearsal begins with all servers running",
-                instead: "look at that server, and read the answer as that of the cluster once it is back")
-        }
-        if shape.masters == 2 {
-            doubts.append(
                 Diagnostic(
                     at: place, "two masters", "when one fails the other is not a majority, and no replica is promoted",
                     instead: "use at least three masters"))
         }
-        return doubts
+        return warnings
+    }
+
+    /// What its own flags say against a replica.
+    func hindrance(of member: Int) -> Hindrance? {
+        guard member >= shape.masters else { return nil }
+        let flags = members[member].flags
+        return flags.has(.pfail) ? .outOfSync : flags.has(.noFailover) ? .noFailover : nil
+    }
+
+    /// That the cluster is down already matters more than any forecast.
+    ///
+    /// - Parameter assumption: how the forecast begins.
+    func notes(onSilentMaster member: Int, object: String, assumption: String) -> Notes {
+        let node = members[member]
+        let what =
+            "\(ListedRoles.spoken(node)) owns slots and \(node.flags.has(.pfail) ? "does not answer" : "has failed")"
+        let remedy = "get it running or have a replica take over, then save CLUSTER NODES again"
+        var notes = Notes()
+        notes.warn(at: place, what, "its slots take no writes now; \(assumption)", instead: remedy)
+        notes.findings.append(
+            Finding(
+                .problem, object, "\(what): these slots take no writes now", advice: remedy, isFundamental: true,
+                "failedMaster"))
+        return notes
     }
 
     private static func standing(
@@ -158,23 +163,11 @@ struct ClusterListing {
         return deployment
     }
 
-    /// What a member is known by: its address and its host name.
-    func spoken(_ member: Int) -> String {
-        "\(members[member].address.ip) \(members[member].address.hostname ?? "")"
-    }
+    /// Its id's beginning and its address.
+    func spoken(_ member: Int) -> String { ListedRoles.spoken(members[member]) }
 
-    /// For pods: the commands that would have created exactly this cluster.
-    ///
-    /// - Parameter names: the members' names, which identify the pods.
-    func creation(_ names: [String]) -> ClusterCreation {
-        let replicas = names.indices.dropFirst(shape.masters).map { index in
-            let master = names[shape.master(of: index) ?? 0]
-            return ClusterCreation.Step.add(server: names[index], existing: master, isReplica: true, master: master)
-        }
-        return ClusterCreation(
-            observed: [.create(hosts: Array(names.prefix(shape.masters)), replicas: 0)] + replicas, place: place,
-            source: "CLUSTER NODES")
-    }
+    /// What a node is known by: its address and its host name.
+    static func identity(of node: ClusterView.Node) -> String { "\(node.address.ip) \(node.address.hostname ?? "")" }
 }
 
 extension ClusterView {
@@ -189,8 +182,7 @@ private struct ListedRoles {
     private(set) var masters: [ClusterView.Node] = []
     private(set) var replicas: [ClusterView.Node] = []
     private(set) var attachments: [Int] = []
-    /// Masters that own slots and are down.
-    private(set) var failed: [String] = []
+    private(set) var leftOut: [ClusterView.Node] = []
     var remarks: [String] = []
 
     var owners: [ClusterView.Node] { masters.filter { !$0.slots.isEmpty } }
@@ -202,11 +194,11 @@ private struct ListedRoles {
             let isGone = node.flags.has(gone)
             if isGone, node.slots.isEmpty {
                 remarks.append("\(Self.spoken(node)) is left out: its flags are \(node.flags.text)")
+                leftOut.append(node)
             } else if node.flags.has(.replica) {
                 others.append(node)
             } else {
                 masters.append(node)
-                if isGone { failed.append(Self.spoken(node)) }
             }
         }
         masters.sort { a, b in
@@ -223,6 +215,7 @@ private struct ListedRoles {
             }
             guard let number = master.flatMap({ numbers[$0] }) else {
                 remarks.append("\(Self.spoken(node)) is left out: its master is not among the nodes")
+                leftOut.append(node)
                 continue
             }
             if master != node.master {
@@ -233,7 +226,14 @@ private struct ListedRoles {
         }
     }
 
-    private static func spoken(_ node: ClusterView.Node) -> String {
+    /// A node that reaches nobody suspects everybody, so there `fail?` says nothing of a master.
+    func silentMasters(in view: ClusterView) -> [Int] {
+        let silent: NodeFlags =
+            view.isLonely ? [.fail, .noAddress, .handshake] : [.fail, .noAddress, .handshake, .pfail]
+        return masters.indices.filter { !masters[$0].slots.isEmpty && masters[$0].flags.has(silent) }
+    }
+
+    static func spoken(_ node: ClusterView.Node) -> String {
         PrintableText.line(of: "\(node.id.text.prefix(8)) (\(node.address.ip):\(node.address.port))")
     }
 }

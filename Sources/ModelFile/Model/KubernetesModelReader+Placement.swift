@@ -3,9 +3,9 @@ import SavedText
 import SystemModel
 
 extension KubernetesModelReader {
-    /// Sets the node of each pod, as environment.yaml pins it or as the Pod objects say, and marks those that don't run.
+    /// Sets the node of each pod, as environment.yaml pins it or as the Pod objects say, and marks those that are down.
     /// Where the files place no pod, the scheduler places them in each replication.
-    mutating func placePods(_ deployment: inout KubernetesDeployment, _ shape: ClusterShape) {
+    mutating func placePods(_ deployment: inout KubernetesDeployment) {
         let roster = deployment.roster
         for pin in file.placement { check(pin, of: roster) }
         let pinned = file.placement.compactMap { pin in roster.number(ofPod: pin.pod).map { ($0, pin.node) } }
@@ -13,28 +13,51 @@ extension KubernetesModelReader {
         let nodes = roster.seats.indices.map { pins[$0] ?? nodeName(ofPod: $0, of: roster) }
         let known = nodes.count { $0 != nil }
         guard known > 0 else { return }
-        let down = PodsThatAreDown(manifests, roster, deployment.containers)
+        var down = PodsThatAreDown(manifests, roster, deployment.containers)
         let waiting = down.pods.filter { $0.why == "Pending" }.map(\.number)
         let missing = nodes.indices.filter { nodes[$0] == nil && !waiting.contains($0) }
-        if missing.isEmpty {
-            deployment.placement = nodes
-        } else if file.isResized {
+        if !missing.isEmpty, file.isResized {
             return notes.assume("placement", "what the files say is for another size; the scheduler places the pods")
-        } else if let pin = file.placement.first {
+        }
+        if let first = missing.first, let pin = file.placement.first {
             return log.error(
-                at: pin.place, "a placement without \(roster.name(of: missing[0]))",
+                at: pin.place, "a placement without \(roster.name(of: first))",
                 "\(known) of \(nodes.count) pods have a node, and the scheduler places all or none",
                 instead: "write a node for each pod, or delete the placement")
-        } else {
-            let absent = AbsentPods(missing, beside: nodes, down: down.pods.map(\.number), of: deployment, shape)
-            let warning = absent.warning(at: place(of: roster.set(of: absent.numbers[0])))
-            notes.warnings.append(warning)
-            notes.assume("placement", "\(warning.what): \(warning.why)")
-            (deployment.placement, deployment.down) = (absent.nodes, absent.withoutNode)
         }
+        deployment.placement = nodes
         guard file.placement.isEmpty else { return }
-        deployment.down = (deployment.down + down.pods.map(\.number)).sorted()
+        // Were all pods placed anew for the sake of these, a worker that is fatal today could be called safe.
+        down.add(missing, why: "no Pod object with a node")
+        deployment.down = down.pods.map(\.number)
         notes.findings += down.findings
+        for finding in down.findings {
+            notes.warn(at: place(of: roster.sets[0]), finding.object, finding.sentence, instead: finding.advice)
+        }
+        for pod in down.notReady { hindrances[pod] = .outOfSync }
+    }
+
+    /// Takes what CLUSTER NODES and the sets' own configuration say against pods.
+    ///
+    /// - Parameter noFailover: `cluster-replica-no-failover`, by set.
+    mutating func settleHealth(_ deployment: inout KubernetesDeployment, _ listed: ListedPods?, noFailover: [Bool]) {
+        let roster = deployment.roster
+        for pod in roster.seats.indices where noFailover[roster.seats[pod].set] && hindrances[pod] == nil {
+            hindrances[pod] = .noFailover
+        }
+        guard let listed else { return }
+        hindrances.merge(listed.hindrances(roster)) { _, listed in listed }
+        for (pod, member) in listed.silentMasters(roster) {
+            let isPlaced = deployment.placement != nil
+            notes += listed.listing.notes(
+                onSilentMaster: member, object: "pod/\(roster.name(of: pod))",
+                assumption: isPlaced ? "forecasts begin without it" : "its replicas count as unable to take over")
+            if isPlaced {
+                deployment.down = Set(deployment.down + [pod]).sorted()
+            } else {
+                for replica in listed.replicas(of: member, roster) { hindrances[replica] = .outOfSync }
+            }
+        }
     }
 
     private func check(_ pin: EnvironmentFile.Pin, of roster: PodRoster) {

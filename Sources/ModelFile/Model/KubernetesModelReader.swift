@@ -23,8 +23,8 @@ struct KubernetesModelReader {
     private(set) var nodes: [KubernetesNode] = []
     /// How the roles are known.
     private(set) var roles = RoleKnowledge(.assumed)
-    /// Pods, by number, that CLUSTER NODES does not list.
-    private(set) var unlisted: [Int] = []
+    /// Pods, by number, that can't replace a master.
+    var hindrances: [Int: Hindrance] = [:]
 
     init(_ directory: ModelDirectory, _ file: EnvironmentFile, _ overrides: [Override], log: DiagnosticLog) {
         self.directory = directory
@@ -64,13 +64,10 @@ struct KubernetesModelReader {
         var reader = ShapeReader(
             file, directory, pods: manifests.podsWithRoles, place: self.place(of: sets[0]), log: log)
         let cluster = reader.read(sets, &notes)
-        (roles, unlisted) = (reader.roles, reader.unlisted)
-        guard let (roster, shape) = cluster else { return nil }
-        if reader.isObserved, let listing = directory.listing, listing.shape.pairing == shape.pairing,
-            listing.shape.masters == shape.masters
-        {
-            standing = listing.standing
-        }
+        roles = reader.roles
+        guard let (roster, shape) = cluster, log.errors.isEmpty else { return nil }
+        let listed = file.isResized ? nil : reader.listed
+        standing = listed?.standing(roster, shape)
         let objects = completedObjects(roster)
         let data = zip(roster.sets, pods).map { DataVolume(of: $0, objects, $1.conf.conf) }
         if !DataVolume.shared(by: Array(zip(roster.sets, data))).isEmpty { defects.append(.oneDirectory) }
@@ -82,7 +79,8 @@ struct KubernetesModelReader {
             announced: pods.map { AnnouncedAddressReader($0, &notes).address },
             ports: Set(ports).count > 1 ? ports : nil, dataOnNFS: data.contains(where: \.isNFS),
             nfsServerNode: data.lazy.compactMap(\.servers.first).first.flatMap(node(ofServer:)))
-        placePods(&deployment, shape)
+        placePods(&deployment)
+        settleHealth(&deployment, listed, noFailover: pods.map(\.conf.conf.replicaNoFailover))
         describe(&deployment, pods)
         notes.findings += deployment.sharedAddresses
         notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings

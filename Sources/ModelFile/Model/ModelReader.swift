@@ -128,9 +128,15 @@ package enum ModelReader {
             )
         }
         notes += reader.notes
-        model.standing.unsynced = UnsyncedReplicas(directory.infos, shape, model.standing, &notes).replicas
-        model.standing.unlisted = Set(reader.unlisted)
-        model.standing.unsynced.formUnion(reader.unlisted)
+        var found = reader.hindrances
+        for replica in UnsyncedReplicas(directory.infos, shape, model.standing, &notes).replicas {
+            found[replica] = .outOfSync
+        }
+        let hindered = HinderedReplicas(found, of: model, down: deployment.down)
+        hindered.mark(in: &model.standing)
+        notes += hindered.notes(
+            kind: "pod", name: deployment.roster.name(of:),
+            at: directory.listing?.place ?? reader.place(of: deployment.roster.sets[0]))
         notes.warnings += LooseConfiguration.warnings(directory, reader.conf, reader.file.engine)
         return LoadedModel(
             model: model, directory: directory, conf: reader.conf, notes: notes,
@@ -152,8 +158,12 @@ package enum ModelReader {
             deployment: .processes(deployment), environment: environment,
             standing: file.standing(shape, nodes: nil, observed: reader.listing?.standing))
         var notes = reader.notes
-        model.standing.unsynced =
-            UnsyncedReplicas(directory.infos, shape, model.standing, names: file.processNames(shape), &notes).replicas
+        var hindrances = reader.hindrances
+        let unsynced = UnsyncedReplicas(directory.infos, shape, model.standing, names: file.processNames(shape), &notes)
+        for replica in unsynced.replicas { hindrances[replica] = .outOfSync }
+        let hindered = HinderedReplicas(hindrances, of: model)
+        hindered.mark(in: &model.standing)
+        notes += hindered.notes(kind: "server", name: deployment.name(of:), at: reader.listing?.place ?? file.place)
         return LoadedModel(model: model, directory: directory, conf: reader.conf, notes: notes)
     }
 }

@@ -10,6 +10,8 @@ struct ProcessModelReader {
     let log: DiagnosticLog
     private(set) var notes = Notes()
     private(set) var conf: RedisConfReader
+    /// Processes, by number, that can't replace a master.
+    private(set) var hindrances: [Int: Hindrance] = [:]
 
     init(_ directory: ModelDirectory, _ file: EnvironmentFile, _ overrides: [Override], log: DiagnosticLog) {
         self.directory = directory
@@ -62,6 +64,7 @@ struct ProcessModelReader {
         var deployment = listing.deployment
         notes.assume("cluster", "\(listing.shape.spoken), as CLUSTER NODES says", at: listing.place)
         notes += listing.notes
+        takeHealth(from: listing)
         warnOfWhatIsOpen(listing)
         notes.assume("hosts", "each address is a host of its own: \(Self.few(deployment.hosts))")
         if !file.engineIsGiven { notes.assume("engine", file.engine.rawValue) }
@@ -83,6 +86,16 @@ struct ProcessModelReader {
         }
         for host in file.hosts { deployment.resources[host.name] = host.resources }
         return (deployment, listing.shape)
+    }
+
+    private mutating func takeHealth(from listing: ClusterListing) {
+        for member in listing.members.indices { hindrances[member] = listing.hindrance(of: member) }
+        for master in listing.silentMasters {
+            notes += listing.notes(
+                onSilentMaster: master, object: "server/\(listing.names[master])",
+                assumption: "forecasts begin with it running, and with its replicas unable to take over")
+            for replica in listing.shape.replicas(of: master) { hindrances[replica] = .outOfSync }
+        }
     }
 
     /// What CLUSTER NODES does not tell, and matters.

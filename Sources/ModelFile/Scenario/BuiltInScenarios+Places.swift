@@ -33,8 +33,8 @@ extension BuiltInScenarios {
 
     /// One whose loss is fatal, if there is one; else one that holds servers.
     private func riskiest(of places: [SystemNames.TopologyDomain]) -> SystemNames.TopologyDomain {
-        guard case .kubernetes(let deployment) = model.deployment else { return places[0] }
-        let fatal = deployment.situation(model.shape).flatMap { situation in
+        guard case .kubernetes = model.deployment else { return places[0] }
+        let fatal = model.placedPods.flatMap { situation in
             places.first { place in
                 !situation.losing { situation.machines[$0].map(place.nodes.contains) ?? false }.recovers
             }

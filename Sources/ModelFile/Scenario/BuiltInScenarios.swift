@@ -31,7 +31,7 @@ struct BuiltInScenarios {
         switch model.deployment {
         case .processes(let deployment): deployment.placement.first.map { deployment.hosts[$0] }
         case .kubernetes(let deployment):
-            fatal(deployment, model.shape) ?? deployment.placement?.compactMap(\.self).first
+            fatal(in: model) ?? deployment.placement?.compactMap(\.self).first
                 ?? worker(of: deployment)
         }
     }
@@ -41,8 +41,8 @@ struct BuiltInScenarios {
         deployment.usableWorkers.first ?? deployment.objects.nodes.first?.name
     }
 
-    private static func fatal(_ deployment: KubernetesDeployment, _ shape: ClusterShape) -> String? {
-        guard let situation = deployment.situation(shape) else { return nil }
+    private static func fatal(in model: SystemModel) -> String? {
+        guard let situation = model.placedPods else { return nil }
         return situation.machines.compactMap(\.self).first { !situation.losing(machine: $0).recovers }
     }
 

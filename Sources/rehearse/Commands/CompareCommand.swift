@@ -63,12 +63,12 @@ struct CompareCommand: ParsableCommand {
         let writer = try reporting.writer()
         let loaded = try system.loadToRun()
         let scenario = try system.scenario(scenario, of: loaded)
+        let connection = try connection.options()
+        try greetNode(connection)
         Interruption.install()
         let options = ReplayOptions(
             replications: replications, seed: UInt64(random.seed), jobs: workers.count,
             shouldStop: { Interruption.isRequested })
-        let connection = try connection.options()
-        try greetNode(connection)
         Console.error("simulating \(scenario.name) \(Phrase.count(replications, "time")), then recording")
         let interval = polling.interval.nanoseconds
         let forecast = StageForecast(
@@ -96,6 +96,7 @@ struct CompareCommand: ParsableCommand {
         try AsynchronousWork.run { [node] in
             _ = try await LiveRecorder.start(seeds: [node], connection: connection).stop()
         }
+        if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
     }
 
     private func judge(_ loaded: LoadedModel, _ options: ReplayOptions, _ writer: ReportWriter?) throws {

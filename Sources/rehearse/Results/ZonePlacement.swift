@@ -19,7 +19,7 @@ struct ZonePlacement {
         guard let first = everyDomain.first else { return nil }
         self.model = model
         name = deployment.roster.name(of:)
-        situation = deployment.situation(model.shape)
+        situation = model.placedPods
         domains = everyDomain.filter { $0.key == first.key }
     }
 

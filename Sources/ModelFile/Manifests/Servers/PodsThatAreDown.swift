@@ -1,10 +1,12 @@
 import Kubernetes
 import SavedText
 
-/// Pods of the cluster that exist but are not running, according to their objects.
+/// Pods of the cluster that are not running, according to their objects.
 struct PodsThatAreDown {
     /// By number, with the reason: `CrashLoopBackOff`.
     private(set) var pods: [(number: Int, why: String)] = []
+    /// Pods whose server runs and fails its readiness probe.
+    private(set) var notReady: [Int] = []
     private let roster: PodRoster
 
     init(_ manifests: ManifestSet, _ roster: PodRoster, _ containers: [Container]) {
@@ -13,20 +15,33 @@ struct PodsThatAreDown {
             let name = roster.name(of: number)
             guard
                 let pod = manifests.objects.pods.first(where: { $0.name == name && $0.namespace == roster.namespace }),
-                !pod.isFinished, let status = manifests.source("Pod", roster.namespace, name)?.node["status"]
+                let status = manifests.source("Pod", roster.namespace, name)?.node["status"]
             else { continue }
             let container = containers[roster.seats[number].set].name
-            if let why = Self.reason(pod, status, container, manifests.objects.nodes) { pods.append((number, why)) }
+            if let why = Self.reason(pod, status, container, manifests.objects.nodes) {
+                pods.append((number, why))
+            } else if Self.status(of: container, in: status)?["ready"]?.text == "false" {
+                notReady.append(number)
+            }
         }
+    }
+
+    mutating func add(_ numbers: [Int], why: String) {
+        let known = Set(pods.map(\.number))
+        pods = (pods + numbers.filter { !known.contains($0) }.map { ($0, why) }).sorted { $0.number < $1.number }
+    }
+
+    private static func status(of container: String, in pod: YAMLNode) -> YAMLNode? {
+        pod["containerStatuses"]?.elements?.first { $0["name"]?.text == container }
     }
 
     private static func reason(
         _ pod: Pod, _ status: YAMLNode, _ container: String, _ nodes: [KubernetesNode]
     ) -> String? {
+        if pod.isFinished { return PrintableText.line(of: status["reason"]?.text ?? status["phase"]?.text ?? "ended") }
         guard let name = pod.nodeName, !name.isEmpty else { return pod.phase == .pending ? "Pending" : nil }
         if nodes.contains(where: { $0.name == name && !$0.ready }) { return "\(name) is not Ready" }
-        let own = status["containerStatuses"]?.elements?.first { $0["name"]?.text == container }
-        if let state = own?["state"] {
+        if let state = Self.status(of: container, in: status)?["state"] {
             let ended = state["waiting"] ?? state["terminated"]
             return ended.map { PrintableText.line(of: $0["reason"]?.text ?? "its container does not run") }
         }

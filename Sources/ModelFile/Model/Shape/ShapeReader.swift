@@ -16,8 +16,8 @@ struct ShapeReader {
     private var notes = Notes()
     /// How the roles are known.
     private(set) var roles = RoleKnowledge(.assumed)
-    /// Pods, by number, that CLUSTER NODES does not list.
-    private(set) var unlisted: [Int] = []
+    /// CLUSTER NODES, if it lists these pods.
+    private(set) var listed: ListedPods?
 
     init(_ file: EnvironmentFile, _ directory: ModelDirectory, pods: [Pod], place: Place, log: DiagnosticLog) {
         self.file = file
@@ -76,7 +76,7 @@ struct ShapeReader {
     }
 
     /// Whether the roles come from CLUSTER NODES.
-    var isObserved: Bool { creation?.isObserved ?? false }
+    private var isObserved: Bool { creation?.isObserved ?? false }
 
     private mutating func settleRoles(_ layout: SetLayout, _ created: CreatedCluster?) {
         guard !file.isResized else { return }
@@ -94,21 +94,21 @@ struct ShapeReader {
     /// CLUSTER NODES overrides commands and labels, if it lists these pods.
     private mutating func observe(_ sets: [StatefulSet]) {
         guard let listing = directory.listing else { return }
-        let pods = PodNames(sets, pods: pods)
-        var names = listing.members.indices.map(listing.spoken)
-        let strangers = names.indices.filter { pods.seats(in: names[$0]).isEmpty }
-        let known = names.flatMap(pods.seats(in:))
-        let others = pods.seats.filter { !known.contains($0) }
-        // If one node and one pod are unmatched, that pod has changed its address.
-        if strangers.count == 1, others.count == 1 {
-            names[strangers[0]] = sets[others[0].set].podName(ordinal: others[0].ordinal)
+        let matched = ListedPods(listing, sets, pods: pods)
+        if let owner = matched.ownerWithoutPod {
+            return log.error(
+                at: listing.place, "\(listing.spoken(owner)) owns slots, and no pod has its address",
+                "an answer about these pods would leave its slots out",
+                instead: listing.silentMasters.contains(owner)
+                    ? "it has failed, so these slots take no writes now: give them a master, then save both again"
+                    : "dump the pods of all servers, or ask about CLUSTER NODES alone")
         }
-        let observed = listing.creation(names)
-        if strangers.count < 2, let found = CreatedCluster(observed, pods), found.isByName {
-            creation = observed
+        if matched.fits, CreatedCluster(matched.creation, PodNames(sets, pods: pods))?.isByName == true {
+            (creation, listed) = (matched.creation, matched)
+            notes += listing.notes
             return
         }
-        let count = names.count - strangers.count
+        let count = matched.names.count - matched.strangers.count
         notes.warn(
             at: listing.place, "CLUSTER NODES lists \(count == 0 ? "none" : "only \(count)") of the pods",
             "its other addresses are not theirs, and so it does not count",
@@ -216,7 +216,16 @@ struct ShapeReader {
             assume("pods by number: \(names.joined(separator: ", "))")
         }
         warn(of: created, creation, roster)
-        if file.follows != nil { return file.paired(created.shape, log).map { (roster, $0) } }
+        if file.follows != nil {
+            let stated = file.paired(created.shape, log)
+            if let stated, listed != nil, stated.pairing != created.shape.pairing {
+                notes.warn(
+                    at: creation.place, "CLUSTER NODES has other pairs than cluster.follows in environment.yaml",
+                    "the answer is about the pairs in environment.yaml, not about this cluster",
+                    instead: "delete follows there")
+            }
+            return stated.map { (roster, $0) }
+        }
         sayPairs(
             created.shape, roster,
             created.isOfOneStep ? "as redis-cli --cluster create does" : "as \(creation.source) says")
@@ -228,10 +237,7 @@ struct ShapeReader {
         let strangers = created.strangers.compactMap { seat in
             roster.seats.firstIndex(of: seat).map(roster.name(of:))
         }
-        if !strangers.isEmpty, creation.isObserved, file.follows == nil {
-            unlisted = created.strangers.compactMap(roster.seats.firstIndex(of:))
-            warnOfUnlisted(strangers, at: creation.place)
-        } else if !strangers.isEmpty {
+        if !strangers.isEmpty, listed == nil {
             notes.warn(
                 at: creation.place, "nothing adds \(strangers.joined(separator: ", ")) to the cluster",
                 "they are assumed to be replicas of the masters that have the fewest",
@@ -252,17 +258,6 @@ struct ShapeReader {
                 "others have some: its slots are gone until it returns",
                 instead: "give each master one: --cluster-master-id chooses it")
         }
-    }
-
-    /// A raised `replicas` starts servers, but does not add them to the cluster.
-    private mutating func warnOfUnlisted(_ pods: [String], at place: Place) {
-        let names = pods.joined(separator: ", ")
-        let consequence = "a pod outside the cluster holds no copy of the data, and can't replace a master"
-        let remedy = "add such pods as replicas (rehearse advise has the commands), then save CLUSTER NODES again"
-        notes.warn(at: place, "CLUSTER NODES does not list \(names)", consequence, instead: remedy)
-        notes.findings.append(
-            Finding(
-                .problem, "pod/\(names)", "not in CLUSTER NODES: \(consequence)", advice: remedy, isFundamental: true))
     }
 
     private mutating func sayPairs(_ shape: ClusterShape, _ roster: PodRoster, _ custom: String) {

@@ -1,0 +1,113 @@
+import Kubernetes
+import RedisCluster
+import SavedText
+import SystemModel
+
+/// CLUSTER NODES matched with the pods: which member runs in which pod, and what the others are.
+struct ListedPods {
+    let listing: ClusterListing
+    /// By member: the words that identify its pod.
+    private(set) var names: [String]
+    /// Members that run in none of the pods.
+    private(set) var strangers: [Int]
+    private let pods: PodNames
+    private let podsWithoutMember: Int
+
+    init(_ listing: ClusterListing, _ sets: [StatefulSet], pods objects: [Pod]) {
+        let pods = PodNames(sets, pods: objects)
+        var names = listing.members.map(ClusterListing.identity)
+        var strangers = names.indices.filter { pods.seats(in: names[$0]).isEmpty }
+        let known = (names + listing.leftOut.map(ClusterListing.identity)).flatMap(pods.seats(in:))
+        let others = pods.seats.filter { !known.contains($0) }
+        podsWithoutMember = others.count
+        // If one node and one pod are unmatched, that pod has changed its address. A failed master is no such node: its
+        // pod may have come back with a new identity.
+        if strangers.count == 1, others.count == 1, !listing.silentMasters.contains(strangers[0]) {
+            names[strangers[0]] = sets[others[0].set].podName(ordinal: others[0].ordinal)
+            strangers = []
+        }
+        (self.listing, self.pods, self.names, self.strangers) = (listing, pods, names, strangers)
+    }
+
+    /// A master with slots that certainly runs in none of the pods. An answer would leave its slots out.
+    var ownerWithoutPod: Int? {
+        guard strangers.count < names.count else { return nil }
+        return strangers.first { ownsSlots($0) && (podsWithoutMember == 0 || listing.silentMasters.contains($0)) }
+    }
+
+    /// Whether the roles can be taken. A single replica elsewhere is left out.
+    var fits: Bool { strangers.count < 2 && !strangers.contains(where: ownsSlots) }
+
+    /// The commands that would have created this cluster, without its empty masters.
+    var creation: ClusterCreation {
+        let shape = listing.shape
+        let masters = (0..<shape.masters).filter { !isEmptyMaster($0) }.map { names[$0] }
+        let replicas = names.indices.dropFirst(shape.masters).map { index in
+            let master = names[shape.master(of: index) ?? 0]
+            return ClusterCreation.Step.add(server: names[index], existing: master, isReplica: true, master: master)
+        }
+        return ClusterCreation(
+            observed: [.create(hosts: masters, replicas: 0)] + replicas, place: listing.place, source: "CLUSTER NODES")
+    }
+
+    /// Ids, epochs and slots by pod. Nil if the pods' masters are not the listing's.
+    func standing(_ roster: PodRoster, _ shape: ClusterShape) -> StandingCluster? {
+        let members = members(of: roster)
+        let masters = (0..<listing.shape.masters).filter { !isEmptyMaster($0) }
+        guard members.prefix(shape.masters).elementsEqual(masters, by: { $0 == $1 }) else { return nil }
+        var standing = listing.standing
+        standing.slots = standing.slots.map { slots in masters.map { slots[$0] } }
+        standing.configEpochs = standing.configEpochs.map { epochs in masters.map { epochs[$0] } }
+        standing.nodeIDs = members.contains(nil) ? nil : members.compactMap { $0.map { listing.members[$0].id } }
+        standing.endpoints = standing.endpoints.map { known in
+            members.map { $0.map { known[$0] } ?? .init(ip: "", port: 0) }
+        }
+        return standing
+    }
+
+    /// Pods, by number, that can't replace a master.
+    func hindrances(_ roster: PodRoster) -> [Int: Hindrance] {
+        let leftOut = listing.leftOut.map(ClusterListing.identity).flatMap(pods.seats(in:))
+        var found: [Int: Hindrance] = [:]
+        for (pod, member) in members(of: roster).enumerated() {
+            guard let member else {
+                found[pod] = leftOut.contains(roster.seats[pod]) ? .outOfSync : .notAdded
+                continue
+            }
+            found[pod] = isEmptyMaster(member) ? .emptyMaster : listing.hindrance(of: member)
+        }
+        return found
+    }
+
+    /// The masters that own slots and don't answer.
+    func silentMasters(_ roster: PodRoster) -> [(pod: Int, member: Int)] {
+        members(of: roster).enumerated().compactMap { pod, member in
+            member.flatMap { listing.silentMasters.contains($0) ? (pod, $0) : nil }
+        }
+    }
+
+    /// The pods, by number, that follow a member.
+    func replicas(of master: Int, _ roster: PodRoster) -> [Int] {
+        members(of: roster).enumerated().filter { $0.element.flatMap(listing.shape.master(of:)) == master }.map(
+            \.offset)
+    }
+
+    /// By pod.
+    private func members(of roster: PodRoster) -> [Int?] {
+        var members = [Int?](repeating: nil, count: roster.count)
+        for member in names.indices.reversed() {
+            guard let seat = pods.seats(in: names[member]).first else { continue }
+            members[roster.number(set: seat.set, ordinal: seat.ordinal)] = member
+        }
+        return members
+    }
+
+    private func ownsSlots(_ member: Int) -> Bool {
+        member < listing.shape.masters && !listing.members[member].slots.isEmpty
+    }
+
+    /// It was met, and never told whom to follow.
+    private func isEmptyMaster(_ member: Int) -> Bool {
+        member < listing.shape.masters && !ownsSlots(member) && !listing.shape.hasReplicas(member)
+    }
+}

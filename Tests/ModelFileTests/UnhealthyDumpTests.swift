@@ -1,0 +1,130 @@
+import Findings
+import Kubernetes
+import SavedText
+import ScratchModels
+import SystemModel
+import Testing
+
+@testable import ModelFile
+
+/// Dumps of clusters that are not well. No worker may be called safe on the strength of a server that can't help.
+struct UnhealthyDumpTests {
+    /// Masters 0, 1 and 2 on a worker each, and the replica of each on the next worker.
+    private static let workers = ["w1", "w2", "w3", "w2", "w3", "w1"]
+    private static let slots = ["0-5460", "5461-10922", "10923-16383"]
+
+    private static func id(_ pod: Int) -> String { String(repeating: "\(pod + 1)", count: 40) }
+
+    private static func line(_ pod: Int, _ flags: String? = nil, slots: String? = nil) -> String {
+        let flags = flags ?? (pod < 3 ? "master" : "slave")
+        let master = flags.hasPrefix("slave") ? id(pod - 3) : "-"
+        let owned = slots ?? (pod < 3 ? Self.slots[pod] : "")
+        return "\(id(pod)) 10.0.0.\(pod + 1):6379@16379 \(flags) \(master) 0 0 \(pod + 1) connected \(owned)\n"
+    }
+
+    /// CLUSTER NODES, with other flags for some pods.
+    private static func listing(_ flags: [Int: String] = [:]) -> String { (0..<6).map { line($0, flags[$0]) }.joined() }
+
+    private func model(
+        on workers: [String] = workers, status: [Int: String] = [:], _ listing: String? = listing()
+    ) throws -> ScratchModel {
+        let pods = workers.enumerated().map { pod, worker in
+            """
+            kind: Pod
+            metadata: {name: redis-\(pod), labels: {app: redis}}
+            spec: {nodeName: \(worker), containers: [{name: redis}]}
+            status: {podIP: 10.0.0.\(pod + 1), \(status[pod] ?? "phase: Running")}
+
+            """
+        }
+        let model = try SmallManifests.model(
+            container: "command: [redis-server, --cluster-enabled, 'yes'], "
+                + "volumeMounts: [{name: data, mountPath: /data}]", objects: pods)
+        if let listing { try model.write(listing, to: "nodes.txt") }
+        return model
+    }
+
+    private func fatal(_ loaded: LoadedModel, among machines: [String] = ["w1", "w2", "w3"]) -> [String] {
+        machines.filter { !Situations(loaded.model).likeliest.losing(machine: $0).recovers }
+    }
+
+    private func problem(of object: String, _ loaded: LoadedModel) -> String {
+        loaded.findings.first { $0.object == object && $0.severity == .problem }?.sentence ?? "none"
+    }
+
+    @Test func healthy() throws {
+        let loaded = try model().read()
+        #expect(fatal(loaded).isEmpty && loaded.warnings.isEmpty, "\(loaded.warnings)")
+    }
+
+    @Test(arguments: [
+        ("slave,nofailover", Hindrance.noFailover), ("slave,fail?", .outOfSync), ("slave,fail", .outOfSync),
+        ("master", .emptyMaster),
+    ])
+    func replicaThatIsFlagged(_ flags: String, _ hindrance: Hindrance) throws {
+        let loaded = try model(Self.listing([3: flags])).read()
+        #expect(fatal(loaded) == ["w1"])
+        #expect(Array(loaded.model.standing.hindrances.values) == [hindrance])
+        #expect(problem(of: "pod/redis-3", loaded).hasSuffix("it can't replace a master"))
+        #expect(loaded.model.standing.slots?.count == 3)
+    }
+
+    @Test(arguments: [
+        "phase: Failed, reason: Evicted", "phase: Succeeded",
+        "phase: Running, containerStatuses: [{name: redis, ready: false, state: {running: {}}}]",
+    ])
+    func replicaWhosePodIsNotWell(_ status: String) throws {
+        let loaded = try model(status: [3: status]).read()
+        #expect(fatal(loaded) == ["w1"] && problem(of: "pod/redis-3", loaded) != "none")
+    }
+
+    @Test func podsThatWereNeverAdded() throws {
+        let loaded = try model((0..<3).map { Self.line($0) }.joined()).read()
+        #expect(fatal(loaded) == ["w1", "w2", "w3"])
+        #expect(problem(of: "pod/redis-3, redis-4, redis-5", loaded).hasPrefix("not in CLUSTER NODES"))
+    }
+
+    @Test("Pairs that are written down and no longer true are pointed out")
+    func staleFollows() throws {
+        let model = try model()
+        try model.write(
+            "apiVersion: rehearse/v1\nkind: Environment\nspec: {cluster: {follows: [1, 2, 0]}}\n",
+            to: "environment.yaml")
+        #expect(try model.read().warnings.contains { $0.what.hasPrefix("CLUSTER NODES has other pairs") })
+    }
+
+    @Test("Pods without a Pod object are down, and the others stay where they are")
+    func absentPods() throws {
+        let model = try model(on: ["w1", "w1", "w3"], nil)
+        let deployment = try model.deployment()
+        #expect(deployment.placement == ["w1", "w1", "w3", nil, nil, nil] && deployment.down == [3, 4, 5])
+        #expect(fatal(try model.read()) == ["w1", "w3"])
+    }
+
+    @Test("A master that has failed leaves its shard with one copy", arguments: ["master,fail", "master,fail?"])
+    func failedMaster(_ flags: String) throws {
+        let loaded = try model(Self.listing([1: flags])).read()
+        #expect(fatal(loaded).contains("w3"))
+        #expect(problem(of: "pod/redis-1", loaded).hasSuffix("these slots take no writes now"))
+    }
+
+    @Test("A master with slots and without a pod is refused", arguments: ["master", "master,fail"])
+    func masterWithoutPod(_ flags: String) throws {
+        let listing = Self.listing().replacing("0-5460", with: "0-4000") + Self.line(6, flags, slots: "4001-5460")
+        let error = #expect(throws: (any Error).self) { try model(listing).read() }
+        #expect("\(String(describing: error))".contains("(10.0.0.7:6379) owns slots, and no pod has its address"))
+    }
+
+    @Test("Without pods too flags count, and a master without slots has no vote")
+    func listingAlone() throws {
+        func read(_ listing: String) throws -> LoadedModel {
+            let model = try ScratchModel()
+            try model.write(listing, to: "nodes.txt")
+            return try model.read()
+        }
+        let hosts = (1...7).map { "10.0.0.\($0)" }
+        #expect(fatal(try read(Self.listing([3: "slave,nofailover"])), among: hosts) == ["10.0.0.1"])
+        #expect(fatal(try read(Self.listing([1: "master,fail"])), among: hosts) == ["10.0.0.2"])
+        #expect(fatal(try read(Self.listing() + Self.line(6, "master")), among: hosts).isEmpty)
+    }
+}
