@@ -88,7 +88,7 @@ struct UnhealthyDumpTests {
     func staleFollows() throws {
         let model = try model()
         try model.write(
-            "apiVersion: rehearse/v1\nkind: Environment\nspec: {cluster: {follows: [1, 2, 0]}}\n",
+            "apiVersion: rehearse/v1\nkind: Environment\nmetadata: {name: x}\nspec: {cluster: {follows: [1, 2, 0]}}\n",
             to: "environment.yaml")
         #expect(try model.read().warnings.contains { $0.what.hasPrefix("CLUSTER NODES has other pairs") })
     }
