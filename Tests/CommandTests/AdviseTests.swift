@@ -114,8 +114,10 @@ struct AdviseTests {
             text.contains("add-node 10.0.0.4:6379 10.0.0.1:6379 --cluster-slave") && !text.contains("kubectl scale"))
     }
 
-    @Test("A new pod whose affinity keeps it from its set's master follows that master")
-    func replicasOfOwnSet() throws {
+    @Test(
+        "A new pod follows its own set's master: its affinity, or else a cordon, keeps it away",
+        arguments: [true, false])
+    func replicasOfOwnSet(hasAffinity: Bool) throws {
         let objects = (0..<3).map { number in
             """
             kind: Node
@@ -142,7 +144,7 @@ struct AdviseTests {
                       preferredDuringSchedulingIgnoredDuringExecution:
                         - weight: 100
                           podAffinityTerm:
-                            labelSelector: {matchLabels: {set: s\(number)}}
+                            labelSelector: {matchLabels: {set: \(hasAffinity ? "s\(number)" : "none")}}
                             topologyKey: kubernetes.io/hostname
             """
         }
@@ -152,7 +154,10 @@ struct AdviseTests {
         let proposals = try #require(answer["proposals"] as? [[String: Any]])
         let grown = try #require(proposals.first { $0["kind"] as? String == "anotherReplica" })
         #expect(grown["dangerous"] as? [String] == [])
-        let joins = try #require(grown["apply"] as? [String]).filter { $0.contains("add-node") }
+        let lines = try #require(grown["apply"] as? [String])
+        let cordons = (0..<3).flatMap { ["kubectl cordon n\($0)", "kubectl uncordon n\($0)"] }
+        #expect(lines.filter { $0.contains("cordon n") } == (hasAffinity ? [] : cordons))
+        let joins = lines.filter { $0.contains("add-node") }
         #expect(joins.count == 3)
         for (number, line) in joins.enumerated() {
             #expect(line.contains("ADDRESS-OF-s\(number)-1:") && line.contains("$(kubectl exec s\(number)-0 "))

@@ -10,14 +10,24 @@ struct NewReplicas {
     let situation: Situation
     /// The scheduler may put one beside its master, or in its zone where that can be avoided, all the same.
     let mayMeetTheirMasters: Bool
+    /// Empty unless each shard has its own StatefulSet, and its new pod could land beside its master.
+    let cordons: [Cordon]
+
+    /// Workers that are cordoned while the sets of these masters grow.
+    struct Cordon {
+        let workers: [String]
+        let masters: [Int]
+    }
 
     /// Existing pods stay in place; `grown` adds one for each. Nil if their placement is unknown.
     init?(of grown: SystemModel, beside before: SystemModel, domains: [FaultDomain]) {
         let masters = before.shape.masters
-        guard before.shape.nodes == masters, case .kubernetes(let old) = before.deployment, old.placement != nil,
+        guard before.shape.nodes == masters, case .kubernetes(let old) = before.deployment,
+            let placement = old.placement,
             case .kubernetes(let deployment) = grown.deployment
         else { return nil }
-        let places = NewReplicas.places(of: grown, beside: before)
+        let (places, cordons) = NewReplicas.steered(grown, deployment, beside: before, on: placement)
+        self.cordons = cordons
         let zones = deployment.objects.nodes.reduce(into: [String: Set<String>]()) { zones, node in
             zones[node.name] = Set(domains.filter { $0.machines.contains(node.name) }.map(\.name))
         }
@@ -36,7 +46,8 @@ struct NewReplicas {
         }
         // Where each shard has its own StatefulSet, a new pod follows the master of its set unless that is worse.
         let step = deployment.roster.sets.count == masters ? 0 : 1
-        let pairs = NewReplicas.cheapest(costs, from: (0..<masters).map { ($0 + step) % masters })
+        let inTurn = (0..<masters).map { ($0 + step) % masters }
+        let pairs = cordons.isEmpty ? NewReplicas.cheapest(costs, from: inTurn) : inTurn
         func meetings(_ places: [Placement]) -> Int {
             pairs.enumerated().reduce(0) { sum, pair in
                 let met = meet(pair.offset, pair.element, places)
@@ -60,28 +71,60 @@ struct NewReplicas {
             })
     }
 
+    /// The new pods' possible places, with cordons where these help. The scheduler only prefers to spread a set, and a
+    /// new disk can tie a pod to its place for good.
+    private static func steered(
+        _ grown: SystemModel, _ deployment: KubernetesDeployment, beside before: SystemModel, on homes: [String?]
+    ) -> (places: [(places: [Placement], weight: Int)], cordons: [Cordon]) {
+        let (masters, roster) = (homes.indices, deployment.roster)
+        let free = places(of: grown, beside: before, cordons: [])
+        let isSetPerShard =
+            roster.sets.count == masters.count
+            && masters.allSatisfy { roster.seats[$0].set == roster.seats[masters.count + $0].set }
+        let mayMeet = free.contains { draw in masters.contains { draw.places[masters.count + $0].node == homes[$0] } }
+        guard isSetPerShard, mayMeet else { return (free, []) }
+        let (occupied, usable) = (Set(homes.compactMap(\.self)).sorted(), deployment.usableWorkers)
+        let residents = occupied.map { worker in masters.filter { homes[$0] == worker } }
+        let ofOwn = zip(occupied, residents).map { Cordon(workers: [$0], masters: $1) }
+        // Where room is short, the first pods could fill the others' only places: then each group gets one open worker.
+        let inTurn = residents.indices.map { index in
+            Cordon(workers: usable.filter { $0 != occupied[(index + 1) % occupied.count] }, masters: residents[index])
+        }
+        for cordons in [ofOwn] + (occupied.count > 1 ? [inTurn] : []) {
+            let steered = places(of: grown, beside: before, cordons: cordons)
+            if steered.allSatisfy({ $0.places.allSatisfy { $0.node != nil } }) { return (steered, cordons) }
+        }
+        return (free, [])
+    }
+
     /// Where the scheduler may put the new pods: first each on the emptiest worker that its affinity prefers, as if
     /// zones did not count, then with random tie-breaks.
     private static func places(
-        of grown: SystemModel, beside before: SystemModel
+        of grown: SystemModel, beside before: SystemModel, cordons: [Cordon]
     ) -> [(places: [Placement], weight: Int)] {
-        let news = grown.shape.nodes - before.shape.nodes
-        let draws = max(4, min(24, 400 / max(1, news)))
+        let old = before.shape.nodes
+        let draws = max(4, min(24, 400 / max(1, grown.shape.nodes - old)))
         var dice = RandomStream(seed: 1, replication: 0, purpose: .scheduler, entity: 0)
-        let emptiest = grown.places(beside: before) { decision, places in
+        let order = cordons.isEmpty ? nil : cordons.flatMap(\.masters).map { old + $0 }
+        let closed = Dictionary(
+            uniqueKeysWithValues: cordons.flatMap { cordon in cordon.masters.map { (old + $0, cordon.workers) } })
+        func isOpen(_ worker: String, to pod: Int) -> Bool { closed[pod]?.contains(worker) != true }
+        func emptiest(_ pod: Int, _ decision: Decision, _ places: [Placement]) -> String? {
             let taken = places.compactMap(\.node).reduce(into: [:]) { $0[$1, default: 0] += 1 }
             func rank(_ verdict: NodeVerdict) -> (Int, Int, String) {
                 (-(verdict.score("InterPodAffinity") ?? 0), taken[verdict.node] ?? 0, verdict.node)
             }
-            return decision.nodes.filter(\.feasible).min { rank($0) < rank($1) }?.node
+            return decision.nodes.filter { $0.feasible && isOpen($0.node, to: pod) }.min {
+                rank($0) < rank($1)
+            }?.node
         }
-        return [(emptiest, draws / 2)]
+        return [(grown.places(beside: before, in: order, emptiest), draws / 2)]
             + (0..<draws).map { _ in
-                (
-                    grown.places(beside: before) { decision, _ in
-                        decision.tied.isEmpty ? nil : decision.tied[Int(dice.next() % UInt64(decision.tied.count))]
-                    }, 1
-                )
+                let drawn = grown.places(beside: before, in: order) { pod, decision, places in
+                    let tied = decision.tied.filter { isOpen($0, to: pod) }
+                    return tied.isEmpty ? emptiest(pod, decision, places) : tied[Int(dice.next() % UInt64(tied.count))]
+                }
+                return (drawn, 1)
             }
     }
 
@@ -110,18 +153,20 @@ extension SystemModel {
     /// them beside these.
     func settledBeside(_ before: SystemModel) -> SystemModel {
         guard case .kubernetes(let old) = before.deployment, let placement = old.placement else { return self }
-        return settled(at: places(beside: before) { decision, _ in decision.tied.first }, beside: placement.count)
+        return settled(at: places(beside: before) { _, decision, _ in decision.tied.first }, beside: placement.count)
     }
 
     /// New pods for which the scheduler finds no node.
     func podsWithoutNode(beside before: SystemModel) -> Int {
-        places(beside: before) { decision, _ in decision.tied.first }.dropFirst(before.shape.nodes)
+        places(beside: before) { _, decision, _ in decision.tied.first }.dropFirst(before.shape.nodes)
             .count { $0.node == nil }
     }
 
-    /// - Parameter choose: picks one of the nodes that the scheduler's decision allows, given the other pods' places.
+    /// - Parameters:
+    ///   - order: the new pods as they are created; nil is by number.
+    ///   - choose: picks one of the nodes that the scheduler's decision allows a pod, given the other pods' places.
     fileprivate func places(
-        beside before: SystemModel, _ choose: (Decision, [Placement]) -> String?
+        beside before: SystemModel, in order: [Int]? = nil, _ choose: (Int, Decision, [Placement]) -> String?
     ) -> [Placement] {
         guard case .kubernetes(let old) = before.deployment, case .kubernetes(let deployment) = deployment,
             let placement = old.placement
@@ -130,10 +175,10 @@ extension SystemModel {
         var places = deployment.roster.seats.indices.map { pod in
             placement.indices.contains(pod) ? placement[pod].map { Placement.node($0) } ?? .notCreated : .notCreated
         }
-        for pod in places.indices.dropFirst(placement.count) {
+        for pod in order ?? Array(places.indices.dropFirst(placement.count)) {
             let decision = study.recreate(pod: pod, given: places)
             places[pod] =
-                choose(decision, places).map { .node($0) }
+                choose(pod, decision, places).map { .node($0) }
                 ?? .pending(reason: decision.unschedulableReason ?? "")
         }
         return places

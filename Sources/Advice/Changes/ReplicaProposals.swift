@@ -1,6 +1,7 @@
 import Kubernetes
 import RedisCluster
 import SystemModel
+import Wording
 
 /// More replicas.
 extension Proposals {
@@ -15,7 +16,7 @@ extension Proposals {
         let settled = first?.model ?? larger.settledBeside(model)
         let count = model.shape.masters
         let grown = ServerShell(settled)
-        var commands = workers.map { join($0, in: settled) } + scaling(to: settled)
+        var commands = workers.map { join($0, in: settled) } + scaling(to: settled, cordons: first?.cordons ?? [])
         let news = (0..<count).map { model.shape.nodes + $0 }
         // Each new server follows a master of another machine, as far as that can be had.
         let situation = first?.situation ?? Situations(settled).likeliest
@@ -79,12 +80,21 @@ extension Proposals {
         return zip(larger.sets, roster.sets).filter { $0.replicas != $1.replicas }.map(\.0)
     }
 
-    private func scaling(to changed: SystemModel) -> [String] {
+    private func scaling(to changed: SystemModel, cordons: [NewReplicas.Cordon]) -> [String] {
         guard let grown = StandardFaults(changed).deployment else { return [] }
         let isByHand = !grown.objects.persistentVolumes.isEmpty && !grown.makesVolumes
         let volumes = isByHand ? ["# \(model.shape.masters) more PersistentVolumes, like the existing ones"] : []
-        return volumes
-            + grownSets(of: changed).map { shell.kubectl("scale", "statefulset/\($0.name) --replicas=\($0.replicas)") }
+        func scale(_ set: StatefulSet) -> String {
+            shell.kubectl("scale", "statefulset/\(set.name) --replicas=\(set.replicas)")
+        }
+        let steered = cordons.flatMap { cordon in
+            let workers = cordon.workers.map(Phrase.shellQuoted).joined(separator: " ")
+            return ["kubectl cordon \(workers)"] + cordon.masters.map { scale(grown.roster.set(of: $0)) } + [
+                "# wait until the new pods run: the cordon keeps them away from their masters",
+                "kubectl uncordon \(workers)",
+            ]
+        }
+        return volumes + (cordons.isEmpty ? grownSets(of: changed).map(scale) : steered)
             + [Proposal.keepReplicas]
     }
 }
