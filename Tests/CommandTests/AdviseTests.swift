@@ -114,10 +114,8 @@ struct AdviseTests {
             text.contains("add-node 10.0.0.4:6379 10.0.0.1:6379 --cluster-slave") && !text.contains("kubectl scale"))
     }
 
-    @Test(
-        "A new pod follows its own set's master: its affinity, or else a cordon, keeps it away",
-        arguments: [true, false])
-    func replicasOfOwnSet(hasAffinity: Bool) throws {
+    /// The proposal of first replicas for three masters, each in its own StatefulSet and on its own worker.
+    private func firstReplicasOfSets(hasAffinity: Bool, _ edit: (String) -> String = { $0 }) throws -> [String: Any] {
         let objects = (0..<3).map { number in
             """
             kind: Node
@@ -149,10 +147,27 @@ struct AdviseTests {
             """
         }
         let scratch = try Scratch()
-        let file = try scratch.write("cluster.yaml", objects.joined(separator: "\n---\n"))
+        let file = try scratch.write("cluster.yaml", edit(objects.joined(separator: "\n---\n")))
         let answer = try Tool.run("advise", file, "--replications", "1", "-o", "json").object()
         let proposals = try #require(answer["proposals"] as? [[String: Any]])
-        let grown = try #require(proposals.first { $0["kind"] as? String == "anotherReplica" })
+        return try #require(proposals.first { $0["kind"] as? String == "anotherReplica" })
+    }
+
+    @Test("A worker that is cordoned already is not uncordoned by the advice")
+    func cordonStays() throws {
+        let spare = "kind: Node\nmetadata: {name: n3}\nstatus: {allocatable: {cpu: 8, memory: 32Gi, pods: 110}}\n---\n"
+        let grown = try firstReplicasOfSets(hasAffinity: false) {
+            spare + $0.replacing("hostname: n0}}\n", with: "hostname: n0}}\nspec: {unschedulable: true}\n")
+        }
+        let lines = try #require(grown["apply"] as? [String])
+        #expect(lines.filter { $0.contains("uncordon") } == ["kubectl uncordon n1", "kubectl uncordon n2"])
+    }
+
+    @Test(
+        "A new pod follows its own set's master: its affinity, or else a cordon, keeps it away",
+        arguments: [true, false])
+    func replicasOfOwnSet(hasAffinity: Bool) throws {
+        let grown = try firstReplicasOfSets(hasAffinity: hasAffinity)
         #expect(grown["dangerous"] as? [String] == [])
         let lines = try #require(grown["apply"] as? [String])
         let cordons = (0..<3).flatMap { ["kubectl cordon n\($0)", "kubectl uncordon n\($0)"] }

@@ -85,7 +85,8 @@ struct NewReplicas {
         guard isSetPerShard, mayMeet else { return (free, []) }
         let (occupied, usable) = (Set(homes.compactMap(\.self)).sorted(), deployment.usableWorkers)
         let residents = occupied.map { worker in masters.filter { homes[$0] == worker } }
-        let ofOwn = zip(occupied, residents).map { Cordon(workers: [$0], masters: $1) }
+        // A worker that is cordoned already must stay so.
+        let ofOwn = zip(occupied, residents).map { Cordon(workers: [$0].filter(usable.contains), masters: $1) }
         // Where room is short, the first pods could fill the others' only places: then each group gets one open worker.
         let inTurn = residents.indices.map { index in
             Cordon(workers: usable.filter { $0 != occupied[(index + 1) % occupied.count] }, masters: residents[index])

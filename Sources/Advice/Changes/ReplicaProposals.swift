@@ -87,9 +87,11 @@ extension Proposals {
         func scale(_ set: StatefulSet) -> String {
             shell.kubectl("scale", "statefulset/\(set.name) --replicas=\(set.replicas)")
         }
-        let steered = cordons.flatMap { cordon in
+        let steered = cordons.flatMap { cordon -> [String] in
+            let scaled = cordon.masters.map { scale(grown.roster.set(of: $0)) }
+            guard !cordon.workers.isEmpty else { return scaled }
             let workers = cordon.workers.map(Phrase.shellQuoted).joined(separator: " ")
-            return ["kubectl cordon \(workers)"] + cordon.masters.map { scale(grown.roster.set(of: $0)) } + [
+            return ["kubectl cordon \(workers)"] + scaled + [
                 "# wait until the new pods run: the cordon keeps them away from their masters",
                 "kubectl uncordon \(workers)",
             ]
