@@ -48,7 +48,7 @@ enum FindingList {
     }
 
     static func ofPlacementRules(_ odds: PlacementOdds) -> [[Finding]] {
-        [odds.unknownTopologies, odds.ignoredSpread, odds.taintedDomain]
+        [odds.placementsNotTried, odds.unknownTopologies, odds.ignoredSpread, odds.taintedDomain]
     }
 
     static func ofVolumes(_ volumes: ClusterVolumes) -> [[Finding]] {

@@ -32,12 +32,16 @@ struct PlacementOdds {
         // Each scheduling decision looks at all running pods.
         let others = deployment.objects.pods.count
         if pods * nodes <= 60, others <= 200, let exact = study.exact(limit: 300) { return exact }
-        let trials = min(max(trialWork / (pods * (pods * nodes + others)), 10), 1000)
+        let work = pods * (pods * nodes + others)
+        guard work <= mostWork else { return .untried }
+        let trials = min(max(trialWork / work, 10), 1000)
         return study.distribution(trials: trials, seed: 1, limit: 1)
     }
 
     /// Pods × pods × nodes of all trials together.
     private static let trialWork = 200_000
+    /// The same of one trial: beyond it the fewest trials take minutes.
+    private static let mostWork = 20_000_000
 
     var roster: PodRoster { deployment.roster }
     var shape: ClusterShape { model.shape }

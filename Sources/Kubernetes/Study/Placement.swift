@@ -36,6 +36,9 @@ package struct PlacementDistribution: Sendable {
 
     package var isExact: Bool { trials == nil }
 
+    /// No trial was made, so nothing has a probability.
+    package static let untried = PlacementDistribution(outcomes: [], trials: 0)
+
     init(outcomes: [PlacementOutcome], trials: Int?) {
         self.trials = trials
         self.outcomes = outcomes.sorted { left, right in

@@ -1,0 +1,17 @@
+import Kubernetes
+import ModelFile
+import SystemModel
+
+extension PlacementOdds {
+    /// Without it, no finding of placement would read as "nothing can go wrong".
+    var placementsNotTried: [Finding] {
+        guard distribution.trials == 0 else { return [] }
+        return [
+            Finding(
+                .warning, "statefulset/\(roster.sets[0].name)",
+                "\(roster.count) pods on \(deployment.objects.nodes.count) nodes are too many to try where new pods "
+                    + "land: it is not checked whether they fit, or whether a shard can share a worker",
+                advice: "check a smaller copy with the same rules: --set cluster.masters=...")
+        ]
+    }
+}
