@@ -46,6 +46,15 @@ struct FalseSurvivalTests {
         #expect(lines.contains { $0.hasSuffix("CLUSTER NODES > nodes.txt") })
     }
 
+    @Test("place takes CLUSTER NODES beside the manifests, and counts no replica that can't take over")
+    func placeWithRoles() throws {
+        let scratch = try Scratch()
+        let dump = try scratch.write("dump.yaml", ClusterDump().text)
+        let nodes = try scratch.write("nodes.txt", ClusterDump.roles().replacing("slave", with: "slave,nofailover"))
+        let answer = try Tool.run("place", dump, nodes, "-o", "json").object()["answer"] as? String
+        #expect(answer?.hasPrefix("Right now, no replica can take over from ") == true)
+    }
+
     @Test("A rolling restart has one length, and its stages are a master's")
     func rollingRestart() throws {
         let run = try Tool.run(["run", Tool.twoNodes, "rolling-restart", "-o", "json"] + Self.few(4)).object()

@@ -13,6 +13,7 @@ struct PlaceCommand: ParsableCommand {
         discussion: """
             EXAMPLES
               rehearse place models/two-nodes-six-pods
+              rehearse place cluster.yaml nodes.txt
               kubectl get nodes,ns,pods,svc,sts,rs,rc,pv,pvc,sc -A -o yaml | rehearse place -f - --explain
 
             With a model: the probability of each placement of its pods, of a master beside its own replica, and of
@@ -27,8 +28,9 @@ struct PlaceCommand: ParsableCommand {
 
     static let mostTrials = 1_000_000
 
-    @Argument(help: "A model's directory.")
-    var model: String?
+    @Argument(
+        help: "What kubectl get -o yaml and CLUSTER NODES printed, as files or piped in (-), or a model's directory.")
+    var model: [String] = []
 
     @Option(
         name: .shortAndLong,
@@ -53,7 +55,7 @@ struct PlaceCommand: ParsableCommand {
     @OptionGroup var output: AnswerOptions<ListingFormats>
 
     func validate() throws {
-        guard (model == nil) != (file == nil) else {
+        guard model.isEmpty != (file == nil) else {
             throw ValidationError("give either a model's directory or -f OBJECTS")
         }
         if let trials, !(1...PlaceCommand.mostTrials).contains(trials) {
@@ -66,20 +68,20 @@ struct PlaceCommand: ParsableCommand {
     func run() throws {
         if let file {
             try placeOne(file)
-        } else if let model {
-            try placeAll(ShippedModels.path(model))
+        } else {
+            try placeAll(model.map(ShippedModels.path))
         }
     }
 
     // MARK: A model
 
-    private func placeAll(_ path: String) throws {
+    private func placeAll(_ paths: [String]) throws {
         var teller = WarningTeller()
-        let loaded = try teller.read([path], overrides)
+        let loaded = try teller.read(paths, overrides)
         guard case .kubernetes(let deployment) = loaded.model.deployment else {
             throw ModelError([
                 Diagnostic(
-                    at: .start(of: path), "nothing to place", "this model's servers are bare processes on hosts",
+                    at: .start(of: paths[0]), "nothing to place", "this model's servers are bare processes on hosts",
                     instead: "name a model with manifests in kubernetes/")
             ])
         }
@@ -89,13 +91,13 @@ struct PlaceCommand: ParsableCommand {
             ?? study.likely(seed: UInt64(random.seed))
         let report = PlacementReport(
             model: loaded.model, version: deployment.version, roster: deployment.roster, distribution: distribution,
-            seed: random.seed, envelope: envelope(of: loaded, path))
+            seed: random.seed, envelope: envelope(of: loaded, paths))
         try output.give(report.document)
     }
 
-    private func envelope(of loaded: LoadedModel, _ path: String) -> ResultEnvelope {
+    private func envelope(of loaded: LoadedModel, _ paths: [String]) -> ResultEnvelope {
         let drawn = trials.map { ["--trials", "\($0)", "--seed", "\(random.seed)"] } ?? []
-        return ResultEnvelope("place", arguments: [path] + drawn, loaded: loaded, scenario: nil, settings: overrides)
+        return ResultEnvelope("place", arguments: paths + drawn, loaded: loaded, scenario: nil, settings: overrides)
     }
 
     // MARK: One pod

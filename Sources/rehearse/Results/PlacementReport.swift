@@ -81,8 +81,8 @@ struct PlacementReport {
         let future =
             "a master shares a node with its own replica in \(Phrase.percent(anew)) of the cases" + (ofZones ?? "")
             + (isPairingAssumed ? ", if replicas follow masters as assumed" : "")
-        guard let pinned else { return "When the pods are created, \(future)." }
-        let today = [PlacementReport.spoken(pinned, shape, name), zones?.present].compactMap(\.self)
+        guard let situation = model.placedPods else { return "When the pods are created, \(future)." }
+        let today = [PlacementReport.spoken(situation, name), zones?.present].compactMap(\.self)
         return "\(today.joined(separator: " ")) If the pods are recreated, \(future)."
     }
 
@@ -96,21 +96,26 @@ struct PlacementReport {
     /// The names of the StatefulSets.
     private var sets: String { roster.sets.map(\.name).joined(separator: ", ") }
 
-    /// "As the pods stand, redis-app-0 and all its replicas share node1, ..., and node2 holds 2 of 3 masters."
-    private static func spoken(_ nodes: [String?], _ shape: ClusterShape, _ name: (Int) -> String) -> String {
-        let together = (0..<shape.masters).compactMap { master -> String? in
-            let replicas = shape.replicas(of: master)
-            guard let node = nodes[master], !replicas.isEmpty, replicas.allSatisfy({ nodes[$0] == node }) else {
+    /// "Right now, redis-app-0 and redis-app-3 share node1; node2 holds 2 of 3 masters."
+    private static func spoken(_ situation: Situation, _ name: (Int) -> String) -> String {
+        let nodes = situation.machines
+        let copies = situation.shards.map { $0.filter { nodes[$0] != nil } }
+        let together = copies.compactMap { shard -> String? in
+            guard shard.count > 1, let node = nodes[shard[0]], shard.allSatisfy({ nodes[$0] == node }) else {
                 return nil
             }
-            return "\(([master] + replicas).map(name).joined(separator: " and ")) share \(node)"
+            return "\(shard.map(name).joined(separator: " and ")) share \(node)"
         }
-        let masters = nodes.prefix(shape.masters).compactMap(\.self)
-        let crowded = Set(masters).sorted().first { node in masters.count { $0 == node } > shape.masters / 2 }
-        let majority = crowded.map { node in
-            "\(node) holds \(masters.count { $0 == node }) of \(shape.masters) masters"
-        }
+        let alone = copies.indices.filter { copies[$0].count < 2 }.map { name(situation.masters[$0]) }
+        let (masters, count) = (situation.masters.compactMap { nodes[$0] }, situation.shards.count)
+        let crowded = Set(masters).sorted().first { !situation.losing(machine: $0).hasMajority }
+        let majority = crowded.map { node in "\(node) holds \(masters.count { $0 == node }) of \(count) masters" }
         var facts = together.count > 3 ? ["\(together.count) masters share a node with all their replicas"] : together
+        if !alone.isEmpty {
+            facts.append(
+                "no replica can take over from \(alone.count > 3 ? "\(alone.count) masters" : Phrase.list(alone, "or"))"
+            )
+        }
         facts += majority.map { [$0] } ?? []
         if facts.isEmpty { return "Right now, no shard and no majority is on one node." }
         return "Right now, \(facts.joined(separator: "; "))."

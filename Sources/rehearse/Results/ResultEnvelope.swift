@@ -67,9 +67,7 @@ struct ResultEnvelope {
     mutating func tell(of loaded: LoadedModel, _ arguments: [String]) {
         let isKubernetes = if case .kubernetes = loaded.model.deployment { true } else { false }
         platform = ("platform", .text(isKubernetes ? "kubernetes" : "processes"))
-        // `place` reads one path, so `check` is the command that takes CLUSTER NODES beside it.
-        let (asked, words) = name == "place" ? ("check", Array(arguments.prefix(1))) : (name, arguments)
-        roles = RoleNotice(asked, loaded, arguments: words, settings: settings).entry
+        roles = RoleNotice(name, loaded, arguments: arguments, settings: settings).entry
         advisedOnlyIf = RoleDoubtWords.adviceHoldsOnlyIf(loaded.model)
     }
 
