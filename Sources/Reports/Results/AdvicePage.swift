@@ -235,7 +235,7 @@ struct AdvicePage {
     /// Each step assumes the earlier ones. A proposal that is not a step is an alternative to one.
     private func heading(_ proposal: ResultValue, _ number: Int) -> String {
         let isAlternative = number > 1 && proposal["step"] == nil && proposals.contains { $0["step"] != nil }
-        return "\(isAlternative ? "Or" : "\(number).") \(title(proposal)): it \(verdict(proposal))"
+        return "\(isAlternative ? "Or:" : "\(number).") \(title(proposal)): it \(verdict(proposal))"
     }
 
     private func dismissed(_ proposals: [ResultValue]) -> Report.Section {
