@@ -11,7 +11,9 @@ extension LoadedModel {
         switch model.deployment {
         case .processes(let deployment):
             groups += FindingList.ofHosts(
-                HostedCluster(shape: model.shape, deployment: deployment, voters: model.standing.masters(model.shape)))
+                HostedCluster(
+                    shape: model.shape, deployment: deployment, voters: model.standing.masters(model.shape),
+                    unsynced: model.standing.unsynced))
             groups += FindingList.ofStorage(configured)
         case .kubernetes(let deployment):
             let sets = deployment.roster.sets.indices.map { ServerSet(model: model, deployment: deployment, index: $0) }

@@ -93,6 +93,17 @@ struct UnhealthyDumpTests {
         #expect(try model.read().warnings.contains { $0.what.hasPrefix("CLUSTER NODES has other pairs") })
     }
 
+    @Test("A written placement hides no pod that is down, unless it moves that pod", arguments: ["w2", "w3"])
+    func writtenPlacement(_ worker: String) throws {
+        let model = try model(status: [3: "phase: Failed, reason: Evicted"])
+        try model.write(
+            "apiVersion: rehearse/v1\nkind: Environment\nmetadata: {name: x}\n"
+                + "spec: {kubernetes: {placement: {redis-3: \(worker)}}}\n", to: "environment.yaml")
+        let (loaded, isMoved) = (try model.read(), worker != Self.workers[3])
+        #expect(fatal(loaded) == (isMoved ? [] : ["w1"]))
+        #expect(loaded.warnings.contains { $0.what.hasSuffix("another placement: redis-3 is on w2") } == isMoved)
+    }
+
     @Test("Pods without a Pod object are down, and the others stay where they are")
     func absentPods() throws {
         let model = try model(on: ["w1", "w1", "w3"], nil)
@@ -126,5 +137,14 @@ struct UnhealthyDumpTests {
         #expect(fatal(try read(Self.listing([3: "slave,nofailover"])), among: hosts) == ["10.0.0.1"])
         #expect(fatal(try read(Self.listing([1: "master,fail"])), among: hosts) == ["10.0.0.2"])
         #expect(fatal(try read(Self.listing() + Self.line(6, "master")), among: hosts).isEmpty)
+        #expect(BuiltInScenarios(try read(Self.listing([5: "slave,nofailover"])).model).machine == "10.0.0.3")
+    }
+
+    @Test("A host with a master and its only replica that can take over is a problem")
+    func shardOnOneHost() throws {
+        let model = try ScratchModel()
+        let second = "\(Self.id(6)) 10.0.0.1:6380@16380 slave \(Self.id(0)) 0 0 1 connected\n"
+        try model.write(Self.listing([3: "slave,nofailover"]) + second, to: "nodes.txt")
+        #expect(problem(of: "host/10.0.0.1", try model.read()).contains("all its replicas that can take over"))
     }
 }

@@ -6,4 +6,6 @@ struct HostedCluster {
     let deployment: ProcessDeployment
     /// The masters that own slots: only they vote.
     let voters: [Int]
+    /// Replicas that are never promoted.
+    let unsynced: Set<Int>
 }

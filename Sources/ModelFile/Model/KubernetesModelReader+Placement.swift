@@ -26,7 +26,7 @@ extension KubernetesModelReader {
                 instead: "write a node for each pod, or delete the placement")
         }
         deployment.placement = nodes
-        guard file.placement.isEmpty else { return }
+        down.forget(moved(by: pins, roster))
         // Were all pods placed anew for the sake of these, a worker that is fatal today could be called safe.
         down.add(missing, why: "no Pod object with a node")
         deployment.down = down.pods.map(\.number)
@@ -35,6 +35,22 @@ extension KubernetesModelReader {
             notes.warn(at: place(of: roster.sets[0]), finding.object, finding.sentence, instead: finding.advice)
         }
         for pod in down.notReady { hindrances[pod] = .outOfSync }
+    }
+
+    /// The pods that environment.yaml puts elsewhere than their Pod objects do. That asks "what if it ran there", so
+    /// their status does not count. But it may be a placement that was true once, hence the warning.
+    private mutating func moved(by pins: [Int: String], _ roster: PodRoster) -> Set<Int> {
+        guard let pin = file.placement.first, manifests.objects.pods.contains(where: roster.owns) else { return [] }
+        let moved = pins.filter { listedNode(ofPod: $0.key, of: roster) != $0.value }.keys.sorted()
+        guard let first = moved.first else { return [] }
+        let actual = listedNode(ofPod: first, of: roster).map { "on \(YAMLNode.shortened($0))" } ?? "on no node"
+        notes.warn(
+            at: pin.place,
+            "the Pod objects have another placement: \(roster.name(of: first)) is \(actual)"
+                + (moved.count > 1 ? ", and \(moved.count - 1) more differ" : ""),
+            "the answer is for pods that run as kubernetes.placement says, not for the cluster as it is",
+            instead: "delete kubernetes.placement, unless you want to try that placement")
+        return Set(moved)
     }
 
     /// Takes what CLUSTER NODES and the sets' own configuration say against pods.
@@ -79,8 +95,7 @@ extension KubernetesModelReader {
     /// The node of a pod as its Pod object says; a node that isn't there is an error.
     private func nodeName(ofPod number: Int, of roster: PodRoster) -> String? {
         let name = roster.name(of: number)
-        let pod = manifests.objects.pods.first { $0.name == name && $0.namespace == roster.namespace }
-        guard let node = pod?.nodeName, !node.isEmpty else { return nil }
+        guard let node = listedNode(ofPod: number, of: roster) else { return nil }
         if !isNode(node) {
             log.error(
                 at: manifests.source("Pod", roster.namespace, name)?.node.place ?? place(of: roster.sets[0]),
@@ -88,6 +103,12 @@ extension KubernetesModelReader {
                 instead: "add the Node, or pin the pods to others under kubernetes.placement in environment.yaml")
         }
         return node
+    }
+
+    private func listedNode(ofPod number: Int, of roster: PodRoster) -> String? {
+        let name = roster.name(of: number)
+        let pod = manifests.objects.pods.first { $0.name == name && $0.namespace == roster.namespace }
+        return pod?.nodeName.flatMap { $0.isEmpty ? nil : $0 }
     }
 
     private func isNode(_ name: String) -> Bool { nodes.contains { $0.name == name } }

@@ -32,6 +32,7 @@ struct ProcessModelReader {
         refuseKubernetesSettings()
         readConf()
         if let listing { return read(listing) }
+        warnOfIgnoredListing()
         let shape =
             file.shapeOfFollows
             ?? ClusterShape(
@@ -96,6 +97,15 @@ struct ProcessModelReader {
                 assumption: "forecasts begin with it running, and with its replicas unable to take over")
             for replica in listing.shape.replicas(of: master) { hindrances[replica] = .outOfSync }
         }
+    }
+
+    /// `--set` plainly asks about another cluster. environment.yaml may be meant to describe this one.
+    private mutating func warnOfIgnoredListing() {
+        guard let listing = directory.listing, !file.isResized else { return }
+        notes.warn(
+            at: listing.place, "the roles and flags of CLUSTER NODES are not used",
+            "cluster.masters, replicasPerMaster or follows describes a new and healthy cluster in its place",
+            instead: "delete them to ask about the cluster as it is")
     }
 
     /// What CLUSTER NODES does not tell, and matters.

@@ -29,9 +29,10 @@ struct BuiltInScenarios {
 
     private static func machine(of model: SystemModel) -> String? {
         switch model.deployment {
-        case .processes(let deployment): deployment.placement.first.map { deployment.hosts[$0] }
+        case .processes(let deployment):
+            fatal(in: Situations(model).likeliest) ?? deployment.placement.first.map { deployment.hosts[$0] }
         case .kubernetes(let deployment):
-            fatal(in: model) ?? deployment.placement?.compactMap(\.self).first
+            model.placedPods.flatMap(fatal) ?? deployment.placement?.compactMap(\.self).first
                 ?? worker(of: deployment)
         }
     }
@@ -41,9 +42,8 @@ struct BuiltInScenarios {
         deployment.usableWorkers.first ?? deployment.objects.nodes.first?.name
     }
 
-    private static func fatal(in model: SystemModel) -> String? {
-        guard let situation = model.placedPods else { return nil }
-        return situation.machines.compactMap(\.self).first { !situation.losing(machine: $0).recovers }
+    private static func fatal(in situation: Situation) -> String? {
+        situation.machines.compactMap(\.self).first { !situation.losing(machine: $0).recovers }
     }
 
     // MARK: The questions

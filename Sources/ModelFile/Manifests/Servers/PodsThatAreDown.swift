@@ -31,6 +31,11 @@ struct PodsThatAreDown {
         pods = (pods + numbers.filter { !known.contains($0) }.map { ($0, why) }).sorted { $0.number < $1.number }
     }
 
+    mutating func forget(_ numbers: Set<Int>) {
+        pods.removeAll { numbers.contains($0.number) }
+        notReady.removeAll(where: numbers.contains)
+    }
+
     private static func status(of container: String, in pod: YAMLNode) -> YAMLNode? {
         pod["containerStatuses"]?.elements?.first { $0["name"]?.text == container }
     }
