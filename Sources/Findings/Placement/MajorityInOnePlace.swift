@@ -5,12 +5,14 @@ import SystemModel
 extension PresentPlaces {
     var majorityInOnePlace: [Finding] {
         let grave = placesByKind.lazy.map { $0.filter(takesMajority) }.first { !$0.isEmpty } ?? []
+        let down = model.placedPods?.losing { _ in false }.mastersLost.count ?? 0
         return grave.map { place in
             let lost = place.verdict.mastersLost.count
             return Finding(
                 .problem, place.object,
                 "it holds too many masters: when it is lost, nothing is promoted (it has "
-                    + "\(lost) of the \(lost + place.verdict.votersLeft))",
+                    + "\(lost - down) of the \(lost + place.verdict.votersLeft)"
+                    + (down > 0 ? ", with \(down) down already)" : ")"),
                 advice: spreadingAdvice(place))
         }
     }

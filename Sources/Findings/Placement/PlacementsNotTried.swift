@@ -11,7 +11,7 @@ extension PlacementOdds {
                 .warning, "statefulset/\(roster.sets[0].name)",
                 "\(roster.count) pods on \(deployment.objects.nodes.count) nodes are too many to try where new pods "
                     + "land: it is not checked whether they fit, or whether a shard can share a worker",
-                advice: "check a smaller copy with the same rules: --set cluster.masters=...")
+                advice: "try one placement with rehearse place --trials 1; it can take minutes")
         ]
     }
 }

@@ -33,6 +33,14 @@ extension LoadedModel {
                     ? "add --set cluster.masters=\(BuiltInScenarios.manyMasters), or run kill-master"
                     : "run kill-master")
         }
+        if case .processes(let bare) = model.deployment, bare.hosts.count > 1,
+            ["lose-worker", "cut-worker"].contains(name)
+        {
+            return Diagnostic(
+                at: .start(of: directoryPath), "no scenario \"\(name)\"",
+                "without manifests, machines are called hosts",
+                instead: "run \(name.replacing("worker", with: "host"))")
+        }
         guard BuiltInScenarios.namesOfPlaces.contains(name) else { return nil }
         let place = name == "lose-rack" ? "racks" : "zones"
         guard case .processes(let deployment) = model.deployment else {

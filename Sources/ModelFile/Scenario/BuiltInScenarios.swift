@@ -126,7 +126,7 @@ struct BuiltInScenarios {
         return machineFile(
             "lose-\(noun)", "A \(noun) loses power. Which slots survive, and what comes back?", "crash", then: then)
             + machineFile(
-                "cut-\(noun)", "A \(noun) is cut off from all clients. What keeps working?", "cut", then: then)
+                "cut-\(noun)", "A \(noun) is cut off from the network. What keeps working?", "cut", then: then)
     }
 
     /// What an operator does some time after the fault, where a parameter says when.

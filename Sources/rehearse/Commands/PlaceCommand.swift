@@ -56,7 +56,7 @@ struct PlaceCommand: ParsableCommand {
 
     func validate() throws {
         guard model.isEmpty != (file == nil) else {
-            throw ValidationError("give either a model's directory or -f OBJECTS")
+            throw ValidationError("name the cluster's files or its model's directory; or, to place one pod, -f OBJECTS")
         }
         if let trials, !(1...PlaceCommand.mostTrials).contains(trials) {
             throw ValidationError("--trials \(trials) is not in 1...\(PlaceCommand.mostTrials)")

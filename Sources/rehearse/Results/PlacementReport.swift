@@ -106,10 +106,13 @@ struct PlacementReport {
             }
             return "\(shard.map(name).joined(separator: " and ")) share \(node)"
         }
-        let alone = copies.indices.filter { copies[$0].count < 2 }.map { name(situation.masters[$0]) }
+        let alone = copies.indices.filter { copies[$0].count < 2 }.map { name(copies[$0].first ?? $0) }
         let (masters, count) = (situation.masters.compactMap { nodes[$0] }, situation.shards.count)
         let crowded = Set(masters).sorted().first { !situation.losing(machine: $0).hasMajority }
-        let majority = crowded.map { node in "\(node) holds \(masters.count { $0 == node }) of \(count) masters" }
+        let majority = crowded.map { node in
+            "\(node) holds \(masters.count { $0 == node }) of \(count) masters"
+                + (masters.count < count ? ", with \(count - masters.count) down already" : "")
+        }
         var facts = together.count > 3 ? ["\(together.count) masters share a node with all their replicas"] : together
         if !alone.isEmpty {
             facts.append(
@@ -123,7 +126,8 @@ struct PlacementReport {
 
     /// The pairing of masters and replicas decides which placement is bad, and the files may not give it.
     private var isPairingAssumed: Bool {
-        envelope.assumptions.contains { $0.kind == .reader && $0.subject == "cluster" }
+        model.roles.source != .observed
+            && envelope.assumptions.contains { $0.kind == .reader && $0.subject == "cluster" }
     }
 
     // MARK: For programs
