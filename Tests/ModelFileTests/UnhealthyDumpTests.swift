@@ -25,6 +25,10 @@ struct UnhealthyDumpTests {
     /// CLUSTER NODES, with other flags for some pods.
     private static func listing(_ flags: [Int: String] = [:]) -> String { (0..<6).map { line($0, flags[$0]) }.joined() }
 
+    private static func environment(_ spec: String) -> String {
+        "apiVersion: rehearse/v1\nkind: Environment\nmetadata: {name: x}\nspec: {\(spec)}\n"
+    }
+
     private func model(
         on workers: [String] = workers, status: [Int: String] = [:], _ listing: String? = listing()
     ) throws -> ScratchModel {
@@ -87,21 +91,62 @@ struct UnhealthyDumpTests {
     @Test("Pairs that are written down and no longer true are pointed out")
     func staleFollows() throws {
         let model = try model()
-        try model.write(
-            "apiVersion: rehearse/v1\nkind: Environment\nmetadata: {name: x}\nspec: {cluster: {follows: [1, 2, 0]}}\n",
-            to: "environment.yaml")
+        try model.write(Self.environment("cluster: {follows: [1, 2, 0]}"), to: "environment.yaml")
         #expect(try model.read().warnings.contains { $0.what.hasPrefix("CLUSTER NODES has other pairs") })
     }
 
     @Test("A written placement hides no pod that is down, unless it moves that pod", arguments: ["w2", "w3"])
     func writtenPlacement(_ worker: String) throws {
         let model = try model(status: [3: "phase: Failed, reason: Evicted"])
-        try model.write(
-            "apiVersion: rehearse/v1\nkind: Environment\nmetadata: {name: x}\n"
-                + "spec: {kubernetes: {placement: {redis-3: \(worker)}}}\n", to: "environment.yaml")
+        try model.write(Self.environment("kubernetes: {placement: {redis-3: \(worker)}}"), to: "environment.yaml")
         let (loaded, isMoved) = (try model.read(), worker != Self.workers[3])
         #expect(fatal(loaded) == (isMoved ? [] : ["w1"]))
         #expect(loaded.warnings.contains { $0.what.hasSuffix("another placement: redis-3 is on w2") } == isMoved)
+    }
+
+    @Test("A written placement starts no pod that is absent")
+    func writtenPlacementOfAbsentPod() throws {
+        let model = try model(on: Array(Self.workers.prefix(5)), nil)
+        try model.write(Self.environment("kubernetes: {placement: {redis-5: w1}}"), to: "environment.yaml")
+        #expect(try model.deployment().down == [5])
+    }
+
+    @Test("A --set that repeats the size hides no flag", arguments: [true, false])
+    func sameSize(_ hasPods: Bool) throws {
+        let model = try hasPods ? model() : ScratchModel()
+        try model.write(Self.listing([3: "slave,nofailover"]), to: "nodes.txt")
+        #expect(try model.read(["cluster.masters=3"]).model.standing.unsynced.count == 1)
+        #expect(try model.read(["cluster.masters=4"]).model.shape.masters == 4)
+    }
+
+    /// Two servers at each of three addresses, as `workers` has them.
+    private static func onThreeHosts(_ listing: String) -> String {
+        [(4, 2), (5, 3), (6, 1)].reduce(listing) { $0.replacing("0.\($1.0):6379@16379", with: "0.\($1.1):6380@16380") }
+    }
+
+    @Test("Hosts that only name zones leave the servers at their addresses")
+    func hostsOfAddresses() throws {
+        let (model, hosts) = (try ScratchModel(), (1...3).map { "10.0.0.\($0)" })
+        let listing = Self.onThreeHosts(Self.listing().replacing("0.6:6379@16379", with: "0.3:6381@16381"))
+        try model.write(listing, to: "nodes.txt")
+        try model.write(
+            Self.environment("hosts: [\(hosts.map { "{name: \($0), zone: z\($0)}" }.joined(separator: ", "))]"),
+            to: "environment.yaml")
+        #expect(fatal(try model.read(), among: hosts) == ["10.0.0.3"])
+    }
+
+    @Test("A starter file hides neither a later failover nor a later flag")
+    func starterOfBefore() throws {
+        let (model, hosts) = (try ScratchModel(), (1...3).map { "10.0.0.\($0)" })
+        try model.write(Self.onThreeHosts(Self.listing()), to: "nodes.txt")
+        try model.write(StarterEnvironment.text(of: model.read().model), to: "environment.yaml")
+        #expect(fatal(try model.read(), among: hosts).isEmpty)
+        try model.write(Self.onThreeHosts(Self.listing([5: "slave,nofailover"])), to: "nodes.txt")
+        #expect(fatal(try model.read(), among: hosts) == ["10.0.0.3"])
+        let demoted = "\(Self.id(0)) 10.0.0.1:6379@16379 slave \(Self.id(3)) 0 0 4 connected\n"
+        let others = [1, 2, 4, 5].map { Self.line($0) }.joined()
+        try model.write(Self.onThreeHosts(Self.line(3, "master", slots: "0-5460") + others + demoted), to: "nodes.txt")
+        #expect(fatal(try model.read(), among: hosts) == ["10.0.0.2"])
     }
 
     @Test("Pods without a Pod object are down, and the others stay where they are")

@@ -17,6 +17,9 @@ struct StandingClusterReader {
     private var lastAddresses: [YAMLNode.Entry] = []
     private var currentEpoch: (value: UInt64, place: Place)?
 
+    /// `nodeIds` as they stand, not yet checked.
+    var writtenIDs: [String]? { nodeIDs?.elements.map { $0.text ?? "" } }
+
     /// Epochs grow by one at a time, so no real cluster reaches this.
     private static let largestEpoch = 1 << 48
 

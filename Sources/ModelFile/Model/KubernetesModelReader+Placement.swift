@@ -28,7 +28,12 @@ extension KubernetesModelReader {
         deployment.placement = nodes
         down.forget(moved(by: pins, roster))
         // Were all pods placed anew for the sake of these, a worker that is fatal today could be called safe.
-        down.add(missing, why: "no Pod object with a node")
+        let listed = nodes.indices.map { listedNode(ofPod: $0, of: roster) }
+        let isDump = listed.contains { $0 != nil } && !file.isResized
+        down.add(isDump ? listed.indices.filter { listed[$0] == nil } : missing, why: "no Pod object with a node")
+        for node in self.nodes where !node.ready {
+            down.add(pins.filter { $0.value == node.name }.map(\.key), why: "\(node.name) is not Ready")
+        }
         deployment.down = down.pods.map(\.number)
         notes.findings += down.findings
         for finding in down.findings {
@@ -40,13 +45,12 @@ extension KubernetesModelReader {
     /// The pods that environment.yaml puts elsewhere than their Pod objects do. That asks "what if it ran there", so
     /// their status does not count. But it may be a placement that was true once, hence the warning.
     private mutating func moved(by pins: [Int: String], _ roster: PodRoster) -> Set<Int> {
-        guard let pin = file.placement.first, manifests.objects.pods.contains(where: roster.owns) else { return [] }
-        let moved = pins.filter { listedNode(ofPod: $0.key, of: roster) != $0.value }.keys.sorted()
-        guard let first = moved.first else { return [] }
-        let actual = listedNode(ofPod: first, of: roster).map { "on \(YAMLNode.shortened($0))" } ?? "on no node"
+        let moved = pins.filter { (listedNode(ofPod: $0.key, of: roster) ?? $0.value) != $0.value }.keys.sorted()
+        guard let pin = file.placement.first, let first = moved.first else { return [] }
+        let actual = YAMLNode.shortened(listedNode(ofPod: first, of: roster) ?? "")
         notes.warn(
             at: pin.place,
-            "the Pod objects have another placement: \(roster.name(of: first)) is \(actual)"
+            "the Pod objects have another placement: \(roster.name(of: first)) is on \(actual)"
                 + (moved.count > 1 ? ", and \(moved.count - 1) more differ" : ""),
             "the answer is for pods that run as kubernetes.placement says, not for the cluster as it is",
             instead: "delete kubernetes.placement, unless you want to try that placement")

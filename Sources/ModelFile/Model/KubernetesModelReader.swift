@@ -61,6 +61,7 @@ struct KubernetesModelReader {
         for index in pods.indices { pods[index].read(overrides) }
         settleConf(pods, leading: pods[leading])
         notes += Caretakers(choice: choice, sets: sets).notes
+        forgetSameSize(sets)
         var reader = ShapeReader(
             file, directory, pods: manifests.podsWithRoles, place: self.place(of: sets[0]), log: log)
         let cluster = reader.read(sets, &notes)
@@ -89,6 +90,18 @@ struct KubernetesModelReader {
         deployment.changeRoster(rollouts.apply(to:))
         UpdateGate.settle(&deployment, release, &notes)
         return (deployment, shape)
+    }
+
+    /// `--set` with the size that the cluster has changes nothing, so CLUSTER NODES still counts.
+    private mutating func forgetSameSize(_ sets: [StatefulSet]) {
+        guard file.isResized, directory.listing != nil else { return }
+        var (plain, unused) = (file, Notes())
+        (plain.masters, plain.replicasPerMaster) = (nil, nil)
+        var reader = ShapeReader(
+            plain, directory, pods: manifests.podsWithRoles, place: place(of: sets[0]), log: DiagnosticLog())
+        if let cluster = reader.read(sets, &unused), reader.listed != nil, file.hasSize(of: cluster.shape) {
+            file = plain
+        }
     }
 
     /// Adds what the release and the containers say beyond the objects.

@@ -146,6 +146,7 @@ package enum ModelReader {
     private static func readProcesses(
         _ directory: ModelDirectory, _ file: EnvironmentFile, _ overrides: [Override], _ log: DiagnosticLog
     ) -> LoadedModel? {
+        let file = file.yielding(to: directory.listing)
         var reader = ProcessModelReader(directory, file, overrides, log: log)
         guard let (found, shape) = reader.read() else { return nil }
         var deployment = found

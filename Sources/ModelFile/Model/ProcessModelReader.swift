@@ -67,7 +67,9 @@ struct ProcessModelReader {
         notes += listing.notes
         takeHealth(from: listing)
         warnOfWhatIsOpen(listing)
-        notes.assume("hosts", "each address is a host of its own: \(Self.few(deployment.hosts))")
+        if file.hosts.isEmpty {
+            notes.assume("hosts", "each address is a host of its own: \(Self.few(deployment.hosts))")
+        }
         if !file.engineIsGiven { notes.assume("engine", file.engine.rawValue) }
         if let storage = file.storage?.value {
             deployment.storage = storage
@@ -76,7 +78,7 @@ struct ProcessModelReader {
         }
         if !file.hosts.isEmpty {
             deployment.hosts = file.hosts.map(\.name)
-            guard let placement = placement(listing.shape) else { return nil }
+            guard let placement = placement(of: listing) else { return nil }
             deployment.placement = placement
             deployment.places = HostPlaces.all(of: file.hosts, log)
         }
@@ -104,8 +106,8 @@ struct ProcessModelReader {
         guard let listing = directory.listing, !file.isResized else { return }
         notes.warn(
             at: listing.place, "the roles and flags of CLUSTER NODES are not used",
-            "cluster.masters, replicasPerMaster or follows describes a new and healthy cluster in its place",
-            instead: "delete them to ask about the cluster as it is")
+            "environment.yaml describes another cluster, which counts as healthy",
+            instead: "to ask about the cluster as it is, delete the cluster section, and the processes of hosts")
     }
 
     /// What CLUSTER NODES does not tell, and matters.
@@ -172,6 +174,24 @@ struct ProcessModelReader {
                 at: conf.given.first { $0.name == "cluster-enabled" }?.place ?? file.place, "cluster-enabled is no",
                 "without it there is no Redis Cluster", instead: "write cluster-enabled yes, or leave it out")
         }
+    }
+
+    /// Hosts that are named by the listed addresses have the servers of those addresses, unless they list others.
+    private mutating func placement(of listing: ClusterListing) -> [Int]? {
+        let listed = listing.deployment
+        let known = listed.placement.compactMap { host in file.hosts.firstIndex { $0.name == listed.hosts[host] } }
+        if known.count == listed.placement.count, file.hosts.allSatisfy({ $0.processes == nil }) { return known }
+        guard let placement = placement(listing.shape) else { return nil }
+        // One host for each address and one address for each host: only the names differ.
+        let pairs = Set(zip(listed.placement, placement).map { [$0, $1] })
+        if pairs.count != listed.hosts.count || pairs.count != Set(placement).count, !file.saysPlaces {
+            notes.warn(
+                at: file.hosts[0].place, "hosts groups the servers differently from their addresses in CLUSTER NODES",
+                "the answer is for these hosts, and the numbers of processes change with each failover",
+                instead:
+                    "to ask about the cluster as it is, name the hosts \(Self.few(listed.hosts)), without processes")
+        }
+        return placement
     }
 
     /// The hosts' own lists where they were written for this size, else the rule.
