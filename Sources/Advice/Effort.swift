@@ -68,10 +68,12 @@ package final class Effort: Sendable {
     }
 
     /// As thorough as this one, up to a number of replications of each case.
-    package func limited(to most: Int) -> Effort {
+    package func limited(to most: Int) -> Effort { with(replications: min(replications, most)) }
+
+    func with(replications: Int) -> Effort {
         let before = finished.load(ordering: .relaxed)
         return Effort(
-            replications: min(replications, most), seed: seed, workers: workers, shouldStop: shouldStop,
+            replications: replications, seed: seed, workers: workers, shouldStop: shouldStop,
             onProgress: { [onProgress] in onProgress(before + $0) })
     }
 

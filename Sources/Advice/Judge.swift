@@ -7,7 +7,7 @@ import SystemModel
 /// A proposal that was simulated.
 package struct JudgedProposal: Sendable {
     package let proposal: Proposal
-    package let measures: [Measure]
+    package internal(set) var measures: [Measure]
     /// What the loss of a machine comes to with it.
     package let losses: MachineLosses
     /// What `check` calls a problem only once it is done.
@@ -100,10 +100,12 @@ struct Judge {
             let special = special(proposal)
         else { return nil }
         var judged = judged(proposal, after, special)
+        guard let look = SecondLook(at: judged, insteadOf: model, effort) else { return nil }
+        judged = look.applied(to: judged)
         guard judged.isAdvised else { return (judged, after) }
         // It must harm nothing that it is not meant for.
         guard after.ask(before.questions, effort) else { return nil }
-        judged = self.judged(proposal, after, special)
+        judged = look.applied(to: self.judged(proposal, after, special))
         judged.figures = after
         if !proposal.files.isEmpty { judged.problems = reader?(proposal.files)?.problems() ?? [] }
         return (judged, after)

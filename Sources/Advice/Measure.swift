@@ -43,7 +43,7 @@ package struct Measure: Sendable {
     }
 
     /// A negligible difference, ns.
-    private static let negligible = 100e6
+    static let negligible = 100e6
 
     /// A change counts only if the 95 % intervals don't overlap. Exact values have zero-width intervals.
     package var effect: Effect {
