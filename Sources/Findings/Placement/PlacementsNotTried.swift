@@ -3,7 +3,7 @@ import ModelFile
 import SystemModel
 
 extension PlacementOdds {
-    /// Without it, no finding of placement would read as "nothing can go wrong".
+    /// Says that placements were not tried, because silence would read as "nothing can go wrong".
     var placementsNotTried: [Finding] {
         guard distribution.trials == 0 else { return [] }
         return [

@@ -40,7 +40,7 @@ struct PlacementOdds {
 
     /// Pods × pods × nodes of all trials together.
     private static let trialWork = 200_000
-    /// The same of one trial: beyond it the fewest trials take minutes.
+    /// Pods × pods × nodes of one trial. Beyond it no placement is tried: even ten trials would take too long.
     private static let mostWork = 20_000_000
 
     var roster: PodRoster { deployment.roster }
