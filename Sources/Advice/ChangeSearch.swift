@@ -113,8 +113,12 @@ package struct ChangeSearch {
             guard let outcomes = effort.outcomes(proposal.model, scenario, count: each) else { return nil }
             return TriedChange(proposal: proposal, change: change(proposal, goal, outcomes.map(End.init)))
         }
-        return TriedChange.best(of: tried, for: model, reader, effort)
+        return TriedChange.best(
+            of: tried, isAskedByAdvise: goal == .outage && stopsPodsOnly, for: model, reader, effort)
     }
+
+    /// Deletions, restarts and drains, whose downtime `advise` measures too.
+    private var stopsPodsOnly: Bool { scenario.timeline.allSatisfy { $0.action.impact == .gracefulStop } }
 
     /// Nil if it makes the figure better by losing something else.
     private func change(_ proposal: Proposal, _ goal: Goal, _ after: [End]) -> BestChange? {

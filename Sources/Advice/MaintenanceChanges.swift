@@ -28,7 +28,7 @@ struct MaintenanceChanges {
                 changes.append(change(waiting, plain, row))
             }
         }
-        return TriedChange.best(of: changes, for: model, reader, effort)
+        return TriedChange.best(of: changes, isAskedByAdvise: true, for: model, reader, effort)
     }
 
     private func change(

@@ -3,9 +3,9 @@ import SystemModel
 
 /// More replications for a change that looks better, but not beyond chance.
 ///
-/// `run` judges a change by up to 40 replications. A study with fewer would dismiss what `run` advises.
+/// They are as many as `advise` takes by default, so that a quick judgement does not dismiss what that one advises.
 struct SecondLook {
-    static let replications = 48
+    static let replications = AdviceStudy.enough
     /// Larger clusters are given fewer replications to save time.
     private static let mostServers = 24
 

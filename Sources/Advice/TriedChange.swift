@@ -8,8 +8,12 @@ struct TriedChange {
 
     /// The best one that harms nothing else: what helps with one question may make another one worse. Nil if there is
     /// none, or if interrupted.
+    ///
+    /// - Parameter isAskedByAdvise: `advise` measures the same figure, and its judge then decides whether a change
+    ///   helps. Two tests on different replications would disagree about small gains.
     static func best(
-        of tried: [TriedChange], for model: SystemModel, _ reader: ChangeReader?, _ effort: Effort
+        of tried: [TriedChange], isAskedByAdvise: Bool = false, for model: SystemModel, _ reader: ChangeReader?,
+        _ effort: Effort
     ) -> BestChange? {
         var left = tried
         let effort = effort.limited(to: ChangeSearch.least)
@@ -19,11 +23,12 @@ struct TriedChange {
             if judge == nil {
                 judge = CaseFigures(model, effort).map { Judge(before: $0, effort: effort, reader: reader) }
             }
-            guard let judged = judge?.judgeAll(left[index].proposal) else { return nil }
-            if judged.verdict != .harms {
+            let proposal = left[index].proposal
+            guard let judged = isAskedByAdvise ? judge?.judge(proposal) : judge?.judgeAll(proposal) else { return nil }
+            if isAskedByAdvise ? judged.isAdvised : judged.verdict != .harms {
                 var change = best
                 change.price = judged.prices.first
-                change.proposal = left[index].proposal
+                change.proposal = proposal
                 return change
             }
             left.remove(at: index)
