@@ -24,6 +24,7 @@ extension ClusterSimulation {
         }
         for p in 0..<count { if isMember(p) { startRunning(p) } else { standAside(p) } }
         for p in 0..<count where pods?.isDown(p) == true { die(p, goodbye: true) }
+        for p in model.downProcesses { die(p, goodbye: true) }
         servingChanged(at: 0)
         scheduleTimeline()
         pods?.retryPending(self)

@@ -31,8 +31,8 @@ package struct Situation: Sendable, Equatable {
 
     package var replicas: [Int] { shards.flatMap { $0.dropFirst() }.sorted() }
 
-    /// Every replica that the next failover can promote.
-    package var successors: [Int] { replicas.filter { machines[$0] != nil } }
+    /// Every replica that the next failover can promote: none if too few masters run to elect one.
+    package var successors: [Int] { losing { _ in false }.hasMajority ? replicas.filter { machines[$0] != nil } : [] }
 
     /// Replicas that are never promoted don't count as copies: they are treated as unplaced. Masters without slots have
     /// no vote and nothing to lose; CLUSTER NODES is read so that they come last.
@@ -42,6 +42,19 @@ package struct Situation: Sendable, Equatable {
         return Situation(
             machines: machines.enumerated().map { standing.unsynced.contains($0.offset) ? nil : $0.element },
             shards: Array(shards.prefix(owning)))
+    }
+
+    /// Servers that are down already are unplaced. A replica has replaced each such master, if the running masters
+    /// are enough to elect it.
+    func without(_ down: [Int]) -> Situation {
+        let machines = machines.enumerated().map { down.contains($0.offset) ? nil : $0.element }
+        var situation = Situation(machines: machines, shards: shards)
+        guard losing(down.contains).hasMajority else { return situation }
+        for shard in shards where down.contains(shard[0]) {
+            let successor = shard.dropFirst().first { machines[$0] != nil }
+            if let successor { situation = situation.promoting(successor) }
+        }
+        return situation
     }
 
     /// What is left when these servers are gone for good.
@@ -99,7 +112,7 @@ package struct Situations: Sendable {
         case .processes(let deployment):
             let machines = deployment.placement.map { Optional(deployment.hosts[$0]) }
             let situation = Situation(machines: machines, shape: model.shape).counting(model.standing)
-            all = [WeightedSituation(situation: situation, probability: 1)]
+            all = [WeightedSituation(situation: situation.without(deployment.down), probability: 1)]
             isKnown = true
             trials = nil
         case .kubernetes(let deployment):
@@ -133,22 +146,7 @@ package struct Situations: Sendable {
 extension SystemModel {
     /// The pods' situation, with only the servers that count; nil for bare processes, and if the scheduler places them.
     package var placedPods: Situation? {
-        guard case .kubernetes(let deployment) = deployment else { return nil }
-        return deployment.situation(shape)?.counting(standing)
-    }
-}
-
-extension KubernetesDeployment {
-    /// The placement and roles that the files state; nil if the scheduler places the pods. Pods that are down are
-    /// unplaced, and a master that is down has been replaced by one of its replicas.
-    fileprivate func situation(_ shape: ClusterShape) -> Situation? {
-        guard let placement else { return nil }
-        let machines = placement.enumerated().map { down.contains($0.offset) ? nil : $0.element }
-        var situation = Situation(machines: machines, shape: shape)
-        for shard in situation.shards where down.contains(shard[0]) {
-            let successor = shard.dropFirst().first { machines[$0] != nil }
-            if let successor { situation = situation.promoting(successor) }
-        }
-        return situation
+        guard case .kubernetes(let deployment) = deployment, let placement = deployment.placement else { return nil }
+        return Situation(machines: placement, shape: shape).counting(standing).without(deployment.down)
     }
 }

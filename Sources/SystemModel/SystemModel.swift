@@ -98,6 +98,8 @@ package struct ProcessDeployment: Sendable {
     package var resources: [String: HostResources] = [:]
     /// Display names of the processes, such as `10.0.0.7:6379`; empty if they only have numbers.
     package var names: [String] = []
+    /// Processes, by number, that have failed already. Nothing starts them again.
+    package var down: [Int] = []
 
     package func name(of process: Int) -> String {
         names.indices.contains(process) ? names[process] : "process \(process)"
@@ -109,6 +111,13 @@ package struct ProcessDeployment: Sendable {
         self.hosts = hosts
         self.placement = placement
         self.storage = storage
+    }
+}
+
+extension SystemModel {
+    /// Bare processes that have failed already; empty for pods, whose deployment has its own list.
+    package var downProcesses: [Int] {
+        if case .processes(let processes) = deployment { processes.down } else { [] }
     }
 }
 

@@ -29,13 +29,26 @@ import Testing
 
     @Test(arguments: 0..<12)
     func theLossOfAMachine(number: Int) throws {
-        let model = try #require(Self.draw(number))
+        try expectAgreement(try #require(Self.draw(number)), "cluster \(number)")
+    }
+
+    @Test("The loss of a host while servers have failed already", arguments: [[0], [0, 1], [0, 3], [4]])
+    func withFailedServers(down: [Int]) throws {
+        var model = try Models.load("six-processes")
+        var deployment = ProcessDeployment(
+            hosts: ["h0", "h1", "h2", "h3"], placement: [0, 1, 2, 3, 3, 0], storage: .local)
+        deployment.down = down
+        model.deployment = .processes(deployment)
+        try expectAgreement(model, "a cluster without \(down)")
+    }
+
+    private func expectAgreement(_ model: SystemModel, _ name: String) throws {
         let table = SafetyTable(model)
         for row in table.machines {
             let simulated = try #require(FaultSimulation(model, StandardFaults(model).crash(row.name), effort))
             #expect(
                 simulated.recovered.allSatisfy { $0 == row.verdict.recovers },
-                "\(row.name) of cluster \(number): the rule says \(row.verdict.recovers), \(simulated.recovered)")
+                "\(row.name) of \(name): the rule says \(row.verdict.recovers), \(simulated.recovered)")
         }
     }
 

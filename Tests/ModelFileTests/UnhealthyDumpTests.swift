@@ -157,10 +157,12 @@ struct UnhealthyDumpTests {
         #expect(fatal(try model.read()) == ["w1", "w3"])
     }
 
-    @Test("A master that has failed leaves its shard with one copy", arguments: ["master,fail", "master,fail?"])
-    func failedMaster(_ flags: String) throws {
+    @Test(
+        "A silent master leaves its shard one copy, and a failed one that was not replaced none",
+        arguments: [("master,fail?", ["w3"]), ("master,fail", ["w1", "w2", "w3"])])
+    func failedMaster(_ flags: String, workers: [String]) throws {
         let loaded = try model(Self.listing([1: flags])).read()
-        #expect(fatal(loaded).contains("w3"))
+        #expect(fatal(loaded) == workers)
         #expect(problem(of: "pod/redis-1", loaded).hasSuffix("these slots take no writes now"))
     }
 
@@ -180,7 +182,11 @@ struct UnhealthyDumpTests {
         }
         let hosts = (1...7).map { "10.0.0.\($0)" }
         #expect(fatal(try read(Self.listing([3: "slave,nofailover"])), among: hosts) == ["10.0.0.1"])
-        #expect(fatal(try read(Self.listing([1: "master,fail"])), among: hosts) == ["10.0.0.2"])
+        #expect(fatal(try read(Self.listing([1: "master,fail?"])), among: hosts) == ["10.0.0.5"])
+        // Its replica would have taken over by now, if it could.
+        #expect(fatal(try read(Self.listing([1: "master,fail"])), among: hosts) == hosts)
+        // One master of three elects nobody, so the cluster is down whichever host is lost.
+        #expect(fatal(try read(Self.listing([0: "master,fail?", 1: "master,fail?"])), among: hosts) == hosts)
         #expect(fatal(try read(Self.listing() + Self.line(6, "master")), among: hosts).isEmpty)
         #expect(BuiltInScenarios(try read(Self.listing([5: "slave,nofailover"])).model).machine == "10.0.0.3")
     }

@@ -13,11 +13,10 @@ extension SystemModel {
         func ordered<Value>(_ values: [Value]) -> [Value] {
             order.allSatisfy(values.indices.contains) ? order.map { values[$0] } : values
         }
-        // A replica that is never promoted has no machine in a situation, but it stays where it is.
+        // A replica that is never promoted, or a failed process, has no machine in a situation but stays where it is.
+        let staying = standing.unsynced.union(downProcesses)
         let machines = ordered(
-            situation.machines.enumerated().map {
-                standing.unsynced.contains($0.offset) ? machine(of: $0.offset) : $0.element
-            })
+            situation.machines.enumerated().map { staying.contains($0.offset) ? machine(of: $0.offset) : $0.element })
         model.standing.unsynced = Set(order.indices.filter { standing.unsynced.contains(order[$0]) })
         model.standing.hindrances = order.enumerated().reduce(into: [:]) {
             $0[$1.offset] = standing.hindrances[$1.element]
@@ -29,6 +28,7 @@ extension SystemModel {
         case .processes(var processes):
             processes.placement = machines.map { name in name.flatMap { processes.hosts.firstIndex(of: $0) } ?? 0 }
             processes.names = (0..<shape.nodes).map { processes.name(of: order[$0]) }
+            processes.down = processes.down.compactMap(order.firstIndex(of:)).sorted()
             model.deployment = .processes(processes)
         case .kubernetes(var kubernetes):
             let seats = kubernetes.roster.seats

@@ -18,6 +18,18 @@ extension Proposals {
                 + ["# mend what its events say; when all replicas are in sync, run rehearse advise again"])
     }
 
+    /// For bare processes that have failed; nil if there is none.
+    var runningProcesses: Proposal? {
+        guard case .processes(var deployment) = model.deployment, !deployment.down.isEmpty else { return nil }
+        let failed = spoken(deployment.down)
+        deployment.down = []
+        return Proposal(
+            kind: .connection, title: "Get \(failed) running again",
+            model: model.configured { $0.deployment = .processes(deployment) },
+            commands: ["# fix what the log of \(failed) says; when all replicas are in sync, run rehearse advise again"]
+        )
+    }
+
     /// A StatefulSet has yet to create some pod, or the dump lacks it.
     var lacksPods: Bool {
         guard let deployment = faults.deployment else { return false }

@@ -75,7 +75,7 @@ extension ClusterSimulation {
 
     /// exec: nodes.conf is locked and read, the ports open, the dataset loads.
     func startProcess(_ p: Int) {
-        guard processes[p].state == .absent, pods?.mayRun(p) ?? true else { return }
+        guard processes[p].state == .absent, pods?.mayRun(p) ?? !model.downProcesses.contains(p) else { return }
         pods?.missFiles(self, p)
         guard openVolume(p) else { return }
         processes[p].generation &+= 1

@@ -93,11 +93,15 @@ struct ClusterListing {
         return warnings
     }
 
-    /// What its own flags say against a replica.
+    /// What the flags say against a replica.
     func hindrance(of member: Int) -> Hindrance? {
         guard member >= shape.masters else { return nil }
         let flags = members[member].flags
-        return flags.has(.pfail) ? .outOfSync : flags.has(.noFailover) ? .noFailover : nil
+        if flags.has(.pfail) { return .outOfSync }
+        if flags.has(.noFailover) { return .noFailover }
+        // A replica that can take over does so about a second after FAIL. A listing rarely catches that second.
+        let isOverdue = shape.master(of: member).map { silentMasters.contains($0) && members[$0].flags.has(.fail) }
+        return isOverdue == true ? .outOfSync : nil
     }
 
     /// That the cluster is down already matters more than any forecast.

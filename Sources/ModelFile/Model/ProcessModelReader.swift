@@ -66,6 +66,7 @@ struct ProcessModelReader {
         notes.assume("cluster", "\(listing.shape.spoken), as CLUSTER NODES says", at: listing.place)
         notes += listing.notes
         takeHealth(from: listing)
+        deployment.down = listing.silentMasters
         warnOfWhatIsOpen(listing)
         if file.hosts.isEmpty {
             notes.assume("hosts", "each address is a host of its own: \(Self.few(deployment.hosts))")
@@ -96,8 +97,7 @@ struct ProcessModelReader {
         for master in listing.silentMasters {
             notes += listing.notes(
                 onSilentMaster: master, object: "server/\(listing.names[master])",
-                assumption: "forecasts begin with it running, and with its replicas unable to take over")
-            for replica in listing.shape.replicas(of: master) { hindrances[replica] = .outOfSync }
+                assumption: "forecasts begin without it")
         }
     }
 
