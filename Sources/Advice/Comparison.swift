@@ -80,13 +80,13 @@ struct Comparison {
 
     private var ofRestart: [Measure] {
         guard let now = before.restart, let then = after.restart, now.end != .nobodyReplaced else { return [] }
-        return [
-            Measure(
-                name: "a rolling restart is done, every slot served", unit: .share, isBetterWhenSmaller: false,
-                isVital: true, isDue: true, before: now.aftermath.recovered.estimate,
-                after: then.aftermath.recovered.estimate),
-            outage("outage of a rolling restart, p50", now.anySlot.p50, then.anySlot.p50),
-        ]
+        let served = Measure(
+            name: "a rolling restart is done, every slot served", unit: .share, isBetterWhenSmaller: false,
+            isVital: true, isDue: true, before: now.aftermath.recovered.estimate,
+            after: then.aftermath.recovered.estimate)
+        // A restart that hangs before it reaches a master has no downtime, but finishing it is no price.
+        guard (now.end == .done) == (then.end == .done) else { return [served] }
+        return [served, outage("outage of a rolling restart, p50", now.anySlot.p50, then.anySlot.p50)]
     }
 
     /// The outage is that of the worst drain: masters that move take theirs along.

@@ -123,8 +123,23 @@ struct Judge {
         switch proposal.kind {
         case .minReplicas: writesLost(proposal)
         case .moreProcessor: returns(proposal)
+        case .connection: repairs(proposal)
         default: []
         }
+    }
+
+    /// A repair is a gain by itself, even if every fault stays fatal without further steps.
+    private func repairs(_ proposal: Proposal) -> [Measure] {
+        func count(_ name: String, _ servers: (SystemModel) -> Int) -> Measure {
+            Measure(
+                name: name, unit: .amount, isBetterWhenSmaller: true, isVital: true,
+                before: Estimate(exactly: Double(servers(model))),
+                after: Estimate(exactly: Double(servers(proposal.model))))
+        }
+        return [
+            count("servers that are down") { StandardFaults($0).deployment?.down.count ?? $0.downProcesses.count },
+            count("replicas that can't take over") { $0.standing.unsynced.count },
+        ].filter { $0.effect != .none }
     }
 
     private func writesLost(_ proposal: Proposal) -> [Measure]? {

@@ -47,7 +47,9 @@ package struct SafetyTable: Sendable {
         _ name: String, _ situations: Situations, _ domain: FaultDomain? = nil,
         _ losing: (Situation) -> Situation.Verdict
     ) -> Row {
-        let verdict = losing(situations.likeliest)
+        // Known placements differ only in who has replaced a master that is down: the worst one counts.
+        let fatal = situations.isKnown ? situations.all.map { losing($0.situation) }.first { !$0.recovers } : nil
+        let verdict = fatal ?? losing(situations.likeliest)
         let replicas = situations.likeliest.successors
         var after = 0.0
         for weighted in situations.all {

@@ -44,18 +44,23 @@ package struct Situation: Sendable, Equatable {
             shards: Array(shards.prefix(owning)))
     }
 
-    /// Servers that are down already are unplaced. A replica has replaced each such master, if the running masters
-    /// are enough to elect it.
-    func without(_ down: [Int]) -> Situation {
+    /// Servers that are down already are unplaced. Any of its replicas may have replaced such a master, if the running
+    /// masters are enough to elect one: the result has each way, all equally likely, and is never empty.
+    func without(_ down: [Int]) -> [Situation] {
         let machines = machines.enumerated().map { down.contains($0.offset) ? nil : $0.element }
-        var situation = Situation(machines: machines, shards: shards)
-        guard losing(down.contains).hasMajority else { return situation }
+        var ways = [Situation(machines: machines, shards: shards)]
+        guard losing(down.contains).hasMajority else { return ways }
         for shard in shards where down.contains(shard[0]) {
-            let successor = shard.dropFirst().first { machines[$0] != nil }
-            if let successor { situation = situation.promoting(successor) }
+            let candidates = shard.dropFirst().filter { machines[$0] != nil }
+            guard !candidates.isEmpty else { continue }
+            let tried = candidates.prefix(max(1, Self.mostWays / ways.count))
+            ways = ways.flatMap { way in tried.map(way.promoting) }
         }
-        return situation
+        return ways
     }
+
+    /// Their number doubles with each master that is down; beyond this, the first replica is taken.
+    private static let mostWays = 64
 
     /// What is left when these servers are gone for good.
     package func losing(_ lost: (Int) -> Bool) -> Verdict {
@@ -111,27 +116,33 @@ package struct Situations: Sendable {
         switch model.deployment {
         case .processes(let deployment):
             let machines = deployment.placement.map { Optional(deployment.hosts[$0]) }
-            let situation = Situation(machines: machines, shape: model.shape).counting(model.standing)
-            all = [WeightedSituation(situation: situation.without(deployment.down), probability: 1)]
-            isKnown = true
-            trials = nil
+            self.init(model, machines: machines, down: deployment.down)
         case .kubernetes(let deployment):
-            if let situation = model.placedPods {
-                all = [WeightedSituation(situation: situation, probability: 1)]
-                isKnown = true
-                trials = nil
-                return
+            if let placement = deployment.placement {
+                self.init(model, machines: placement, down: deployment.down)
+            } else {
+                self.init(model, scheduling: deployment)
             }
-            let distribution = deployment.likelyPlacements
-            all = distribution.outcomes.map { outcome in
-                WeightedSituation(
-                    situation: Situation(machines: outcome.assignment.map(\.node), shape: model.shape)
-                        .counting(model.standing),
-                    probability: outcome.probability)
-            }
-            isKnown = false
-            trials = distribution.trials
         }
+    }
+
+    private init(_ model: SystemModel, machines: [String?], down: [Int]) {
+        let ways = Situation(machines: machines, shape: model.shape).counting(model.standing).without(down)
+        all = ways.map { WeightedSituation(situation: $0, probability: 1 / Double(ways.count)) }
+        isKnown = true
+        trials = nil
+    }
+
+    private init(_ model: SystemModel, scheduling deployment: KubernetesDeployment) {
+        let distribution = deployment.likelyPlacements
+        all = distribution.outcomes.map { outcome in
+            WeightedSituation(
+                situation: Situation(machines: outcome.assignment.map(\.node), shape: model.shape)
+                    .counting(model.standing),
+                probability: outcome.probability)
+        }
+        isKnown = false
+        trials = distribution.trials
     }
 
     /// The probability that something holds.
@@ -144,9 +155,16 @@ package struct Situations: Sendable {
 }
 
 extension SystemModel {
+    /// Masters that the files show to be down, and that no replica replaces.
+    package var unreplacedMasters: [Int] {
+        let situation = downProcesses.isEmpty ? placedPods : Situations(self).likeliest
+        guard let verdict = situation?.losing({ _ in false }), !verdict.recovers else { return [] }
+        return verdict.mastersLost
+    }
+
     /// The pods' situation, with only the servers that count; nil for bare processes, and if the scheduler places them.
     package var placedPods: Situation? {
-        guard case .kubernetes(let deployment) = deployment, let placement = deployment.placement else { return nil }
-        return Situation(machines: placement, shape: shape).counting(standing).without(deployment.down)
+        guard case .kubernetes(let deployment) = deployment, deployment.placement != nil else { return nil }
+        return Situations(self).likeliest
     }
 }

@@ -55,6 +55,53 @@ struct FalseSurvivalTests {
         #expect(answer?.hasPrefix("Right now, no replica can take over from ") == true)
     }
 
+    @Test("A cluster that is down already is said to be, and no host is blamed for it")
+    func downAlready() throws {
+        let scratch = try Scratch()
+        let listing = ClusterDump.roles().replacing("master -", with: "master,fail -", maxReplacements: 1)
+        let nodes = try scratch.write("nodes.txt", listing)
+        let outage = "ll writes are refused now: master 10.0.0.1:6379 is down, and no replica takes over"
+        let advice = try Tool.run(["advise", nodes, "-o", "json"] + Self.few(4)).object()["answer"] as? String
+        #expect(advice == "A\(outage). First: get 10.0.0.1:6379 running again.")
+        let overview = try Tool.run([nodes, "--fail-on", "lose-host"] + Self.few(4))
+        #expect(overview.output.contains("a\(outage)") && overview.status == 2, "\(overview.output)")
+    }
+
+    /// Master 1 does not answer. Each of its two replicas is on the host of another master.
+    private static var failingOver: String {
+        let servers: [(host: Int, role: String, master: Int?, slots: String)] = [
+            (1, "master,fail?", nil, "0-5460"), (2, "master", nil, "5461-10922"), (3, "master", nil, "10923-16383"),
+            (2, "slave", 1, ""), (3, "slave", 1, ""), (4, "slave", 2, ""), (4, "slave", 3, ""),
+        ]
+        func id(_ number: Int) -> String { String(repeating: "\(number)", count: 40) }
+        return zip(1..., servers).map { number, server in
+            "\(id(number)) 10.0.0.\(server.host):700\(number)@1700\(number) \(server.role) "
+                + "\(server.master.map(id) ?? "-") 0 0 \(server.master ?? number) connected \(server.slots)\n"
+        }.joined()
+    }
+
+    @Test("During a failover either replica may win, and the old master comes back as a replica")
+    func eitherReplica() throws {
+        let scratch = try Scratch()
+        let nodes = try scratch.write("nodes.txt", Self.failingOver)
+        let advice = try Tool.run(["advise", nodes, "-o", "json"] + Self.few(4)).object()
+        let fatal = try #require(advice["machines"] as? [[String: Any]]).filter { $0["recovers"] as? Bool == false }
+        #expect(fatal.map { $0["name"] as? String } == ["10.0.0.2", "10.0.0.3"])
+        #expect(fatal.map { $0[number: "probabilities.recovers"] } == [0.5, 0.5])
+        let first = try #require((advice["proposals"] as? [[String: Any]])?.first)
+        #expect(first["title"] as? String == "Get 10.0.0.1:7001 running again")
+        #expect((first["dangerous"] as? [String])?.count == 1)
+    }
+
+    @Test("A master that does not answer leads every answer, and fails a gate")
+    func silentMaster() throws {
+        let scratch = try Scratch()
+        let nodes = try scratch.write("nodes.txt", Self.failingOver)
+        let run = try Tool.run(["run", nodes, "kill-master"] + Self.few(2)).output
+        #expect(run.hasPrefix("Some slots refuse writes now: master 10.0.0.1:7001 is not answering.\n"))
+        #expect(try Tool.run([nodes, "--fail-on", "drain"] + Self.few(2)).status == 2)
+    }
+
     @Test("A rolling restart has one length, and its stages are a master's")
     func rollingRestart() throws {
         let run = try Tool.run(["run", Tool.twoNodes, "rolling-restart", "-o", "json"] + Self.few(4)).object()

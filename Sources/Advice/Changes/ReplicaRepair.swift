@@ -11,9 +11,8 @@ extension Proposals {
         let broken = deployment.down.filter { placement[$0] != nil }
         guard !broken.isEmpty else { return nil }
         deployment.down.removeAll(where: broken.contains)
-        return Proposal(
-            kind: .connection, title: "Get \(spoken(broken)) running again",
-            model: model.configured { $0.deployment = .kubernetes(deployment) },
+        return running(
+            broken, in: model.configured { $0.deployment = .kubernetes(deployment) },
             commands: broken.map { shell.kubectl("describe", "pod \(Phrase.shellQuoted(faults.name(of: $0)))") }
                 + ["# mend what its events say; when all replicas are in sync, run rehearse advise again"])
     }
@@ -21,13 +20,26 @@ extension Proposals {
     /// For bare processes that have failed; nil if there is none.
     var runningProcesses: Proposal? {
         guard case .processes(var deployment) = model.deployment, !deployment.down.isEmpty else { return nil }
-        let failed = spoken(deployment.down)
+        let failed = deployment.down
         deployment.down = []
+        return running(
+            failed, in: model.configured { $0.deployment = .processes(deployment) },
+            commands: [
+                "# fix what the log of \(spoken(failed)) says; when all replicas are in sync, run rehearse advise again"
+            ])
+    }
+
+    /// A master that was replaced comes back as a replica. If several could replace it, the worst one is assumed.
+    private func running(_ servers: [Int], in mended: SystemModel, commands: [String]) -> Proposal {
+        let whole = Situations(mended).likeliest
+        let ways = table.situations.all.map { way in
+            way.situation.masters.filter { !whole.masters.contains($0) }.reduce(whole) { $0.promoting($1) }
+        }
+        func fatal(_ way: Situation) -> Int { faults.machines.count { !way.losing(machine: $0).recovers } }
+        let after = ways.max { fatal($0) < fatal($1) }.flatMap { $0 == whole ? nil : $0 }
         return Proposal(
-            kind: .connection, title: "Get \(failed) running again",
-            model: model.configured { $0.deployment = .processes(deployment) },
-            commands: ["# fix what the log of \(failed) says; when all replicas are in sync, run rehearse advise again"]
-        )
+            kind: .connection, title: "Get \(spoken(servers)) running again", model: after.map(mended.placed) ?? mended,
+            commands: commands, names: after.map(names(in:)))
     }
 
     /// A StatefulSet has yet to create some pod, or the dump lacks it.

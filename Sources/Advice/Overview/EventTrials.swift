@@ -62,7 +62,7 @@ struct EventTrials {
         return faults.occupied.filter(situations.likeliest.machines.contains)
     }
 
-    /// Groups the losses into survived and fatal, each represented by its worst.
+    /// Groups the losses into fatal, sometimes fatal and survived, each represented by its worst.
     private func grouped(
         _ kind: OverviewEvent.Kind, _ names: [String], noun: String, verb: String, _ effort: Effort
     ) -> [OverviewEvent]? {
@@ -75,15 +75,17 @@ struct EventTrials {
         let tried = effort.untilStopped(names) { single(kind, $0, words($0), effort) }
         guard tried.count == names.count else { return nil }
         let open = tried.filter { $0.isDown || $0.hangs }
-        let others = tried.filter { !$0.isDown && !$0.hangs }
-        return [open, others].compactMap { group -> OverviewEvent? in
+        let ending = tried.filter { !$0.isDown && !$0.hangs }
+        let (risky, others) = (ending.filter { $0.endless > 0 }, ending.filter { $0.endless == 0 })
+        let last = (others.isEmpty ? risky : others).first?.subject
+        return [open, risky, others].compactMap { group -> OverviewEvent? in
             guard let worst = group.leastSafe else { return nil }
             let subjects = group.compactMap(\.subject)
             let words =
                 switch group.count {
                 case tried.count where tried.count > 1: "any \(noun) \(verb)"
                 // The worst ones come first, and all of them are meant.
-                case _ where !open.isEmpty && !worst.isDown && !worst.hangs:
+                case _ where group.count < tried.count && group.first?.subject == last:
                     "\(group.count == 1 ? "the" : "any") other \(noun) \(verb)"
                 case 1: worst.words
                 case 2: "\(subjects.joined(separator: " or ")) \(verb)"

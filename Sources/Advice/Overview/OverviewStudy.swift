@@ -51,9 +51,10 @@ package struct OverviewStudy: Sendable {
 extension [OverviewEvent] {
     /// The group's worst case: first by how seldom writes come back, then by how late.
     var leastSafe: OverviewEvent? {
-        func risk(_ event: OverviewEvent) -> (Int, Double, Double) {
+        func risk(_ event: OverviewEvent) -> (Int, Int, Double, Double) {
             let lost = event.hangs ? 100 : Int((100 * (1 - event.recovered.value)).rounded())
-            return (lost, event.downtime.p99.value, event.downtime.p50.value)
+            // A machine that only sometimes has a master must not stand for those that always have one.
+            return (lost, event.downtime.p50.value > 0 ? 1 : 0, event.downtime.p99.value, event.downtime.p50.value)
         }
         return dropFirst().reduce(first) { worst, event in
             guard let worst else { return event }

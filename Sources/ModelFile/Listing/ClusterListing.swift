@@ -106,17 +106,20 @@ struct ClusterListing {
 
     /// That the cluster is down already matters more than any forecast.
     ///
-    /// - Parameter assumption: how the forecast begins.
-    func notes(onSilentMaster member: Int, object: String, assumption: String) -> Notes {
+    /// - Parameters:
+    ///   - kind: `pod` or `server`.
+    ///   - assumption: how the forecast begins.
+    func notes(onSilentMaster member: Int, kind: String, name: String, assumption: String) -> Notes {
         let node = members[member]
         let what =
             "\(ListedRoles.spoken(node)) owns slots and \(node.flags.has(.pfail) ? "does not answer" : "has failed")"
         let remedy = "get it running or have a replica take over, then save CLUSTER NODES again"
-        var notes = Notes()
+        var notes = Notes(silentMasters: [name])
         notes.warn(at: place, what, "its slots take no writes now; \(assumption)", instead: remedy)
         notes.findings.append(
             Finding(
-                .problem, object, "\(what): these slots take no writes now", advice: remedy, isFundamental: true,
+                .problem, "\(kind)/\(name)", "\(what): these slots take no writes now", advice: remedy,
+                isFundamental: true,
                 "failedMaster"))
         return notes
     }

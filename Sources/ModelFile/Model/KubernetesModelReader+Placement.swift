@@ -70,7 +70,7 @@ extension KubernetesModelReader {
         for (pod, member) in listed.silentMasters(roster) {
             let isPlaced = deployment.placement != nil
             notes += listed.listing.notes(
-                onSilentMaster: member, object: "pod/\(roster.name(of: pod))",
+                onSilentMaster: member, kind: "pod", name: roster.name(of: pod),
                 assumption: isPlaced ? "forecasts begin without it" : "its replicas count as unable to take over")
             if isPlaced {
                 deployment.down = Set(deployment.down + [pod]).sorted()

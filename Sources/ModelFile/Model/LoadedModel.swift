@@ -39,6 +39,8 @@ package struct LoadedModel: Sendable {
 
     /// Findings that need information which the model does not keep.
     package let readersFindings: [Finding]
+    /// The names of masters that own slots and that CLUSTER NODES shows not to answer.
+    package let silentMasters: [String]
     /// Where the lines are that findings are about.
     package let places: FindingPlaces
     /// Names of the directives that are set explicitly.
@@ -71,6 +73,7 @@ package struct LoadedModel: Sendable {
         }
         otherDirectives = conf.others + savePoints
         readersFindings = all.findings
+        silentMasters = all.silentMasters
         givenDirectives = conf.given.map(\.name)
         directivePlaces = conf.given.map { ($0.name, $0.place) }
         places = FindingPlaces(directory, conf)

@@ -96,7 +96,7 @@ struct ProcessModelReader {
         for member in listing.members.indices { hindrances[member] = listing.hindrance(of: member) }
         for master in listing.silentMasters {
             notes += listing.notes(
-                onSilentMaster: master, object: "server/\(listing.names[master])",
+                onSilentMaster: master, kind: "server", name: listing.names[master],
                 assumption: "forecasts begin without it")
         }
     }

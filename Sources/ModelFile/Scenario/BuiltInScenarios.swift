@@ -30,9 +30,9 @@ struct BuiltInScenarios {
     private static func machine(of model: SystemModel) -> String? {
         switch model.deployment {
         case .processes(let deployment):
-            fatal(in: Situations(model).likeliest) ?? deployment.placement.first.map { deployment.hosts[$0] }
+            telling(Situations(model)) ?? deployment.placement.first.map { deployment.hosts[$0] }
         case .kubernetes(let deployment):
-            model.placedPods.flatMap(fatal) ?? deployment.placement?.compactMap(\.self).first
+            deployment.placement.flatMap { telling(Situations(model)) ?? $0.compactMap(\.self).first }
                 ?? worker(of: deployment)
         }
     }
@@ -42,8 +42,11 @@ struct BuiltInScenarios {
         deployment.usableWorkers.first ?? deployment.objects.nodes.first?.name
     }
 
-    private static func fatal(in situation: Situation) -> String? {
-        situation.machines.compactMap(\.self).first { !situation.losing(machine: $0).recovers }
+    /// A machine that may be fatal, else the first that runs a server: masters come first.
+    private static func telling(_ situations: Situations) -> String? {
+        let machines = situations.likeliest.machines.compactMap(\.self)
+        return machines.first { name in situations.all.contains { !$0.situation.losing(machine: name).recovers } }
+            ?? machines.first
     }
 
     // MARK: The questions

@@ -110,6 +110,10 @@ struct AdvicePage {
     private func places(_ list: String, _ noun: String) -> Report.Table {
         let rows = root.list(list).map { row -> [String] in
             var cells = safety(row)
+            // With a master down already, it may depend on which replica replaces it.
+            if isPlaced, let share = row[path: "probabilities.recovers"]?.number, share > 0, share < 1 {
+                cells[4] += " in \(Phrase.percent(1 - share))"
+            }
             // Mention it if the simulation contradicts the rules.
             if let share = row["simulated"]?.number { cells[4] += ", but simulated in \(Phrase.percent(share))" }
             return cells + (isPlaced ? [] : [share(row, "recovers")]) + [afterFailover(row)]

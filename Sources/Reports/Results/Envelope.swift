@@ -6,7 +6,7 @@ struct Envelope {
 
     /// Fills in what the result says; results of commands without some of it leave that part empty.
     func fill(_ report: inout Report) {
-        report.notice = notice
+        report.notice = outage + notice
         report.reproduction = reproduction
         report.assumptions = assumptions
         report.notModelled = root["notModelled"]?.texts ?? []
@@ -15,6 +15,14 @@ struct Envelope {
             report.answer.append(change.sentence)
             report.change = change.blocks
         }
+    }
+
+    /// Slots that have no working master now, unless the answer itself says so.
+    private var outage: [Report.Block] {
+        guard let outage = root[path: "roles.outage"]?.text, root["answer"]?.text?.contains(outage) != true else {
+            return []
+        }
+        return [.paragraph(outage)]
     }
 
     /// The roles that were assumed because the input has none, and the command that reads the real ones.

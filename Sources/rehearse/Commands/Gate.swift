@@ -71,6 +71,7 @@ struct Gate {
 
     private func verdict(_ condition: Condition, _ report: OverviewReport) -> (Verdict, found: String, allowed: String)
     {
+        if let outage = PresentOutage(report.loaded), outage.isCertain { return (.failed, outage.clause, "-") }
         let timeout = report.loaded.model.conf.nodeTimeout
         let events = report.study.events.filter { $0.kind == condition.kind }
         guard let worst = events.first else {

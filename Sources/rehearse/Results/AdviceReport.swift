@@ -28,7 +28,8 @@ struct AdviceReport {
         let first = onlyIf.map { "If \($0), first" } ?? "First"
         let advice = best.map { " \(first): \(lowered($0.proposal.title))\(price($0))." } ?? ""
         guard let losses = study.losses else { return "Interrupted before every machine was lost once." }
-        return strangers + MachineLossesText(losses: losses, table: table, faults: faults).verdict + advice
+        let text = MachineLossesText(losses: losses, table: table, faults: faults)
+        return strangers + (PresentOutage(loaded)?.sentence ?? text.verdict) + advice
     }
 
     private func price(_ judged: JudgedProposal) -> String {
@@ -123,7 +124,7 @@ extension AdviceReport {
         }
         // One of many equally likely placements says little.
         let all = table.situations.all
-        let alike = all.count { $0.probability > 0.9 * all[0].probability }
+        let alike = table.situations.isKnown ? 1 : all.count { $0.probability > 0.9 * all[0].probability }
         return .object(
             [
                 ("known", .boolean(table.situations.isKnown)),

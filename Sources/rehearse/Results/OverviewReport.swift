@@ -52,6 +52,7 @@ struct OverviewReport {
     /// For the title of a ticket.
     var headline: String {
         guard let worst = study.events.first else { return "nothing is known yet" }
+        if let outage = PresentOutage(loaded) { return outage.clause }
         let what = model.conf.requireFullCoverage ? "all writes stop" : "some slots refuse writes"
         func until(_ event: OverviewEvent) -> String { event.rescue == nil && event.lasts ? "it is back" : "you act" }
         if status(worst) == .down {

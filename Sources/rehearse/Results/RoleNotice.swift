@@ -26,7 +26,8 @@ struct RoleNotice {
 
     var entry: ResultEnvelope.Entry {
         let model = loaded.model
-        let source: [ResultEnvelope.Entry] = [("source", .text(model.roles.source.rawValue))]
+        var source: [ResultEnvelope.Entry] = [("source", .text(model.roles.source.rawValue))]
+        if let outage = PresentOutage(loaded) { source.append(("outage", .text(outage.sentence))) }
         guard areAssumed else { return ("roles", .object(source)) }
         return (
             "roles",

@@ -108,6 +108,11 @@ struct ShapeReader {
             notes += listing.notes
             return
         }
+        for master in listing.silentMasters {
+            notes += listing.notes(
+                onSilentMaster: master, kind: "server", name: listing.names[master],
+                assumption: "forecasts don't know which pod it is")
+        }
         let count = matched.names.count - matched.strangers.count
         notes.warn(
             at: listing.place, "CLUSTER NODES lists \(count == 0 ? "none" : "only \(count)") of the pods",
