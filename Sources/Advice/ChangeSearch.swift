@@ -113,12 +113,14 @@ package struct ChangeSearch {
             guard let outcomes = effort.outcomes(proposal.model, scenario, count: each) else { return nil }
             return TriedChange(proposal: proposal, change: change(proposal, goal, outcomes.map(End.init)))
         }
+        // The judge simulates every standard fault twice, which would take a large cluster longer than the question.
+        let judging = effort.with(replications: SampleSize(model).isLarge ? 1 : ChangeSearch.least)
         return TriedChange.best(
-            of: tried, isAskedByAdvise: goal == .outage && stopsPodsOnly, for: model, reader, effort)
+            of: tried, isAskedByAdvise: goal == .outage && isOneGracefulStop, for: model, reader, judging)
     }
 
-    /// Deletions, restarts and drains, whose downtime `advise` measures too.
-    private var stopsPodsOnly: Bool { scenario.timeline.allSatisfy { $0.action.impact == .gracefulStop } }
+    /// A deletion, a restart or a drain, whose downtime `advise` measures too.
+    private var isOneGracefulStop: Bool { scenario.timeline.map(\.action.impact) == [.gracefulStop] }
 
     /// Nil if it makes the figure better by losing something else.
     private func change(_ proposal: Proposal, _ goal: Goal, _ after: [End]) -> BestChange? {

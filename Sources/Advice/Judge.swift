@@ -113,8 +113,13 @@ struct Judge {
 
     private func judged(_ proposal: Proposal, _ after: CaseFigures, _ special: [Measure]) -> JudgedProposal {
         let losses = after.losses ?? before.losses
+        var measures = Comparison(before: before, after: after).measures
+        // A repair during a failover assumes its worst winner, but does not cause that one to win.
+        if proposal.kind == .connection, model.hasOpenFailover {
+            measures.removeAll { $0.isLeading && $0.effect == .worse }
+        }
         return JudgedProposal(
-            proposal: proposal, measures: Comparison(before: before, after: after).measures + special + known,
+            proposal: proposal, measures: measures + special + known,
             losses: losses ?? MachineLosses(SafetyTable(proposal.model), []))
     }
 

@@ -11,7 +11,7 @@ package struct SampleSize {
     package static let usual = 100
     private static let large = 25
 
-    private var isLarge: Bool { servers >= Self.large }
+    var isLarge: Bool { servers >= Self.large }
 
     /// Default replications per case. A median needs at least six to have an interval.
     package var replications: Int {

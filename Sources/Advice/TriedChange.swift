@@ -10,13 +10,14 @@ struct TriedChange {
     /// none, or if interrupted.
     ///
     /// - Parameter isAskedByAdvise: `advise` measures the same figure, and its judge then decides whether a change
-    ///   helps. Two tests on different replications would disagree about small gains.
+    ///   helps, given enough replications. Two tests on different replications would disagree about small gains.
     static func best(
         of tried: [TriedChange], isAskedByAdvise: Bool = false, for model: SystemModel, _ reader: ChangeReader?,
         _ effort: Effort
     ) -> BestChange? {
         var left = tried
         let effort = effort.limited(to: ChangeSearch.least)
+        let needsGain = isAskedByAdvise && effort.replications == ChangeSearch.least
         var judge: Judge?
         while let best = BestChange.best(of: left.compactMap(\.change)) {
             guard let index = left.firstIndex(where: { $0.change?.title == best.title }) else { return nil }
@@ -24,8 +25,8 @@ struct TriedChange {
                 judge = CaseFigures(model, effort).map { Judge(before: $0, effort: effort, reader: reader) }
             }
             let proposal = left[index].proposal
-            guard let judged = isAskedByAdvise ? judge?.judge(proposal) : judge?.judgeAll(proposal) else { return nil }
-            if isAskedByAdvise ? judged.isAdvised : judged.verdict != .harms {
+            guard let judged = needsGain ? judge?.judge(proposal) : judge?.judgeAll(proposal) else { return nil }
+            if needsGain ? judged.isAdvised : judged.verdict != .harms {
                 var change = best
                 change.price = judged.prices.first
                 change.proposal = proposal

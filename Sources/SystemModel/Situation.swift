@@ -162,6 +162,11 @@ extension SystemModel {
         return verdict.mastersLost
     }
 
+    /// A master is down, and several replicas could replace it.
+    package var hasOpenFailover: Bool {
+        (!downProcesses.isEmpty || placedPods != nil) && Situations(self).all.count > 1
+    }
+
     /// The pods' situation, with only the servers that count; nil for bare processes, and if the scheduler places them.
     package var placedPods: Situation? {
         guard case .kubernetes(let deployment) = deployment, deployment.placement != nil else { return nil }

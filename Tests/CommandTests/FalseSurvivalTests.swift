@@ -58,7 +58,8 @@ struct FalseSurvivalTests {
     @Test("A cluster that is down already is said to be, and no host is blamed for it")
     func downAlready() throws {
         let scratch = try Scratch()
-        let listing = ClusterDump.roles().replacing("master -", with: "master,fail -", maxReplacements: 1)
+        let listing = ClusterDump.roles().replacing(
+            "master - 0 1 1 connected 0-", with: "master,fail - 0 1 1 disconnected 0-")
         let nodes = try scratch.write("nodes.txt", listing)
         let outage = "ll writes are refused now: master 10.0.0.1:6379 is down, and no replica takes over"
         let advice = try Tool.run(["advise", nodes, "-o", "json"] + Self.few(4)).object()["answer"] as? String
@@ -90,7 +91,7 @@ struct FalseSurvivalTests {
         #expect(fatal.map { $0[number: "probabilities.recovers"] } == [0.5, 0.5])
         let first = try #require((advice["proposals"] as? [[String: Any]])?.first)
         #expect(first["title"] as? String == "Get 10.0.0.1:7001 running again")
-        #expect((first["dangerous"] as? [String])?.count == 1)
+        #expect((first["dangerous"] as? [String])?.count == 1 && first["verdict"] as? String == "helps")
     }
 
     @Test("A master that does not answer leads every answer, and fails a gate")
@@ -100,6 +101,9 @@ struct FalseSurvivalTests {
         let run = try Tool.run(["run", nodes, "kill-master"] + Self.few(2)).output
         #expect(run.hasPrefix("Some slots refuse writes now: master 10.0.0.1:7001 is not answering.\n"))
         #expect(try Tool.run([nodes, "--fail-on", "drain"] + Self.few(2)).status == 2)
+        let healthy = try scratch.write("healthy.txt", Self.failingOver.replacing(",fail?", with: ""))
+        let difference = try Tool.run(["diff", healthy, nodes] + Self.few(2)).output
+        #expect(difference.contains("**WORSE** | no fault at all"), "\(difference)")
     }
 
     @Test("A rolling restart has one length, and its stages are a master's")

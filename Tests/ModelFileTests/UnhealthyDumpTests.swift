@@ -19,7 +19,8 @@ struct UnhealthyDumpTests {
         let flags = flags ?? (pod < 3 ? "master" : "slave")
         let master = flags.hasPrefix("slave") ? id(pod - 3) : "-"
         let owned = slots ?? (pod < 3 ? Self.slots[pod] : "")
-        return "\(id(pod)) 10.0.0.\(pod + 1):6379@16379 \(flags) \(master) 0 0 \(pod + 1) connected \(owned)\n"
+        let link = flags.hasSuffix(",fail") ? "disconnected" : "connected"
+        return "\(id(pod)) 10.0.0.\(pod + 1):6379@16379 \(flags) \(master) 0 0 \(pod + 1) \(link) \(owned)\n"
     }
 
     /// CLUSTER NODES, with other flags for some pods.
@@ -185,6 +186,9 @@ struct UnhealthyDumpTests {
         #expect(fatal(try read(Self.listing([1: "master,fail?"])), among: hosts) == ["10.0.0.5"])
         // Its replica would have taken over by now, if it could.
         #expect(fatal(try read(Self.listing([1: "master,fail"])), among: hosts) == hosts)
+        #expect(fatal(try read(Self.listing([1: "master,noaddr"])), among: hosts) == hosts)
+        // Without a majority, healthy replicas wait too.
+        #expect(try read(Self.listing([0: "master,fail", 1: "master,fail"])).model.standing.unsynced.isEmpty)
         // One master of three elects nobody, so the cluster is down whichever host is lost.
         #expect(fatal(try read(Self.listing([0: "master,fail?", 1: "master,fail?"])), among: hosts) == hosts)
         #expect(fatal(try read(Self.listing() + Self.line(6, "master")), among: hosts).isEmpty)

@@ -96,8 +96,8 @@ package struct OverviewEvent: Sendable {
 
     /// Worse than another one: first whether writes come back at all.
     func isWorse(than other: OverviewEvent) -> Bool {
-        (isDown ? 2 : hangs ? 1 : 0, downtime.p50.value) > (
-            other.isDown ? 2 : other.hangs ? 1 : 0, other.downtime.p50.value
-        )
+        (gravity, downtime.p50.value) > (other.gravity, other.downtime.p50.value)
     }
+
+    private var gravity: Int { isDown ? 3 : hangs ? 2 : endless > 0 ? 1 : 0 }
 }

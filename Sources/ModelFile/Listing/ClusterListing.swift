@@ -99,9 +99,18 @@ struct ClusterListing {
         let flags = members[member].flags
         if flags.has(.pfail) { return .outOfSync }
         if flags.has(.noFailover) { return .noFailover }
-        // A replica that can take over does so about a second after FAIL. A listing rarely catches that second.
-        let isOverdue = shape.master(of: member).map { silentMasters.contains($0) && members[$0].flags.has(.fail) }
-        return isOverdue == true ? .outOfSync : nil
+        return shape.master(of: member).map(isStranded) == true ? .outOfSync : nil
+    }
+
+    /// A silent master that none of its replicas is going to replace.
+    private func isStranded(_ master: Int) -> Bool {
+        guard silentMasters.contains(master) else { return false }
+        let node = members[master]
+        // Nobody pings a node without an address, so it is never flagged as failed.
+        guard node.flags.has(.fail) else { return node.flags.has([.noAddress, .handshake]) }
+        // With a majority, a replica that can take over does so about a second after FAIL. A listing rarely catches
+        // that second. A master that is connected again only waits for the flag to expire.
+        return !node.isConnected && 2 * silentMasters.count < members.count { !$0.slots.isEmpty }
     }
 
     /// That the cluster is down already matters more than any forecast.

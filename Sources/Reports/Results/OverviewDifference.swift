@@ -3,7 +3,7 @@ import Wording
 /// What a change of files does to a cluster's page (`rehearse.overview/v1`): only the differences.
 package struct OverviewDifference {
     package struct Change: Equatable {
-        /// As `--fail-on` takes it.
+        /// As `--fail-on` takes it; `now` for an outage that the files show.
         package let id: String
         package let words: String
         package let isWorse: Bool
@@ -47,6 +47,7 @@ package struct OverviewDifference {
         let (before, after) = (worst(old), worst(new))
         var (changes, unchanged, down): ([Change], Int, Int) = ([], 0, 0)
         let isAssumed = new[path: "roles.notice"] != nil
+        if let change = presentOutage(from: old, to: new) { changes.append(change) }
         for event in before where !after.contains(where: { $0["id"]?.text == event["id"]?.text }) {
             if let change = single(event, isNew: false, isAssumed) { changes.append(change) }
         }
@@ -65,6 +66,14 @@ package struct OverviewDifference {
         return Cluster(
             name: new["name"]?.text ?? "?", changes: changes.filter(\.isWorse) + changes.filter { !$0.isWorse },
             unchanged: unchanged, stillDown: down)
+    }
+
+    /// Slots are down before any fault, on one side only.
+    private static func presentOutage(from old: ResultValue, to new: ResultValue) -> Change? {
+        let (before, after) = (old[path: "roles.outage"]?.text, new[path: "roles.outage"]?.text)
+        guard (before == nil) != (after == nil) else { return nil }
+        return Change(
+            id: "now", words: "no fault at all", isWorse: after != nil, before: before ?? "0", after: after ?? "0")
     }
 
     /// If workers fare differently, take the worst; events are sorted worst first.

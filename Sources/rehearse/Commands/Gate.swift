@@ -17,6 +17,7 @@ struct Gate {
     }
 
     private enum Verdict: String { case passed, failed = "FAILED", undecided }
+    private typealias Judgement = (Verdict, found: String, allowed: String)
 
     private(set) var conditions: [Condition] = []
 
@@ -69,26 +70,32 @@ struct Gate {
 
     // MARK: Against what was found
 
-    private func verdict(_ condition: Condition, _ report: OverviewReport) -> (Verdict, found: String, allowed: String)
-    {
+    private func verdict(_ condition: Condition, _ report: OverviewReport) -> Judgement {
         if let outage = PresentOutage(report.loaded), outage.isCertain { return (.failed, outage.clause, "-") }
-        let timeout = report.loaded.model.conf.nodeTimeout
-        let events = report.study.events.filter { $0.kind == condition.kind }
-        guard let worst = events.first else {
+        // Machines that fare differently are separate events, and each of them must pass.
+        let all = report.study.events.filter { $0.kind == condition.kind }.map {
+            verdict(condition, $0, timeout: report.loaded.model.conf.nodeTimeout)
+        }
+        guard let worst = all.first(where: { $0.0 == .failed }) ?? all.first(where: { $0.0 == .undecided }) ?? all.first
+        else {
             guard condition.kind == .loseMachine else { return (.passed, "does not apply to this cluster", "-") }
             return (.failed, "all servers are on one machine", "-")
         }
-        let limit = condition.limit.map(Double.init) ?? worst.limit(nodeTimeout: timeout)
+        return worst
+    }
+
+    private func verdict(_ condition: Condition, _ event: OverviewEvent, timeout: Int64) -> Judgement {
+        let limit = condition.limit.map(Double.init) ?? event.limit(nodeTimeout: timeout)
         let allowed = Phrase.setting(limit)
-        let late = worst.downtime.p99.value
-        let hasEnd = !worst.hangs && !worst.isDown
+        let late = event.downtime.p99.value
+        let hasEnd = !event.hangs && !event.isDown
         // Writes may be back while a server is missing for good.
-        let isWhole = !hasEnd || worst.recovered.value >= 0.99
+        let isWhole = !hasEnd || event.recovered.value >= 0.99
         let found =
             (hasEnd ? "downtime p99 \(Phrase.duration(late))" : "downtime has no end")
-            + (isWhole ? "" : ", but the cluster does not always recover") + " (\(worst.words))"
-        let isMissed = !hasEnd || late > 1.1 * limit || worst.recovered.value < 0.99 || worst.endless > 0
-        if isMissed ? worst.mayBeBetterWithOtherRoles : worst.dependsOnRoles {
+            + (isWhole ? "" : ", but the cluster does not always recover") + " (\(event.words))"
+        let isMissed = !hasEnd || late > 1.1 * limit || event.recovered.value < 0.99 || event.endless > 0
+        if isMissed ? event.mayBeBetterWithOtherRoles : event.dependsOnRoles {
             return (.undecided, "\(found), with assumed roles: add the output of CLUSTER NODES", allowed)
         }
         return (isMissed ? .failed : late > 0.9 * limit ? .undecided : .passed, found, allowed)

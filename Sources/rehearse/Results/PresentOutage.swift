@@ -19,9 +19,12 @@ struct PresentOutage {
         isCertain = model.roles.source != .assumed || !loaded.silentMasters.isEmpty
         if !unreplaced.isEmpty {
             let what = model.conf.requireFullCoverage ? "all writes are refused now" : "some slots refuse writes now"
+            // A node that is cut off sees the majority as failing.
             clause =
                 (isCertain ? "" : "if the roles are as assumed, ")
                 + "\(what): \(Self.masters(unreplaced)) down, and no replica takes over"
+                + (2 * loaded.silentMasters.count >= model.shape.masters
+                    ? " (as one node sees it: ask another too)" : "")
         } else if !loaded.silentMasters.isEmpty {
             clause = "some slots refuse writes now: \(Self.masters(loaded.silentMasters)) not answering"
         } else {
