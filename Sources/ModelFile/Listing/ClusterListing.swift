@@ -157,9 +157,10 @@ struct ClusterListing {
         return ip.hasPrefix("127.") || ip == "::1" || ip.isEmpty ? "loopback" : ip
     }
 
-    /// As the listing names them, such as `10.0.0.7:6379`.
+    /// As the listing names them, such as `10.0.0.7:6379`; by the start of its id if one has no address.
     var names: [String] {
         members.map { node in
+            if node.address.ip.isEmpty, node.address.port == 0 { return String(node.id.text.prefix(8)) }
             let ip = node.address.ip.contains(":") ? "[\(node.address.ip)]" : node.address.ip
             return PrintableText.line(of: "\(ip):\(node.address.port)")
         }

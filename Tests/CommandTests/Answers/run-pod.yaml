@@ -735,7 +735,7 @@ end:
         value: 0.95
         interval: [0.834961, 0.986179]
 bestChange:
-  title: "A preStop hook that hands over to a replica first (CLUSTER FAILOVER)"
+  title: "A preStop hook that hands over to a replica first (CLUSTER FAILOVER), at the price of more downtime during the worst drain (24.30 s instead of 19.23 s)"
   measure: "some slot takes no writes, p50"
   unit: "ms"
   before:
