@@ -3,6 +3,7 @@ import DiscreteEvent
 import Quantities
 import Statistics
 import SystemModel
+import Wording
 
 /// A proposal that was simulated.
 package struct JudgedProposal: Sendable {
@@ -83,7 +84,7 @@ struct Judge {
     func judgeAll(_ proposal: Proposal) -> JudgedProposal? {
         guard let after = CaseFigures(proposal.model, asking: before.questions, effort) else { return nil }
         var judged = judged(proposal, after, [])
-        if !proposal.files.isEmpty { judged.problems = reader?(proposal.files)?.problems() ?? [] }
+        if !proposal.files.isEmpty { judged.problems += reader?(proposal.files)?.problems() ?? [] }
         return judged
     }
 
@@ -107,7 +108,7 @@ struct Judge {
         guard after.ask(before.questions, effort) else { return nil }
         judged = look.applied(to: self.judged(proposal, after, special))
         judged.figures = after
-        if !proposal.files.isEmpty { judged.problems = reader?(proposal.files)?.problems() ?? [] }
+        if !proposal.files.isEmpty { judged.problems += reader?(proposal.files)?.problems() ?? [] }
         return (judged, after)
     }
 
@@ -120,7 +121,21 @@ struct Judge {
         }
         return JudgedProposal(
             proposal: proposal, measures: measures + special + known,
-            losses: losses ?? MachineLosses(SafetyTable(proposal.model), []))
+            losses: losses ?? MachineLosses(SafetyTable(proposal.model), []),
+            problems: proposal.kind == .connection ? [] : newlyFatal(after))
+    }
+
+    /// Fewer fatal places can still be other ones. Which of them matter is for the user to say.
+    private func newlyFatal(_ after: CaseFigures) -> [String] {
+        guard let now = before.losses, let then = after.losses, now.isPlaced, then.isPlaced else { return [] }
+        func fatal(_ losses: MachineLosses) -> [String] {
+            (losses.losses + losses.domains).filter { !$0.row.verdict.recovers }.map(\.name)
+        }
+        let (old, new) = (fatal(now), fatal(then))
+        let safe = (now.losses + now.domains).map(\.name).filter { !old.contains($0) }
+        let spared = old.filter { !new.contains($0) }
+        let instead = spared.isEmpty ? "" : ", instead of \(Phrase.list(spared))"
+        return new.filter(safe.contains).map { "the loss of \($0) becomes fatal\(instead)" }
     }
 
     /// Extra measures for some kinds of proposal.

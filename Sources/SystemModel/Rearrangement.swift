@@ -76,6 +76,8 @@ package struct Promotions: Sendable, Equatable {
     /// One for each shard that gets another master.
     package let replicas: [Int]
     package let result: Situation
+    /// Machines and domains whose loss is fatal only afterwards; empty unless every improvement has some.
+    package let newlyFatal: [String]
 
     /// Tries every choice of masters if there are at most `limit`; nil if nothing improves.
     package init?(
@@ -83,19 +85,21 @@ package struct Promotions: Sendable, Equatable {
     ) {
         func fatal(_ situation: Situation) -> Set<String> {
             Set(machines.filter { !situation.losing(machine: $0).recovers })
-                .union(domains.filter { !situation.losing($0).recovers }.map { "\($0.key) \($0.name)" })
+                .union(domains.filter { !situation.losing($0).recovers }.map(\.spoken))
         }
         var choices = 1
         for shard in situation.shards where choices <= limit { choices *= shard.count }
         guard choices <= limit else { return nil }
         let before = fatal(situation)
-        // Among equally good choices, prefer one that makes no new location fatal, then the one with fewest promotions.
-        var best = (rank: [before.count, 0, 0], promoted: [Int](), situation: situation)
+        // Prefer a choice that makes no new location fatal, then the fewest fatal ones, then the fewest promotions.
+        var best: (rank: [Int], promoted: [Int], situation: Situation)?
         func visit(_ shard: Int, _ promoted: [Int], _ reached: Situation) {
             guard shard < situation.shards.count else {
                 let now = fatal(reached)
-                let rank = [now.count, now.subtracting(before).count, promoted.count]
-                if rank.lexicographicallyPrecedes(best.rank) { best = (rank, promoted, reached) }
+                guard now.count < before.count else { return }
+                let new = now.subtracting(before).count
+                let rank = [min(1, new), now.count, new, promoted.count]
+                if best.map({ rank.lexicographicallyPrecedes($0.rank) }) ?? true { best = (rank, promoted, reached) }
                 return
             }
             visit(shard + 1, promoted, reached)
@@ -104,7 +108,8 @@ package struct Promotions: Sendable, Equatable {
             }
         }
         visit(0, [], situation)
-        guard !best.promoted.isEmpty, best.rank[0] < before.count else { return nil }
+        guard let best else { return nil }
+        newlyFatal = fatal(best.situation).subtracting(before).sorted()
         replicas = best.promoted
         result = best.situation
     }

@@ -43,6 +43,23 @@ import Testing
         #expect(["a", "b", "c"].allSatisfy { moved.result.losing(machine: $0).recovers })
     }
 
+    @Test("A move of masters that makes a safe zone fatal is named, but not advised")
+    func fatalZoneInstead() throws {
+        var model = try Models.load("six-processes")
+        var deployment = ProcessDeployment(hosts: ["a", "b", "c"], placement: [1, 1, 0, 0, 2, 1], storage: .local)
+        deployment.places = [
+            FaultDomain(key: "zone", name: "east", machines: ["a", "c"]),
+            FaultDomain(key: "zone", name: "west", machines: ["b"]),
+        ]
+        model.deployment = .processes(deployment)
+        let effort = Effort(replications: 2, seed: 1, workers: 2)
+        let move = try #require(AdvicePlan(model).proposals.first { $0.kind == .mastersElsewhere })
+        let before = try #require(CaseFigures(model, effort))
+        let judged = try #require(Judge(before: before, effort: effort).judge(move))
+        #expect(judged.problems == ["the loss of zone east becomes fatal, instead of b and zone west"])
+        #expect(!judged.isAdvised)
+    }
+
     /// Two replicas go to the new machine, one of them is promoted there: nothing is fatal any more.
     @Test func fillsANewMachineWithReplicas() throws {
         let machines = ["node1", "node2", "node3"]

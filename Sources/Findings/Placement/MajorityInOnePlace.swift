@@ -20,6 +20,11 @@ extension PresentPlaces {
     private func spreadingAdvice(_ place: FailureDomain) -> String {
         if let spread, spread.replicas.count <= 6 {
             let names = spread.replicas.map(roster.name).joined(separator: ", ")
+            guard spread.newlyFatal.isEmpty else {
+                return "CLUSTER FAILOVER on \(names) ends this, but makes the loss of "
+                    + "\(spread.newlyFatal.joined(separator: ", ")) fatal instead; to avoid both, spread the pods "
+                    + "over more workers or zones"
+            }
             return "let \(names) take over from \(spread.replicas.count == 1 ? "its master" : "their masters") with "
                 + "CLUSTER FAILOVER (rehearse advise has the commands)"
         }

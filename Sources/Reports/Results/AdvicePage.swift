@@ -248,7 +248,8 @@ struct AdvicePage {
                 "\(name(measure)): \(figure(measure, "before")) before, "
                     + "\(figure(measure, "after")) after"
             }
-            return [title(proposal), verdict(proposal), worse.joined(separator: "; ")]
+            let problems = proposal["problems"]?.texts ?? []
+            return [title(proposal), verdict(proposal), (problems + worse).joined(separator: "; ")]
         }
         return Report.Section(
             "Tried, but not advised",
