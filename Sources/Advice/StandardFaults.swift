@@ -25,7 +25,7 @@ package struct StandardFaults: Sendable {
     }
 
     /// Zones and other fault domains that contain several machines.
-    package var domains: [FaultDomain] { deployment?.faultDomains ?? [] }
+    package var domains: [FaultDomain] { model.faultDomains }
 
     /// Ended servers are replaced within seconds, elections that fail are repeated after four node timeouts: what has
     /// not recovered by then will not recover by itself.

@@ -21,6 +21,36 @@ package struct FaultDomain: Sendable, Equatable {
     package var spoken: String { "\(kind) \(name)" }
 }
 
+extension FaultDomain {
+    /// A topology with one domain, or with one machine per domain, adds nothing. Clouds report the same zones under
+    /// several labels.
+    fileprivate static func dividing(_ topologies: [[FaultDomain]]) -> [FaultDomain] {
+        var kept: [[FaultDomain]] = []
+        for places in topologies where places.count > 1 && places.contains(where: { $0.machines.count > 1 }) {
+            if !kept.contains(where: { $0.map(\.machines) == places.map(\.machines) }) { kept.append(places) }
+        }
+        return kept.flatMap { $0.sorted { $0.name < $1.name } }
+    }
+}
+
+extension SystemModel {
+    /// Zones and other fault domains whose loss differs from that of one machine, or of all.
+    package var faultDomains: [FaultDomain] { FaultDomain.dividing(topologies) }
+
+    /// All zones, also a single one or those of one machine each; empty if the files name none.
+    package var zones: [FaultDomain] { topologies.first { $0.first?.kind == "zone" } ?? [] }
+
+    private var topologies: [[FaultDomain]] {
+        switch deployment {
+        case .kubernetes(let deployment): return deployment.topologies
+        case .processes(let deployment):
+            var keys: [String] = []
+            for key in deployment.places.map(\.key) where !keys.contains(key) { keys.append(key) }
+            return keys.map { key in deployment.places.filter { $0.key == key } }
+        }
+    }
+}
+
 extension KubernetesNode {
     /// The zone labels of nodes; the second is from releases before 1.17.
     package static let zoneKeys = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"]
@@ -28,10 +58,9 @@ extension KubernetesNode {
 
 extension KubernetesDeployment {
     /// The fault domains with several workers, zones first, for each topology that divides the workers.
-    ///
-    /// A topology with one domain, or with one worker per domain, adds nothing. Clouds report the same zones under
-    /// several labels.
-    package var faultDomains: [FaultDomain] {
+    package var faultDomains: [FaultDomain] { FaultDomain.dividing(topologies) }
+
+    fileprivate var topologies: [[FaultDomain]] {
         let held = Set((placement ?? []).compactMap(\.self)).union(usableWorkers)
         let workers = objects.nodes.filter { held.contains($0.name) }
         var topologies: [[FaultDomain]] = []
@@ -45,11 +74,9 @@ extension KubernetesDeployment {
                     places.append((name, [worker.name]))
                 }
             }
-            let isKnown = topologies.contains { $0.map(\.machines) == places.map(\.machines) }
-            guard places.count > 1, places.contains(where: { $0.machines.count > 1 }), !isKnown else { continue }
             topologies.append(places.map { FaultDomain(key: key, name: $0.name, machines: $0.machines) })
         }
-        return topologies.flatMap { $0.sorted { $0.name < $1.name } }
+        return topologies
     }
 
     /// Zones, other Kubernetes topology labels, racks, and the keys used to spread the pods.

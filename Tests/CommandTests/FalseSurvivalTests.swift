@@ -106,6 +106,13 @@ struct FalseSurvivalTests {
         #expect(difference.contains("**WORSE** | no fault at all"), "\(difference)")
     }
 
+    @Test("The zones of bare hosts count in a gate", arguments: [(1, 2), (2, 2), (3, 0)])
+    func zonesOfHosts(zones: Int, status: Int) throws {
+        let model = ["models/six-processes", "--set", "cluster.zones=\(zones)"]
+        let result = try Tool.run(model + ["--fail-on", "lose-zone:30s"] + Self.few(2))
+        #expect(Int(result.status) == status && !result.output.contains("does not apply"), "\(result.output)")
+    }
+
     @Test("A rolling restart has one length, and its stages are a master's")
     func rollingRestart() throws {
         let run = try Tool.run(["run", Tool.twoNodes, "rolling-restart", "-o", "json"] + Self.few(4)).object()

@@ -72,8 +72,12 @@ struct Gate {
 
     private func verdict(_ condition: Condition, _ report: OverviewReport) -> Judgement {
         if let outage = PresentOutage(report.loaded), outage.isCertain { return (.failed, outage.clause, "-") }
+        let zones = report.loaded.model.zones
+        if condition.kind == .loseZone, zones.count == 1 { return (.failed, "all servers are in one zone", "-") }
+        // A zone with one machine is lost when that machine is.
+        let isMachine = condition.kind == .loseZone && !zones.isEmpty && zones.allSatisfy { $0.machines.count == 1 }
         // Machines that fare differently are separate events, and each of them must pass.
-        let all = report.study.events.filter { $0.kind == condition.kind }.map {
+        let all = report.study.events.filter { $0.kind == (isMachine ? .loseMachine : condition.kind) }.map {
             verdict(condition, $0, timeout: report.loaded.model.conf.nodeTimeout)
         }
         guard let worst = all.first(where: { $0.0 == .failed }) ?? all.first(where: { $0.0 == .undecided }) ?? all.first
