@@ -125,7 +125,7 @@ struct Judge {
             problems: proposal.kind == .connection ? [] : newlyFatal(after))
     }
 
-    /// Fewer fatal places can still be other ones. Which of them matter is for the user to say.
+    /// A sentence for each machine or domain whose loss is fatal only with the change, even if fewer are fatal in all.
     private func newlyFatal(_ after: CaseFigures) -> [String] {
         guard let now = before.losses, let then = after.losses, now.isPlaced, then.isPlaced else { return [] }
         func fatal(_ losses: MachineLosses) -> [String] {

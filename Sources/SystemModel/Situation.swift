@@ -46,7 +46,7 @@ package struct Situation: Sendable, Equatable {
 
     /// Servers that are down already are unplaced. Any of its replicas may have replaced such a master, if the running
     /// masters are enough to elect one: the result has each way, all equally likely, and is never empty.
-    func without(_ down: [Int]) -> [Situation] {
+    func afterFailovers(down: [Int]) -> [Situation] {
         let machines = machines.enumerated().map { down.contains($0.offset) ? nil : $0.element }
         var ways = [Situation(machines: machines, shards: shards)]
         guard losing(down.contains).hasMajority else { return ways }
@@ -59,7 +59,7 @@ package struct Situation: Sendable, Equatable {
         return ways
     }
 
-    /// Their number doubles with each master that is down; beyond this, the first replica is taken.
+    /// Each master that is down multiplies the ways by its replicas. Beyond this many, only its first ones are taken.
     private static let mostWays = 64
 
     /// What is left when these servers are gone for good.
@@ -127,7 +127,8 @@ package struct Situations: Sendable {
     }
 
     private init(_ model: SystemModel, machines: [String?], down: [Int]) {
-        let ways = Situation(machines: machines, shape: model.shape).counting(model.standing).without(down)
+        let ways = Situation(machines: machines, shape: model.shape).counting(model.standing)
+            .afterFailovers(down: down)
         all = ways.map { WeightedSituation(situation: $0, probability: 1 / Double(ways.count)) }
         isKnown = true
         trials = nil
@@ -150,7 +151,7 @@ package struct Situations: Sendable {
         min(1, all.reduce(0) { holds($1.situation) ? $0 + $1.probability : $0 })
     }
 
-    /// The likeliest, or the known one.
+    /// The likeliest. With a known placement it is the only one, unless several replicas could replace a master.
     package var likeliest: Situation { all[0].situation }
 }
 

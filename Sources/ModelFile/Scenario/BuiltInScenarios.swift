@@ -30,9 +30,9 @@ struct BuiltInScenarios {
     private static func machine(of model: SystemModel) -> String? {
         switch model.deployment {
         case .processes(let deployment):
-            telling(Situations(model)) ?? deployment.placement.first.map { deployment.hosts[$0] }
+            machineToLose(Situations(model)) ?? deployment.placement.first.map { deployment.hosts[$0] }
         case .kubernetes(let deployment):
-            deployment.placement.flatMap { telling(Situations(model)) ?? $0.compactMap(\.self).first }
+            deployment.placement.flatMap { machineToLose(Situations(model)) ?? $0.compactMap(\.self).first }
                 ?? worker(of: deployment)
         }
     }
@@ -43,7 +43,7 @@ struct BuiltInScenarios {
     }
 
     /// A machine that may be fatal, else the first that runs a server: masters come first.
-    private static func telling(_ situations: Situations) -> String? {
+    private static func machineToLose(_ situations: Situations) -> String? {
         let machines = situations.likeliest.machines.compactMap(\.self)
         return machines.first { name in situations.all.contains { !$0.situation.losing(machine: name).recovers } }
             ?? machines.first

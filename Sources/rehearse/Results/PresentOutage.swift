@@ -20,11 +20,11 @@ struct PresentOutage {
         if !unreplaced.isEmpty {
             let what = model.conf.requireFullCoverage ? "all writes are refused now" : "some slots refuse writes now"
             // A node that is cut off sees the majority as failing.
+            let mayBeCutOff = 2 * loaded.silentMasters.count >= model.shape.masters
             clause =
                 (isCertain ? "" : "if the roles are as assumed, ")
                 + "\(what): \(Self.masters(unreplaced)) down, and no replica takes over"
-                + (2 * loaded.silentMasters.count >= model.shape.masters
-                    ? " (as one node sees it: ask another too)" : "")
+                + (mayBeCutOff ? " (as one node sees it: ask another too)" : "")
         } else if !loaded.silentMasters.isEmpty {
             clause = "some slots refuse writes now: \(Self.masters(loaded.silentMasters)) not answering"
         } else {
