@@ -164,7 +164,7 @@ capacity-checks: dependencies static-libraries
 	$(RELEASED) SlowStorage
 	mkdir -p $(RESULTS)
 	.build/release/measure-capacity redis-server $(SERVERS) >$(RESULTS)/MeasuredOn.swift
-	mv $(RESULTS)/MeasuredOn.swift Sources/Capacity/Checks/MeasuredOn.swift
+	mv $(RESULTS)/MeasuredOn.swift Sources/Analysis/Capacity/Checks/MeasuredOn.swift
 
 ## Other versions of the servers, from conda-forge. Needs micromamba.
 servers:

@@ -1,8 +1,32 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-// Targets stand in dependency order: each imports only what stands above it and is listed in its dependencies.
-// `.ci/run` builds with the explicit import check, so an undeclared import is an error, not a habit.
+// Targets are listed in dependency order, and each is in the folder of its layer under Sources.
+// `.ci/run` builds with the explicit import check, so an undeclared import is an error.
+
+/// The targets of each folder under Sources.
+let layers: [String: [String]] = [
+    "Foundations": ["Randomness", "DiscreteEvent", "Statistics", "Quantities", "JSON", "YAML", "Wording"],
+    "Domain": ["RedisCluster", "Kubernetes", "SystemModel", "Survival"],
+    "Input": ["SavedText", "ContainerScripts", "ModelFile", "Dataset"],
+    "Simulation": ["ClusterModel", "Clients", "Experiments"],
+    "Analysis": ["Assessment", "Advice", "Findings", "Capacity", "Replay"],
+    "Live": [
+        "RESP", "RedisClient", "LiveCluster", "LiveModel", "LiveCapacity", "Recording", "FlightRecorder",
+        "StatusServer", "RequestTap", "Lab",
+    ],
+    "Output": ["Reports"],
+    "CLI": ["Commands", "rehearse"],
+    "Tools": ["rehearse-bench", "measure-capacity", "CapacityChecks"],
+    "C": [
+        "CGSL", "CProcessor", "CCrypto", "COpenSSL", "CYAML", "CEvent", "CLaunch", "CNameLookup", "SlowStorage",
+        "AllocationCounter",
+    ],
+]
+
+func path(_ target: String) -> String? {
+    layers.first { $0.value.contains(target) }.map { "Sources/\($0.key)/\(target)" }
+}
 
 let settings: [SwiftSetting] = [
     .swiftLanguageMode(.v6),
@@ -10,14 +34,14 @@ let settings: [SwiftSetting] = [
     .enableUpcomingFeature("MemberImportVisibility"),
     .enableUpcomingFeature("ExistentialAny"),
     .treatAllWarnings(as: .error),
-    // Dynamic checks of exclusivity cost a third of an event. `make soak` has them everywhere.
+    // Run-time exclusivity checks cost a third of an event. Debug builds, and so the tests, have them.
     .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
 ]
 
 /// Code that runs once a command, a file or an answer. It is never optimised: that halves the first build, and costs a
 /// second where 5,000 pods are read.
 func seldom(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-    .target(name: name, dependencies: dependencies, swiftSettings: settings + unoptimised)
+    .target(name: name, dependencies: dependencies, path: path(name), swiftSettings: settings + unoptimised)
 }
 
 /// One by one, as a debug build compiles them: after a change only what changed.
@@ -27,7 +51,7 @@ let unoptimised: [SwiftSetting] = [
 
 /// What runs in each replication or for each message of a live cluster, but not in each event.
 func busy(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-    .target(name: name, dependencies: dependencies, swiftSettings: settings)
+    .target(name: name, dependencies: dependencies, path: path(name), swiftSettings: settings)
 }
 
 /// What every event passes through: optimised in debug builds too, as one module each, where the tests run millions of
@@ -35,11 +59,16 @@ func busy(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
 func hot(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
     // With more than one thread whole-module optimisation writes an object file a source, as a debug build links them.
     let whole = ["-O", "-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode"]
-    let optimised: [SwiftSetting] = [
-        .unsafeFlags(whole + ["-enforce-exclusivity=unchecked"], .when(configuration: .debug))
-    ]
-    return .target(name: name, dependencies: dependencies, swiftSettings: settings + optimised)
+    let optimised: [SwiftSetting] = [.unsafeFlags(whole, .when(configuration: .debug))]
+    return .target(name: name, dependencies: dependencies, path: path(name), swiftSettings: settings + optimised)
 }
+
+/// A C library of the system, from the Debian package of that name.
+func system(_ name: String, _ library: String, from debian: String) -> Target {
+    .systemLibrary(name: name, path: path(name), pkgConfig: library, providers: [.apt([debian])])
+}
+
+func c(_ name: String) -> Target { .target(name: name, path: path(name)) }
 
 func tests(_ name: String, _ dependencies: [Target.Dependency], resources: [Resource] = []) -> Target {
     .testTarget(name: name, dependencies: dependencies, resources: resources, swiftSettings: settings)
@@ -56,17 +85,17 @@ let package = Package(
     ],
     targets: [
         // GNU Scientific Library: distributions, quantiles, special functions.
-        .systemLibrary(name: "CGSL", pkgConfig: "gsl", providers: [.apt(["libgsl-dev"])]),
+        system("CGSL", "gsl", from: "libgsl-dev"),
         // What Swift has no word for: a prefetch, and a minimum without a branch.
-        .systemLibrary(name: "CProcessor"),
+        .systemLibrary(name: "CProcessor", path: path("CProcessor")),
         // OpenSSL: one function, SHA-256.
-        .systemLibrary(name: "CCrypto", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"])]),
+        system("CCrypto", "libcrypto", from: "libssl-dev"),
         // OpenSSL: TLS of connections to live servers.
-        .systemLibrary(name: "COpenSSL", pkgConfig: "openssl", providers: [.apt(["libssl-dev"])]),
+        system("COpenSSL", "openssl", from: "libssl-dev"),
         // libyaml: the events of a YAML text.
-        .systemLibrary(name: "CYAML", pkgConfig: "yaml-0.1", providers: [.apt(["libyaml-dev"])]),
+        system("CYAML", "yaml-0.1", from: "libyaml-dev"),
         // libevent: a small HTTP server.
-        .systemLibrary(name: "CEvent", pkgConfig: "libevent_openssl", providers: [.apt(["libevent-dev"])]),
+        system("CEvent", "libevent_openssl", from: "libevent-dev"),
         // YAML and JSON in, trees with places out, within bounds.
         hot("YAML", ["CYAML"]),
         // What a replication says, by name, unit and meaning. Imports nothing.
@@ -157,9 +186,9 @@ let package = Package(
                 "SystemModel", "DiscreteEvent",
             ]),
         // Starts a program: the part of glibc that Swift does not see.
-        .target(name: "CLaunch"),
+        c("CLaunch"),
         // Preloaded into a lab's servers: storage that is really slow.
-        .target(name: "SlowStorage"),
+        c("SlowStorage"),
         // Between an application and a cluster: what becomes of its requests.
         busy("RequestTap", ["RedisClient", "RESP"]),
         // A real cluster of our own, and a scenario's faults inflicted on it.
@@ -183,11 +212,11 @@ let package = Package(
         // Results' JSON in, pages for people out; charts by gnuplot. Knows no simulation.
         seldom("Reports", ["CCrypto", "Quantities", "Wording", "JSON"]),
         // How the program looks names up where glibc is linked into it.
-        .target(name: "CNameLookup"),
-        .executableTarget(
-            name: "rehearse",
-            dependencies: [
-                "CNameLookup",
+        c("CNameLookup"),
+        // The command line: options, subcommands and exit statuses.
+        seldom(
+            "Commands",
+            [
                 "YAML", "Wording", "JSON", "Reports", "RESP", "RedisClient", "Recording", "FlightRecorder",
                 "StatusServer",
                 "LiveCluster", "Lab", "Replay",
@@ -196,20 +225,22 @@ let package = Package(
                 "ClusterModel",
                 "SystemModel", "Quantities", "Kubernetes", "RedisCluster", "Statistics", "DiscreteEvent", "Randomness",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
-            ],
+            ]),
+        .executableTarget(
+            name: "rehearse", dependencies: ["Commands", "CNameLookup"], path: path("rehearse"),
             swiftSettings: settings + unoptimised),
         // Stands in front of glibc's malloc in the benchmark, and counts.
-        .target(name: "AllocationCounter"),
+        c("AllocationCounter"),
         .executableTarget(
             name: "rehearse-bench",
             dependencies: [
                 "AllocationCounter", "DiscreteEvent", "Randomness", "ModelFile", "ClusterModel", "SystemModel",
                 "Experiments",
             ],
-            exclude: ["rivals"],
+            path: path("rehearse-bench"), exclude: ["rivals"],
             swiftSettings: settings),
         .executableTarget(
-            name: "measure-capacity", dependencies: ["CapacityChecks", "Capacity"],
+            name: "measure-capacity", dependencies: ["CapacityChecks", "Capacity"], path: path("measure-capacity"),
             swiftSettings: settings),
         tests("DiscreteEventTests", ["DiscreteEvent", "Randomness", "Statistics"]),
         tests("StatisticsTests", ["Statistics", "Randomness"]),

@@ -4,7 +4,7 @@ import Testing
 /// Who writes what, as far as a compiler does not check it.
 struct RoomTests {
     private static let sources = URL(filePath: #filePath).deletingLastPathComponent()
-        .appending(path: "../../Sources/ClusterModel").standardizedFileURL
+        .appending(path: "../../Sources/Simulation/ClusterModel").standardizedFileURL
 
     /// Lines of code outside a folder, each with its place.
     private func code(outside room: String) throws -> [(place: String, text: Substring)] {

@@ -17,13 +17,13 @@ struct PageFieldTests {
         let asked = try Self.asked()
         #expect(asked.count > 300 && known.count > 300)
         let unknown = asked.subtracting(known)
-        #expect(unknown.subtracting(Self.seldom).sorted() == [], "rename them in Sources/Reports, too")
+        #expect(unknown.subtracting(Self.seldom).sorted() == [], "rename them in Sources/Output/Reports, too")
         #expect(Self.seldom.subtracting(unknown).sorted() == [], "they are pinned now, or nobody asks for them")
     }
 
     @Test("What is seldom is written all the same", arguments: seldom.sorted())
     func seldomFields(_ name: String) throws {
-        let writers = try Self.sources(under: "rehearse/Results").contains { $0.contains("(\"\(name)\", ") }
+        let writers = try Self.sources(under: "CLI/Commands/Results").contains { $0.contains("(\"\(name)\", ") }
         #expect(writers, "no result has \(name)")
     }
 
@@ -36,7 +36,7 @@ struct PageFieldTests {
     /// `result["name"]`, `result[path: "a.b"]`, `result.list("a.b")`.
     private static func asked() throws -> Set<String> {
         var names = Set<String>()
-        for text in try sources(under: "Reports") {
+        for text in try sources(under: "Output/Reports") {
             for match in text.matches(of: /(?:[\w)\]?]\["|\[path: "|\.list\(")([a-z][A-Za-z0-9.]*)"/) {
                 names.formUnion(match.output.1.split(separator: ".").map(String.init))
             }

@@ -156,7 +156,10 @@ struct ReadmeTests {
     @Test("Every target is on the map")
     func map() throws {
         let page = try #require(ReadmeTests.pages.first { $0.path == "docs/architecture.md" })
-        let targets = try FileManager.default.contentsOfDirectory(atPath: Tool.package.appending(path: "Sources").path)
+        func names(in folder: String) throws -> [String] {
+            try FileManager.default.contentsOfDirectory(atPath: Tool.package.appending(path: folder).path)
+        }
+        let targets = try names(in: "Sources").flatMap { try names(in: "Sources/\($0)") }
         for target in targets where target != "CGSL" {
             #expect(page.lines.contains { $0.contains("`\(target)`") }, "\(target)")
         }

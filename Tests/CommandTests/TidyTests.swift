@@ -9,7 +9,7 @@ struct TidyTests {
         var lines: [Substring]
 
         /// The module under Sources or Tests that the file belongs to.
-        var module: String { String(path.split(separator: "/")[1]) }
+        var module: String { String(path.split(separator: "/")[isSource ? 2 : 1]) }
         var isSource: Bool { path.hasPrefix("Sources/") }
 
         /// Lines without what follows `//`, numbered from 1.
@@ -101,7 +101,7 @@ struct TidyTests {
     @Test("Only the tools print")
     func printing() {
         let call = /(?:^|[^A-Za-z_.])(?:print|debugPrint|dump)\(/
-        let tools = ["rehearse", "rehearse-bench", "measure-capacity"]
+        let tools = ["Commands", "rehearse-bench", "measure-capacity"]
         for file in TidyTests.files where file.isSource && !tools.contains(file.module) {
             for (number, text) in file.code where text.contains(call) { Issue.record("\(file.path):\(number): prints") }
         }

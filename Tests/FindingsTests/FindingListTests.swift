@@ -4,7 +4,7 @@ import Testing
 /// A finding that the list forgets would never be told.
 struct FindingListTests {
     private static let directory = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-        .deletingLastPathComponent().deletingLastPathComponent().appendingPathComponent("Sources/Findings")
+        .deletingLastPathComponent().deletingLastPathComponent().appendingPathComponent("Sources/Analysis/Findings")
 
     @Test func namesEachFinding() throws {
         let list = try String(

@@ -55,8 +55,8 @@ while let argument = arguments.popFirst() {
     }
 }
 
-// Sources/rehearse-bench/main.swift: the package is two directories above.
-let root = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../..").standardizedFileURL
+// Sources/Tools/rehearse-bench/main.swift: the package is three directories above.
+let root = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../..").standardizedFileURL
 if let nodes {
     do {
         try LargeCluster(nodes: nodes, directory: root.appending(path: "models/six-processes").path)

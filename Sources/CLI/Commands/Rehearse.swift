@@ -76,9 +76,9 @@ struct Rehearse: ParsableCommand {
         ])
 }
 
-@main
-enum Program {
-    static func main() {
+/// The entry point of the executable.
+package enum Program {
+    package static func main() {
         InvariantFailure.install()
         signal(SIGPIPE, SIG_IGN)
         do {

@@ -22,7 +22,7 @@ struct Rivals {
     /// Installs what is missing and writes the shared numbers, enough for runs of `simpyEvents` events by SimPy.
     init(root: URL, largestPending: Int, simpyEvents: Int) throws {
         directory = root.appending(path: ".build-bench")
-        scripts = root.appending(path: "Sources/rehearse-bench/rivals")
+        scripts = root.appending(path: "Sources/Tools/rehearse-bench/rivals")
         try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
         if !FileManager.default.fileExists(atPath: python.path) {
             _ = try Self.output("python3", ["-m", "venv", directory.appending(path: "venv").path])
