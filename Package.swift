@@ -116,6 +116,8 @@ let package = Package(
         hot("Kubernetes", ["Randomness"]),
         // What the user said, validated: topology, environment, scenario.
         hot("SystemModel", ["Quantities", "DiscreteEvent", "Kubernetes", "RedisCluster"]),
+        // Whether a cluster survives a fault, given what is known about it.
+        busy("Survival", ["SystemModel", "Kubernetes", "RedisCluster"]),
         // How much a system needs and how much it has: memory, files, traffic, threads, and load by simulation.
         hot(
             "Capacity",

@@ -35,9 +35,9 @@ import Testing
     @Test("The loss of a host while servers have failed already", arguments: [[0], [0, 1], [0, 3], [4]])
     func withFailedServers(down: [Int]) throws {
         var model = try Models.load("six-processes")
-        var deployment = ProcessDeployment(
+        let deployment = ProcessDeployment(
             hosts: ["h0", "h1", "h2", "h3"], placement: [0, 1, 2, 3, 3, 0], storage: .local)
-        deployment.down = down
+        for server in down { model.servers[server].report(.down, from: .server) }
         model.deployment = .processes(deployment)
         try expectAgreement(model, "a cluster without \(down)")
     }

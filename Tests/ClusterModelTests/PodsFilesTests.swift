@@ -12,13 +12,15 @@ struct PodsFilesTests {
 
     /// The reference deployment, whose pods come back within seconds, with one thing changed.
     private func story(
-        _ action: Action, _ overrides: [String] = [], change: (inout KubernetesDeployment) -> Void
+        _ action: Action, _ overrides: [String] = [], down: [Int] = [],
+        change: (inout KubernetesDeployment) -> Void = { _ in }
     ) throws -> Story {
         let quick = PodsReference.fixedReturn(removal: "100ms") + overrides
         var model = try ModelReader.read(directory: PodsReference.path, overrides: quick).model
         guard case .kubernetes(var deployment) = model.deployment else { throw NoPods() }
         change(&deployment)
         model.deployment = .kubernetes(deployment)
+        for pod in down { model.servers[pod].report(.down, from: .manifest) }
         let scenario = Scenario(
             name: "test", question: "", parameters: [], timeline: [.init(at: 0, action: action)],
             horizon: 60 * PodsReference.second)
@@ -94,11 +96,11 @@ struct PodsFilesTests {
         let again = Action.kill(.pod("redis-app-1"), restartAfter: nil, newAddress: false)
         let whole = try story(again) { _ in }
         #expect(whole.outcome.recovered && whole.outcome.missing.isEmpty)
-        let short = try story(again) { $0.down = [0] }
+        let short = try story(again, down: [0])
         #expect(short.outcome.recovered && short.outcome.missing.contains(.replica))
         #expect(short.outcome.promotions == 0)
         // Its replica was promoted before, and there is no other.
-        let successor = try story(.deletePod(.replicas(count: 3), graceSeconds: 0)) { $0.down = [0] }
+        let successor = try story(.deletePod(.replicas(count: 3), graceSeconds: 0), down: [0])
         #expect(successor.times("process starts", of: 0).isEmpty)
     }
 }

@@ -121,12 +121,12 @@ struct PastedTextTests {
         let loaded = try read([Self.six.joined(separator: "\n"), info])
         let endpoints = try #require(loaded.model.standing.endpoints)
         let lost = try #require(endpoints.firstIndex(of: .init(ip: "10.0.0.3", port: 6380)))
-        #expect(loaded.model.standing.unsynced == [lost])
+        #expect(loaded.model.hinderedReplicas == [lost: .linkDown])
         #expect(loaded.warnings.contains { $0.what.contains("10.0.0.2:6380 has lost its master") })
         #expect(!Situations(loaded.model).likeliest.losing(machine: "10.0.0.2").recovers)
         let whole = info.replacing("status:down", with: "status:up")
         let well = try read([Self.six.joined(separator: "\n"), whole]).model
-        #expect(well.standing.unsynced == [] && Situations(well).likeliest.losing(machine: "10.0.0.2").recovers)
+        #expect(well.hinderedReplicas.isEmpty && Situations(well).likeliest.losing(machine: "10.0.0.2").recovers)
     }
 
     @Test(arguments: [

@@ -37,8 +37,7 @@ struct PodsThatAreDownTests {
     func begunWithout(_ status: String, _ node: String, _ why: String) throws {
         let model = try model(status: status, node: node)
         let loaded = try model.read()
-        let deployment = try model.deployment()
-        #expect(deployment.down == [4])
+        #expect(loaded.model.servers.down == [4])
         let first = try #require(loaded.findings.first)
         #expect(first.object == "pod/redis-4" && first.sentence.contains("(\(why))"))
         // Its master's machine holds the shard's last copy.
@@ -50,6 +49,6 @@ struct PodsThatAreDownTests {
 
     @Test func serversThatRunAreNoWord() throws {
         let running = "{phase: Running, containerStatuses: [{name: redis, state: {running: {}}}]}"
-        #expect(try model(status: running).deployment().down.isEmpty)
+        #expect(try model(status: running).read().model.servers.down.isEmpty)
     }
 }

@@ -36,10 +36,10 @@ struct RoleKnowledgeTests {
     @Test func areAssumedUntilSomebodySaysThem() throws {
         let model = try model()
         let assumed = try model.read().model
-        #expect(assumed.roles.source == .assumed && !assumed.roles.knowsShards)
+        #expect(assumed.evidence.roles.source == .assumed && !assumed.evidence.roles.knowsShards)
         try model.write(Self.nodes(masters: [0, 3, 2]), to: "nodes.txt")
         let observed = try ModelReader.read([model.path, "\(model.path)/nodes.txt"]).model
-        #expect(observed.roles.source == .observed)
+        #expect(observed.evidence.roles.source == .observed)
         #expect(RoleDoubt(observed) == nil)
         try model.write(
             """
@@ -48,7 +48,7 @@ struct RoleKnowledgeTests {
             metadata: {name: x}
             spec: {cluster: {masters: 3, replicasPerMaster: 1, follows: [1, 2, 0]}}
             """, to: "environment.yaml")
-        #expect(try model.read().model.roles.source == .stated)
+        #expect(try model.read().model.evidence.roles.source == .stated)
     }
 
     /// Each worker has two pods, which may be two masters of three, or a master with its only replica.

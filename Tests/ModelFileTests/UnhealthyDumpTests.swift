@@ -69,7 +69,7 @@ struct UnhealthyDumpTests {
     func replicaThatIsFlagged(_ flags: String, _ hindrance: Hindrance) throws {
         let loaded = try model(Self.listing([3: flags])).read()
         #expect(fatal(loaded) == ["w1"])
-        #expect(Array(loaded.model.standing.hindrances.values) == [hindrance])
+        #expect(Array(loaded.model.hinderedReplicas.values) == [hindrance])
         #expect(problem(of: "pod/redis-3", loaded).hasSuffix("it can't replace a master"))
         #expect(loaded.model.standing.slots?.count == 3)
     }
@@ -109,14 +109,14 @@ struct UnhealthyDumpTests {
     func writtenPlacementOfAbsentPod() throws {
         let model = try model(on: Array(Self.workers.prefix(5)), nil)
         try model.write(Self.environment("kubernetes: {placement: {redis-5: w1}}"), to: "environment.yaml")
-        #expect(try model.deployment().down == [5])
+        #expect(try model.read().model.servers.down == [5])
     }
 
     @Test("A --set that repeats the size hides no flag", arguments: [true, false])
     func sameSize(_ hasPods: Bool) throws {
         let model = try hasPods ? model() : ScratchModel()
         try model.write(Self.listing([3: "slave,nofailover"]), to: "nodes.txt")
-        #expect(try model.read(["cluster.masters=3"]).model.standing.unsynced.count == 1)
+        #expect(try model.read(["cluster.masters=3"]).model.hinderedReplicas.count == 1)
         #expect(try model.read(["cluster.masters=4"]).model.shape.masters == 4)
     }
 
@@ -154,7 +154,8 @@ struct UnhealthyDumpTests {
     func absentPods() throws {
         let model = try model(on: ["w1", "w1", "w3"], nil)
         let deployment = try model.deployment()
-        #expect(deployment.placement == ["w1", "w1", "w3", nil, nil, nil] && deployment.down == [3, 4, 5])
+        #expect(deployment.placement == ["w1", "w1", "w3", nil, nil, nil])
+        #expect(try model.read().model.servers.down == [3, 4, 5])
         #expect(fatal(try model.read()) == ["w1", "w3"])
     }
 
@@ -188,7 +189,7 @@ struct UnhealthyDumpTests {
         #expect(fatal(try read(Self.listing([1: "master,fail"])), among: hosts) == hosts)
         #expect(fatal(try read(Self.listing([1: "master,noaddr"])), among: hosts) == hosts)
         // Without a majority, healthy replicas wait too.
-        #expect(try read(Self.listing([0: "master,fail", 1: "master,fail"])).model.standing.unsynced.isEmpty)
+        #expect(try read(Self.listing([0: "master,fail", 1: "master,fail"])).model.hinderedReplicas.isEmpty)
         // One master of three elects nobody, so the cluster is down whichever host is lost.
         #expect(fatal(try read(Self.listing([0: "master,fail?", 1: "master,fail?"])), among: hosts) == hosts)
         #expect(fatal(try read(Self.listing() + Self.line(6, "master")), among: hosts).isEmpty)

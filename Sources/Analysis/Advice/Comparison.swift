@@ -33,7 +33,7 @@ struct Comparison {
         }
         measures += ofDomains(now, then)
         // Replicas that are never promoted count as having no node, so that the last measure would mislead.
-        guard case .kubernetes = before.model.deployment, before.model.standing.unsynced.isEmpty else {
+        guard case .kubernetes = before.model.deployment, before.model.hinderedReplicas.isEmpty else {
             return measures
         }
         return measures + [

@@ -161,7 +161,7 @@ package struct InterventionSearch {
         return Candidate(
             title: "Let replicas take over without a vote",
             actions: [.failover(.union(successors.map { .process($0) }), .takeover)],
-            commands: (model.roles.source == .assumed
+            commands: (model.evidence.roles.source == .assumed
                 ? ["# roles are assumed: see CLUSTER NODES first, each must have followed a master that is lost"] : [])
                 + successors.map { shell.redis($0, "CLUSTER FAILOVER TAKEOVER") },
             risk: "Risk: be sure that the old masters are really off, or two masters take writes for the same slots.")

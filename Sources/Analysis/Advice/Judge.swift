@@ -157,8 +157,8 @@ struct Judge {
                 after: Estimate(exactly: Double(servers(proposal.model))))
         }
         return [
-            count("servers that are down") { StandardFaults($0).deployment?.down.count ?? $0.downProcesses.count },
-            count("replicas that can't take over") { $0.standing.unsynced.count },
+            count("servers that are down") { $0.servers.down.count },
+            count("replicas that can't take over") { $0.hinderedReplicas.count },
         ].filter { $0.effect != .none }
     }
 

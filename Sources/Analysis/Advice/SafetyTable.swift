@@ -11,7 +11,7 @@ package struct SafetyTable: Sendable {
         /// Masters that are gone with it, in the likeliest placement.
         package let mastersLost: [Int]
         /// In the likeliest placement.
-        package let verdict: Situation.Verdict
+        package let verdict: Situation.Loss
         /// Over all placements.
         package let losesMajority: Double
         package let losesShard: Double
@@ -45,7 +45,7 @@ package struct SafetyTable: Sendable {
 
     private static func row(
         _ name: String, _ situations: Situations, _ domain: FaultDomain? = nil,
-        _ losing: (Situation) -> Situation.Verdict
+        _ losing: (Situation) -> Situation.Loss
     ) -> Row {
         // Known placements differ only in who has replaced a master that is down: the worst one counts.
         let fatal = situations.isKnown ? situations.all.map { losing($0.situation) }.first { !$0.recovers } : nil

@@ -13,7 +13,7 @@ extension LoadedModel {
             groups += FindingList.ofHosts(
                 HostedCluster(
                     shape: model.shape, deployment: deployment, voters: model.standing.masters(model.shape),
-                    unsynced: model.standing.unsynced))
+                    unsynced: Set(model.hinderedReplicas.keys)))
             groups += FindingList.ofStorage(configured)
         case .kubernetes(let deployment):
             let sets = deployment.roster.sets.indices.map { ServerSet(model: model, deployment: deployment, index: $0) }

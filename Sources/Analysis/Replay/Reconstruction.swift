@@ -42,7 +42,8 @@ package struct Reconstruction: Sendable {
         model.shape = ClusterShape(masters: cast.masters, attachments: cast.attachments)
         model.standing = cast.standing(first, &caveats)
         let lost = cast.names.enumerated().filter { first.withoutMaster.contains($0.element) }
-        model.standing.unsynced = Set(lost.map(\.offset))
+        model.servers = ServerRecords()
+        for (server, _) in lost { model.servers[server].report(.cannotTakeOver(.linkDown), from: .server) }
         model.deployment = .processes(cast.deployment(first, base: base.deployment))
         var configuration = RecordedConfiguration(base: base, held: held)
         configuration.read(first.servers, &caveats)

@@ -1,7 +1,7 @@
 package import Kubernetes
 
 /// Machines that fail together because they share a location: a zone, a rack.
-package struct FaultDomain: Sendable, Equatable {
+package struct FaultDomain: Sendable, Hashable {
     /// The label of the nodes that names the domain, such as `topology.kubernetes.io/zone`.
     package let key: String
     /// The label's value.

@@ -29,9 +29,6 @@ package struct KubernetesDeployment: Sendable {
     /// The node of each pod by number when a replication begins; nil lets the scheduler place them, again in each
     /// replication.
     package var placement: [String?]?
-    /// Pods, by number, that exist but have long been down. For those that have a node, the cause of the failure
-    /// persists.
-    package var down: [Int] = []
     /// Shared with copies until one of them changes what the scheduler sees.
     private var placementCache = PlacementCache()
 

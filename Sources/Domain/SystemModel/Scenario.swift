@@ -41,7 +41,7 @@ extension SystemModel {
     /// as FAIL, and four for each election that is lost or repeated.
     package var usualHorizon: Int64 {
         let isKubernetes = if case .kubernetes = deployment { true } else { false }
-        return max(isKubernetes ? 600_000_000_000 : 60_000_000_000, 12 * conf.nodeTimeout * 1_000_000)
+        return max(isKubernetes ? 600_000_000_000 : 60_000_000_000, 12 * longestNodeTimeout * 1_000_000)
     }
 }
 
@@ -144,6 +144,8 @@ package indirect enum Target: Sendable, Equatable {
     case successorOf(step: Int)
     /// A worker or host by name; as a process target, everything on it.
     case node(String)
+    /// The workers or hosts on which these servers run when the step begins; as a process target, everything on them.
+    case workerOf(Target)
     case all
     case union([Target])
 }

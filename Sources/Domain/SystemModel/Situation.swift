@@ -19,7 +19,7 @@ package struct Situation: Sendable, Equatable {
     }
 
     package var masters: [Int] { shards.map { $0[0] } }
-    package var quorum: Int { shards.count / 2 + 1 }
+    package var quorum: Int { Quorum(of: shards.count).size }
 
     /// The roles after a failover to a replica; the old master comes back as a replica on its machine.
     package func promoting(_ replica: Int) -> Situation {
@@ -36,17 +36,20 @@ package struct Situation: Sendable, Equatable {
 
     /// Replicas that are never promoted don't count as copies: they are treated as unplaced. Masters without slots have
     /// no vote and nothing to lose; CLUSTER NODES is read so that they come last.
-    package func counting(_ standing: StandingCluster) -> Situation {
+    package func counting(_ model: SystemModel) -> Situation { counting(model.standing, model.hinderedReplicas) }
+
+    func counting(_ standing: StandingCluster, _ hindered: [Int: Hindrance]) -> Situation {
         let owning = (standing.slots?.lastIndex { $0 != nil } ?? shards.count - 1) + 1
-        guard !standing.unsynced.isEmpty || owning < shards.count else { return self }
+        guard !hindered.isEmpty || owning < shards.count else { return self }
         return Situation(
-            machines: machines.enumerated().map { standing.unsynced.contains($0.offset) ? nil : $0.element },
+            machines: machines.enumerated().map { hindered[$0.offset] != nil ? nil : $0.element },
             shards: Array(shards.prefix(owning)))
     }
 
     /// Servers that are down already are unplaced. Any of its replicas may have replaced such a master, if the running
     /// masters are enough to elect one: the result has each way, all equally likely, and is never empty.
     func afterFailovers(down: [Int]) -> [Situation] {
+        guard !down.isEmpty else { return [self] }
         let machines = machines.enumerated().map { down.contains($0.offset) ? nil : $0.element }
         var ways = [Situation(machines: machines, shards: shards)]
         guard losing(down.contains).hasMajority else { return ways }
@@ -63,29 +66,29 @@ package struct Situation: Sendable, Equatable {
     private static let mostWays = 64
 
     /// What is left when these servers are gone for good.
-    package func losing(_ lost: (Int) -> Bool) -> Verdict {
+    package func losing(_ lost: (Int) -> Bool) -> Loss {
         func gone(_ server: Int) -> Bool {
             lost(server) || machines[server] == nil
         }
         let mastersLost = masters.filter(gone)
         let uncovered = shards.indices.filter { shards[$0].allSatisfy(gone) }
-        return Verdict(
+        return Loss(
             mastersLost: mastersLost, votersLeft: shards.count - mastersLost.count, quorum: quorum,
             shardsWithoutCopy: uncovered)
     }
 
-    package func losing(machine: String) -> Verdict {
+    package func losing(machine: String) -> Loss {
         losing { machines[$0] == machine }
     }
 
     /// The loss of all machines in a domain.
-    package func losing(_ domain: FaultDomain) -> Verdict {
+    package func losing(_ domain: FaultDomain) -> Loss {
         let lost = Set(domain.machines)
         return losing { server in machines[server].map(lost.contains) ?? false }
     }
 
     /// What the loss of some servers leaves, by the rules of cluster.c alone.
-    package struct Verdict: Sendable, Equatable {
+    package struct Loss: Sendable, Equatable {
         package let mastersLost: [Int]
         package let votersLeft: Int
         package let quorum: Int
@@ -116,10 +119,10 @@ package struct Situations: Sendable {
         switch model.deployment {
         case .processes(let deployment):
             let machines = deployment.placement.map { Optional(deployment.hosts[$0]) }
-            self.init(model, machines: machines, down: deployment.down)
+            self.init(model, machines: machines, down: model.servers.down)
         case .kubernetes(let deployment):
             if let placement = deployment.placement {
-                self.init(model, machines: placement, down: deployment.down)
+                self.init(model, machines: placement, down: model.servers.down)
             } else {
                 self.init(model, scheduling: deployment)
             }
@@ -127,7 +130,7 @@ package struct Situations: Sendable {
     }
 
     private init(_ model: SystemModel, machines: [String?], down: [Int]) {
-        let ways = Situation(machines: machines, shape: model.shape).counting(model.standing)
+        let ways = Situation(machines: machines, shape: model.shape).counting(model)
             .afterFailovers(down: down)
         all = ways.map { WeightedSituation(situation: $0, probability: 1 / Double(ways.count)) }
         isKnown = true
@@ -136,11 +139,11 @@ package struct Situations: Sendable {
 
     private init(_ model: SystemModel, scheduling deployment: KubernetesDeployment) {
         let distribution = deployment.likelyPlacements
-        all = distribution.outcomes.map { outcome in
-            WeightedSituation(
-                situation: Situation(machines: outcome.assignment.map(\.node), shape: model.shape)
-                    .counting(model.standing),
-                probability: outcome.probability)
+        let (hindered, down) = (model.hinderedReplicas, model.servers.down)
+        all = distribution.outcomes.flatMap { outcome in
+            let ways = Situation(machines: outcome.assignment.map(\.node), shape: model.shape)
+                .counting(model.standing, hindered).afterFailovers(down: down)
+            return ways.map { WeightedSituation(situation: $0, probability: outcome.probability / Double(ways.count)) }
         }
         isKnown = false
         trials = distribution.trials
@@ -158,14 +161,14 @@ package struct Situations: Sendable {
 extension SystemModel {
     /// Masters that the files show to be down, and that no replica replaces.
     package var unreplacedMasters: [Int] {
-        let situation = downProcesses.isEmpty ? placedPods : Situations(self).likeliest
+        let situation = servers.down.isEmpty ? placedPods : Situations(self).likeliest
         guard let verdict = situation?.losing({ _ in false }), !verdict.recovers else { return [] }
         return verdict.mastersLost
     }
 
     /// A master is down, and several replicas could replace it.
     package var hasOpenFailover: Bool {
-        (!downProcesses.isEmpty || placedPods != nil) && Situations(self).all.count > 1
+        (!servers.down.isEmpty || placedPods != nil) && Situations(self).all.count > 1
     }
 
     /// The pods' situation, with only the servers that count; nil for bare processes, and if the scheduler places them.

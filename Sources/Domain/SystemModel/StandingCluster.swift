@@ -17,10 +17,8 @@ package struct StandingCluster: Sendable, Equatable {
     /// By master: one range each, all 16384 slots together; nil for a master that owns none, and so has no vote.
     package var slots: [ClosedRange<Int>?]?
 
-    /// Replicas that are never promoted. They are simulated without a link to their masters.
-    package var unsynced: Set<Int> = []
-    /// Why, by server; `outOfSync` for those that it lacks.
-    package var hindrances: [Int: Hindrance] = [:]
+    /// Slots that no master owns. They are simulated as if their neighbours' master owned them.
+    package var unownedSlots = 0
 
     package init() {}
 

@@ -1,3 +1,4 @@
+import Kubernetes
 package import RedisCluster
 
 /// A system to rehearse: what is there, how long things take, and what may be asked of it. Validated; immutable in a
@@ -5,6 +6,7 @@ package import RedisCluster
 package struct SystemModel: Sendable {
     package var name: String
     package var engine: Engine
+    /// The configuration that the servers have in common; see `conf(of:)`.
     package var conf: RedisConf
     package var shape: ClusterShape
     package var deployment: Deployment
@@ -12,8 +14,9 @@ package struct SystemModel: Sendable {
     package var standing: StandingCluster
     /// Nil if nothing prevents the servers from forming a cluster.
     package var defect: Defect?
-    /// How the roles are known.
-    package var roles = RoleKnowledge(.stated)
+    /// The health and own configuration of each server.
+    package var servers = ServerRecords()
+    package var evidence = Evidence()
 
     package init(
         name: String, engine: Engine, conf: RedisConf, shape: ClusterShape, deployment: Deployment,
@@ -75,8 +78,7 @@ package struct ClusterShape: Sendable, Equatable {
         return shape
     }
 
-    /// Masters that must agree before a node counts as failed, and that must vote for a replica.
-    package var quorum: Int { masters / 2 + 1 }
+    package var quorum: Int { Quorum(of: masters).size }
 }
 
 /// Where the servers run.
@@ -98,8 +100,6 @@ package struct ProcessDeployment: Sendable {
     package var resources: [String: HostResources] = [:]
     /// Display names of the processes, such as `10.0.0.7:6379`; empty if they only have numbers.
     package var names: [String] = []
-    /// Processes, by number, that have failed already. Nothing starts them again.
-    package var down: [Int] = []
 
     package func name(of process: Int) -> String {
         names.indices.contains(process) ? names[process] : "process \(process)"
@@ -115,9 +115,20 @@ package struct ProcessDeployment: Sendable {
 }
 
 extension SystemModel {
-    /// Bare processes that have failed already; empty for pods, whose deployment has its own list.
-    package var downProcesses: [Int] {
-        if case .processes(let processes) = deployment { processes.down } else { [] }
+    /// The pod's name, or the display name of a bare process.
+    package func name(ofProcess server: Int) -> String {
+        switch deployment {
+        case .processes(let processes): processes.name(of: server)
+        case .kubernetes(let kubernetes): kubernetes.roster.name(of: server)
+        }
+    }
+
+    /// The servers keep their files on NFS.
+    package var isOnNFS: Bool {
+        switch deployment {
+        case .processes(let processes): processes.storage == .nfs
+        case .kubernetes(let kubernetes): kubernetes.dataOnNFS
+        }
     }
 }
 

@@ -4,7 +4,7 @@ extension Target {
         switch self {
         case .node(let name): [name]
         case .union(let targets): targets.flatMap(\.machines)
-        case .process, .pod, .masters, .replicas, .shard, .replicasOf, .sameAs, .successorOf, .all: []
+        case .process, .pod, .masters, .replicas, .shard, .replicasOf, .sameAs, .successorOf, .workerOf, .all: []
         }
     }
 
@@ -12,7 +12,7 @@ extension Target {
     var refersToSteps: Bool {
         switch self {
         case .sameAs, .successorOf: true
-        case .replicasOf(let target): target.refersToSteps
+        case .replicasOf(let target), .workerOf(let target): target.refersToSteps
         case .union(let targets): targets.contains(where: \.refersToSteps)
         case .process, .pod, .masters, .replicas, .shard, .node, .all: false
         }

@@ -17,6 +17,10 @@ package final class ClusterSimulation {
     let shape: ClusterShape
     let count: Int
     let rules: EngineRules
+    /// By process.
+    let traits: [ServerTraits]
+    /// Of any server, ms.
+    let longestNodeTimeout: Int64
     /// The number of initial slot ranges (parts), each with its own owner; resharding may split them further.
     let partCount: Int
     /// By part, the master that it was created with.
@@ -71,6 +75,8 @@ package final class ClusterSimulation {
         shape = model.shape
         count = model.shape.nodes
         rules = model.engine.rules
+        traits = (0..<count).map { ServerTraits(of: $0, in: model) }
+        longestNodeTimeout = model.longestNodeTimeout
         underLoad = model.environment.load > 0
         events = EventList(minimumCapacity: 1024)
         rhythm = Rhythm(hz: model.conf.hz)

@@ -75,6 +75,8 @@ package struct Outcome: Sendable, Equatable {
         case dataTooOld = "the replica's data is too old to stand"
         case tooFewReplicas = "writes are refused: a master has fewer replicas than min-replicas-to-write asks for"
         case diskFull = "writes are refused: a master's volume is full"
+        case refusesWrites = "writes are refused: a master is over its maxmemory, can't save, or lacks slot coverage"
+        case stuckImport = "writes are refused: a master is importing a slot from a master that was replaced"
         case podStuck = "a pod is stuck"
         case storageAway = "storage is away"
         case busy = "a server's loop is busy with its own work: process.tickCost or packetCost is too long to keep up"

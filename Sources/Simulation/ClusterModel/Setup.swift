@@ -23,8 +23,7 @@ extension ClusterSimulation {
             }
         }
         for p in 0..<count { if isMember(p) { startRunning(p) } else { standAside(p) } }
-        for p in 0..<count where pods?.isDown(p) == true { die(p, goodbye: true) }
-        for p in model.downProcesses { die(p, goodbye: true) }
+        for p in 0..<count where traits[p].isDown { die(p, goodbye: true) }
         servingChanged(at: 0)
         scheduleTimeline()
         pods?.retryPending(self)
@@ -43,7 +42,7 @@ extension ClusterSimulation {
         let drawn = ClusterSimulation.epoch + Int64(clock.uniform() * 1e10)
         self.clock.offset = beginning.map { $0.wallClock * 1000 } ?? drawn
         faults.reset(stream(.fault, 0), orders: stream(.creation, 1))
-        let settle = model.conf.nodeTimeout * 1_000_000 + ClusterSimulation.warmUp
+        let settle = longestNodeTimeout * 1_000_000 + ClusterSimulation.warmUp
         faultTime = beginning?.lead ?? settle + Int64(faults.dice.uniform() * 2e9)
         horizon = faultTime + (scenario?.horizon ?? 0)
     }
@@ -92,7 +91,7 @@ extension ClusterSimulation {
     /// A table as it is after `redis-cli --cluster create`, or as the model says: masters in their epochs, replicas
     /// attached.
     private func fillTable(_ p: Int, _ members: [Int]) {
-        nodes[p].conf = model.conf
+        nodes[p].conf = traits[p].conf
         nodes[p].startFresh(id: processes[p].nodeID, at: network.addresses[p], &dice[p].node, &bus)
         let time = wall(0)
         var others: [Peer] = []
@@ -101,7 +100,7 @@ extension ClusterSimulation {
             var peer = Peer(contact, flags: standingMaster(of: q) == nil ? .master : .replica)
             peer.link = .connected
             // Ages as in a steady state; the first seconds before the fault make them exact.
-            let drawn = dice[p].node.gossip.uniform() * Double(min(model.conf.pongPatience, 2500))
+            let drawn = dice[p].node.gossip.uniform() * Double(min(traits[p].conf.pongPatience, 2500))
             peer.dataReceived = time - (beginning?.pongAges[p * count + q] ?? Int64(drawn))
             peer.configEpoch = initialEpoch(q)
             others.append(peer)

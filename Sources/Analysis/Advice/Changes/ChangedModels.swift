@@ -14,13 +14,10 @@ extension SystemModel {
             order.allSatisfy(values.indices.contains) ? order.map { values[$0] } : values
         }
         // A replica that is never promoted, or a failed process, has no machine in a situation but stays where it is.
-        let staying = standing.unsynced.union(downProcesses)
+        let staying = Set(hinderedReplicas.keys).union(servers.down)
         let machines = ordered(
             situation.machines.enumerated().map { staying.contains($0.offset) ? machine(of: $0.offset) : $0.element })
-        model.standing.unsynced = Set(order.indices.filter { standing.unsynced.contains(order[$0]) })
-        model.standing.hindrances = order.enumerated().reduce(into: [:]) {
-            $0[$1.offset] = standing.hindrances[$1.element]
-        }
+        model.servers = servers.reordered(order)
         model.standing.nodeIDs = standing.nodeIDs.map(ordered)
         model.standing.addresses = standing.addresses.map(ordered)
         model.standing.endpoints = standing.endpoints.map(ordered)
@@ -28,13 +25,11 @@ extension SystemModel {
         case .processes(var processes):
             processes.placement = machines.map { name in name.flatMap { processes.hosts.firstIndex(of: $0) } ?? 0 }
             processes.names = (0..<shape.nodes).map { processes.name(of: order[$0]) }
-            processes.down = processes.down.compactMap(order.firstIndex(of:)).sorted()
             model.deployment = .processes(processes)
         case .kubernetes(var kubernetes):
             let seats = kubernetes.roster.seats
             kubernetes.changeRoster { $0 = PodRoster($0.sets, order: order.map { seats[$0] }) }
             kubernetes.placement = machines
-            kubernetes.down = kubernetes.down.compactMap(order.firstIndex(of:)).sorted()
             model.deployment = .kubernetes(kubernetes)
         }
         return model

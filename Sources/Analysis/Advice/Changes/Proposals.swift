@@ -29,7 +29,7 @@ struct Proposals {
         let repair = Repair(model)?.proposal
         // If the servers can't form a cluster, no other change helps.
         if let repair, model.defect?.separatesServers == true { return [repair] }
-        let mends = [runningPods, runningProcesses, workingReplicas].compactMap(\.self)
+        let mends = [runningServers, workingReplicas].compactMap(\.self)
         // Replicas are not rearranged or added while some can't take their roles.
         let placing =
             mends.isEmpty

@@ -9,8 +9,8 @@ struct Repair {
         guard let defect = model.defect else { return nil }
         var mended = model
         mended.defect = nil
-        if defect == .refusedReplicas {
-            mended.standing.unsynced = Set(model.standing.hindrances.filter { $0.value != .outOfSync }.keys)
+        for (replica, hindrance) in model.hinderedReplicas where defect == .refusedReplicas {
+            if hindrance.isOnlyStaleData || hindrance == .outOfSync { mended.servers[replica].health.value = .ready }
         }
         proposal = Proposal(kind: .connection, title: defect.remedy, model: mended, commands: defect.lines)
     }

@@ -5,28 +5,19 @@ import Wording
 
 /// Makes working replicas of the servers that can't replace a master.
 extension Proposals {
-    /// For pods that have a node and don't run; nil if there is none.
-    var runningPods: Proposal? {
-        guard var deployment = faults.deployment, let placement = deployment.placement else { return nil }
-        let broken = deployment.down.filter { placement[$0] != nil }
+    /// For servers that are down, except pods without a worker; nil if there is none.
+    var runningServers: Proposal? {
+        let placement = faults.deployment?.placement
+        let broken = model.servers.down.filter { server in placement.map { $0[server] != nil } ?? true }
         guard !broken.isEmpty else { return nil }
-        deployment.down.removeAll(where: broken.contains)
-        return running(
-            broken, in: model.configured { $0.deployment = .kubernetes(deployment) },
-            commands: broken.map { shell.kubectl("describe", "pod \(Phrase.shellQuoted(faults.name(of: $0)))") }
-                + ["# mend what its events say; when all replicas are in sync, run rehearse advise again"])
-    }
-
-    /// For bare processes that have failed; nil if there is none.
-    var runningProcesses: Proposal? {
-        guard case .processes(var deployment) = model.deployment, !deployment.down.isEmpty else { return nil }
-        let failed = deployment.down
-        deployment.down = []
-        return running(
-            failed, in: model.configured { $0.deployment = .processes(deployment) },
-            commands: [
-                "# fix what the log of \(spoken(failed)) says; when all replicas are in sync, run rehearse advise again"
-            ])
+        var repaired = model
+        for server in broken { repaired.servers[server].health = Fact(.ready, .option) }
+        let next = "when all replicas are in sync, run rehearse advise again"
+        guard faults.isKubernetes else {
+            return running(broken, in: repaired, commands: ["# fix what the log of \(spoken(broken)) says; \(next)"])
+        }
+        let looks = broken.map { shell.kubectl("describe", "pod \(Phrase.shellQuoted(faults.name(of: $0)))") }
+        return running(broken, in: repaired, commands: looks + ["# fix what its events say; \(next)"])
     }
 
     /// A master that was replaced comes back as a replica. If several could replace it, the worst one is assumed.
@@ -46,18 +37,21 @@ extension Proposals {
     var lacksPods: Bool {
         guard let deployment = faults.deployment else { return false }
         let existing = Set(deployment.objects.pods.map(\.name))
-        return deployment.down.contains { !existing.contains(deployment.roster.name(of: $0)) }
+        return model.servers.down.contains { !existing.contains(deployment.roster.name(of: $0)) }
     }
 
     /// Nil if there is no such server.
     var workingReplicas: Proposal? {
-        let standing = model.standing
-        guard !standing.unsynced.isEmpty else { return nil }
-        func servers(_ hindrance: Hindrance) -> [Int] {
-            standing.unsynced.filter { standing.hindrances[$0, default: .outOfSync] == hindrance }.sorted()
+        let hindered = model.hinderedReplicas
+        guard !hindered.isEmpty else { return nil }
+        func servers(_ hindrances: Hindrance...) -> [Int] {
+            hindered.filter { hindrances.contains($0.value) }.keys.sorted()
         }
         var mended = model
-        (mended.standing.unsynced, mended.standing.hindrances) = ([], [:])
+        for replica in hindered.keys {
+            mended.servers[replica].health = Fact(.ready, .option)
+            mended.servers[replica].directives["cluster-replica-no-failover"] = nil
+        }
         // Those that follow nobody yet were given a master without regard to where they run.
         let (unlisted, empty) = (servers(.notAdded), servers(.emptyMaster))
         let situation = Situations(mended).likeliest
@@ -66,17 +60,17 @@ extension Proposals {
         func master(_ server: Int) -> Int {
             (apart?.result ?? situation).shards.first { $0.contains(server) }?.first ?? 0
         }
-        var commands = servers(.outOfSync).map {
-            "# find out from its log why \(faults.name(of: $0)) is not in sync with its master, and mend that"
+        var commands = servers(.outOfSync, .linkDown, .neverSynced).map {
+            "# find out from its log why \(faults.name(of: $0)) is not in sync with its master, and fix that"
         }
         commands += servers(.noFailover).map { shell.redis($0, "CONFIG SET cluster-replica-no-failover no") }
         if !servers(.noFailover).isEmpty { commands.append("# set the same in redis.conf, or a restart undoes it") }
         commands += shell.add(unlisted.map { ($0, master($0)) })
-        commands += empty.map { shell.redis($0, "CLUSTER REPLICATE \(shell.id(of: master($0)))") }
+        commands += (empty + servers(.chained)).map { shell.redis($0, "CLUSTER REPLICATE \(shell.id(of: master($0)))") }
         commands += shell.replicate(apart?.moves.filter { !(unlisted + empty).contains($0.replica) } ?? [])
-        let role = standing.unsynced.count == 1 ? "a replica" : "replicas"
+        let role = hindered.count == 1 ? "a replica" : "replicas"
         return Proposal(
-            kind: .connection, title: "Make \(spoken(standing.unsynced.sorted())) \(role) that can take over",
+            kind: .connection, title: "Make \(spoken(hindered.keys.sorted())) \(role) that can take over",
             model: apart.map { mended.placed($0.result) } ?? mended,
             commands: commands + ["# when all replicas are in sync, run rehearse advise again"],
             names: apart.map { names(in: $0.result) })

@@ -50,7 +50,7 @@ package struct ServerShell: Sendable {
         guard let deployment = faults.deployment, let roster else { return [] }
         let isDeployment = roster.set(of: 0).controller == .deployment
         // Skip servers that are down.
-        let server = (0..<model.shape.nodes).first { !deployment.down.contains($0) } ?? 0
+        let server = (0..<model.shape.nodes).first { model.servers[$0].health.value != .down } ?? 0
         return [
             roster.namespace, (isDeployment ? "deploy/" : "") + roster.name(of: server),
             deployment.container(of: server).name, model.clientOptions, model.login.export ?? "",

@@ -28,7 +28,7 @@ extension PresentPlaces {
             return "let \(names) take over from \(spread.replicas.count == 1 ? "its master" : "their masters") with "
                 + "CLUSTER FAILOVER (rehearse advise has the commands)"
         }
-        guard model.standing.unsynced.isEmpty else { return "first get all replicas in sync, then ask again" }
+        guard model.hinderedReplicas.isEmpty else { return "first get all replicas in sync, then ask again" }
         return place.count < 3
             ? "spread the masters over at least three \(place.kind)s"
             : "spread the pods evenly: topologySpreadConstraints over \(place.key)"

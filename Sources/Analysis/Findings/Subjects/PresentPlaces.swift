@@ -24,9 +24,9 @@ struct PresentPlaces {
         let key: String
         /// How many there are of the kind.
         let count: Int
-        let verdict: Situation.Verdict
+        let verdict: Situation.Loss
         /// The verdict after `apart` is applied.
-        let verdictApart: Situation.Verdict?
+        let verdictApart: Situation.Loss?
     }
 
     /// Nil if the files don't say where all pods are.

@@ -41,7 +41,7 @@ struct FaultCommand {
         case .process, .pod: true
         // On its worker's network a pod shares its address with others, and can't be found by it.
         case .masters(count: 1), .replicas(count: 1): !(pods?.usesHostNetwork ?? false)
-        case .masters, .replicas, .shard, .replicasOf, .sameAs, .successorOf, .node, .all, .union: false
+        case .masters, .replicas, .shard, .replicasOf, .sameAs, .successorOf, .node, .workerOf, .all, .union: false
         }
     }
 

@@ -93,7 +93,7 @@ struct MachineLossesText {
         return "you lose the quorum (nobody is promoted)" + (lost.map { " and \($0)" } ?? "")
     }
 
-    private func shards(_ verdict: Situation.Verdict) -> String {
+    private func shards(_ verdict: Situation.Loss) -> String {
         let shards = table.situations.likeliest.shards
         let names = verdict.shardsWithoutCopy.map { faults.name(of: shards[$0][0]) }
         return names.count > 3

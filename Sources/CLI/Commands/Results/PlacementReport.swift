@@ -126,7 +126,7 @@ struct PlacementReport {
 
     /// The pairing of masters and replicas decides which placement is bad, and the files may not give it.
     private var isPairingAssumed: Bool {
-        model.roles.source != .observed
+        model.evidence.roles.source != .observed
             && envelope.assumptions.contains { $0.kind == .reader && $0.subject == "cluster" }
     }
 

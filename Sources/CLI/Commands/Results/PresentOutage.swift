@@ -16,7 +16,7 @@ struct PresentOutage {
     init?(_ loaded: LoadedModel) {
         let model = loaded.model
         let unreplaced = model.unreplacedMasters.map(StandardFaults(model).name(of:))
-        isCertain = model.roles.source != .assumed || !loaded.silentMasters.isEmpty
+        isCertain = model.evidence.roles.source != .assumed || !loaded.silentMasters.isEmpty
         if !unreplaced.isEmpty {
             let what = model.conf.requireFullCoverage ? "all writes are refused now" : "some slots refuse writes now"
             // A node that is cut off sees the majority as failing.

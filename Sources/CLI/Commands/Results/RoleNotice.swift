@@ -22,11 +22,11 @@ struct RoleNotice {
     }
 
     /// Without replicas each server is the master of its slots.
-    private var areAssumed: Bool { loaded.model.roles.source == .assumed && loaded.model.shape.isReplicated }
+    private var areAssumed: Bool { loaded.model.evidence.roles.source == .assumed && loaded.model.shape.isReplicated }
 
     var entry: ResultEnvelope.Entry {
         let model = loaded.model
-        var source: [ResultEnvelope.Entry] = [("source", .text(model.roles.source.rawValue))]
+        var source: [ResultEnvelope.Entry] = [("source", .text(model.evidence.roles.source.rawValue))]
         if let outage = PresentOutage(loaded) { source.append(("outage", .text(outage.sentence))) }
         guard areAssumed else { return ("roles", .object(source)) }
         return (
@@ -36,7 +36,7 @@ struct RoleNotice {
                     ("notice", .text(notice)),
                     ("survivedOnlyIf", RoleDoubtWords(model).map { .text($0.sentence) } ?? .null),
                     ("command", .text(command)),
-                ] + (model.roles.knowsReplicas ? [] : [("replicas", .text("assumed"))]))
+                ] + (model.evidence.roles.knowsReplicas ? [] : [("replicas", .text("assumed"))]))
         )
     }
 
@@ -51,7 +51,9 @@ struct RoleNotice {
     }
 
     /// No pod runs, and the files don't count replicas. Where pods run, the condition of survival says so.
-    private var assumesReplicasOfManifests: Bool { !loaded.model.roles.knowsReplicas && RoleDoubt(loaded.model) == nil }
+    private var assumesReplicasOfManifests: Bool {
+        !loaded.model.evidence.roles.knowsReplicas && RoleDoubt(loaded.model) == nil
+    }
 
     private var notice: String {
         let model = loaded.model

@@ -93,13 +93,13 @@ struct ClusterListing {
         return warnings
     }
 
-    /// What the flags say against a replica.
-    func hindrance(of member: Int) -> Hindrance? {
-        guard member >= shape.masters else { return nil }
+    /// Adds what the flags say of a member to its record.
+    func describe(_ member: Int, in record: inout ServerRecord) {
         let flags = members[member].flags
-        if flags.has(.pfail) { return .outOfSync }
-        if flags.has(.noFailover) { return .noFailover }
-        return shape.master(of: member).map(isStranded) == true ? .outOfSync : nil
+        if flags.has(.noFailover) { record.set("cluster-replica-no-failover", to: Fact("yes", .server)) }
+        if silentMasters.contains(member) { record.report(.down, from: .server) }
+        guard let master = shape.master(of: member), flags.has(.pfail) || isStranded(master) else { return }
+        record.report(.cannotTakeOver(.outOfSync), from: .server)
     }
 
     /// A silent master that none of its replicas is going to replace.

@@ -7,19 +7,9 @@ struct HinderedReplicas {
     private let hindrances: [Int: Hindrance]
     private let shape: ClusterShape
 
-    /// - Parameter down: pods that don't run. They have their own finding, and are absent from the simulation.
-    init(_ found: [Int: Hindrance], of model: SystemModel, down: [Int] = []) {
+    init(of model: SystemModel) {
         shape = model.shape
-        hindrances = found.filter { server, hindrance in
-            // Where all servers have the directive, the simulation follows it.
-            let isSimulated = hindrance == .noFailover && model.conf.replicaNoFailover
-            return model.shape.master(of: server) != nil && !down.contains(server) && !isSimulated
-        }
-    }
-
-    func mark(in standing: inout StandingCluster) {
-        standing.unsynced.formUnion(hindrances.keys)
-        standing.hindrances = hindrances
+        hindrances = model.hinderedReplicas
     }
 
     /// A finding for `check`, and a warning for the other commands, for each hindrance.
@@ -51,6 +41,9 @@ extension Hindrance {
     fileprivate var cause: String {
         switch self {
         case .outOfSync: "failed, not Ready, or without a link to its master"
+        case .linkDown: "without a link to its master"
+        case .neverSynced: "has not finished its first full resync"
+        case .chained: "replicates another replica"
         case .notAdded: "not in CLUSTER NODES"
         case .emptyMaster: "master without slots, not a replica"
         case .noFailover: "cluster-replica-no-failover is yes"
@@ -59,7 +52,9 @@ extension Hindrance {
 
     fileprivate var remedy: String {
         switch self {
-        case .outOfSync: "read its log and INFO replication; once it is in sync, ask again with new files"
+        case .outOfSync, .linkDown, .neverSynced:
+            "read its log and INFO replication; once it is in sync, ask again with new files"
+        case .chained: "attach it to the master with CLUSTER REPLICATE (rehearse advise has the commands)"
         case .notAdded: "add it as a replica (rehearse advise has the commands), then save CLUSTER NODES again"
         case .emptyMaster: "give it slots, or a master with CLUSTER REPLICATE (rehearse advise has the commands)"
         case .noFailover: "set it to no, unless that replica must never take over"

@@ -1,4 +1,5 @@
 import Kubernetes
+import RedisCluster
 import SavedText
 import SystemModel
 
@@ -34,12 +35,12 @@ extension KubernetesModelReader {
         for node in self.nodes where !node.ready {
             down.add(pins.filter { $0.value == node.name }.map(\.key), why: "\(node.name) is not Ready")
         }
-        deployment.down = down.pods.map(\.number)
+        for pod in down.pods { servers[pod.number].report(.down, from: .manifest) }
         notes.findings += down.findings
         for finding in down.findings {
             notes.warn(at: place(of: roster.sets[0]), finding.object, finding.sentence, instead: finding.advice)
         }
-        for pod in down.notReady { hindrances[pod] = .outOfSync }
+        for pod in down.notReady { servers[pod].report(.cannotTakeOver(.outOfSync), from: .manifest) }
     }
 
     /// The pods that environment.yaml puts elsewhere than their Pod objects do. That asks "what if it ran there", so
@@ -60,23 +61,17 @@ extension KubernetesModelReader {
     /// Takes what CLUSTER NODES and the sets' own configuration say against pods.
     ///
     /// - Parameter noFailover: `cluster-replica-no-failover`, by set.
-    mutating func settleHealth(_ deployment: inout KubernetesDeployment, _ listed: ListedPods?, noFailover: [Bool]) {
-        let roster = deployment.roster
-        for pod in roster.seats.indices where noFailover[roster.seats[pod].set] && hindrances[pod] == nil {
-            hindrances[pod] = .noFailover
+    mutating func resolveHealth(_ roster: PodRoster, _ listed: ListedPods?, noFailover: [Bool]) {
+        for pod in roster.seats.indices where noFailover[roster.seats[pod].set] != conf.conf.replicaNoFailover {
+            let value = noFailover[roster.seats[pod].set] ? "yes" : "no"
+            servers[pod].set("cluster-replica-no-failover", to: Fact(value, .manifest))
         }
         guard let listed else { return }
-        hindrances.merge(listed.hindrances(roster)) { _, listed in listed }
+        listed.describe(roster, in: &servers)
         for (pod, member) in listed.silentMasters(roster) {
-            let isPlaced = deployment.placement != nil
             notes += listed.listing.notes(
                 onSilentMaster: member, kind: "pod", name: roster.name(of: pod),
-                assumption: isPlaced ? "forecasts begin without it" : "its replicas count as unable to take over")
-            if isPlaced {
-                deployment.down = Set(deployment.down + [pod]).sorted()
-            } else {
-                for replica in listed.replicas(of: member, roster) { hindrances[replica] = .outOfSync }
-            }
+                assumption: "forecasts begin without it")
         }
     }
 

@@ -23,8 +23,7 @@ struct KubernetesModelReader {
     private(set) var nodes: [KubernetesNode] = []
     /// How the roles are known.
     private(set) var roles = RoleKnowledge(.assumed)
-    /// Pods, by number, that can't replace a master.
-    var hindrances: [Int: Hindrance] = [:]
+    var servers = ServerRecords()
 
     init(_ directory: ModelDirectory, _ file: EnvironmentFile, _ overrides: [Override], log: DiagnosticLog) {
         self.directory = directory
@@ -81,7 +80,7 @@ struct KubernetesModelReader {
             ports: Set(ports).count > 1 ? ports : nil, dataOnNFS: data.contains(where: \.isNFS),
             nfsServerNode: data.lazy.compactMap(\.servers.first).first.flatMap(node(ofServer:)))
         placePods(&deployment)
-        settleHealth(&deployment, listed, noFailover: pods.map(\.conf.conf.replicaNoFailover))
+        resolveHealth(roster, listed, noFailover: pods.map(\.conf.conf.replicaNoFailover))
         describe(&deployment, pods)
         notes.findings += deployment.sharedAddresses
         notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings

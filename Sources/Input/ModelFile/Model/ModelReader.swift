@@ -120,7 +120,9 @@ package enum ModelReader {
             deployment: .kubernetes(deployment), environment: reader.completed(file.environment, deployment),
             standing: file.standing(
                 shape, nodes: deployment.objects.nodes.map(\.name), observed: reader.standing), defect: reader.defect)
-        model.roles = reader.roles
+        model.evidence.roles = reader.roles
+        model.evidence.placement = deployment.placement == nil ? .unknown : .manifest
+        model.evidence.workers = reader.manifests.objects.nodes.isEmpty ? .unknown : .manifest
         var notes = reader.manifests.remarks
         if directory.environment == nil {
             notes.assume(
@@ -128,13 +130,11 @@ package enum ModelReader {
             )
         }
         notes += reader.notes
-        var found = reader.hindrances
+        model.servers = reader.servers
         for replica in UnsyncedReplicas(directory.infos, shape, model.standing, &notes).replicas {
-            found[replica] = .outOfSync
+            model.servers[replica].report(.cannotTakeOver(.linkDown), from: .server)
         }
-        let hindered = HinderedReplicas(found, of: model, down: deployment.down)
-        hindered.mark(in: &model.standing)
-        notes += hindered.notes(
+        notes += HinderedReplicas(of: model).notes(
             kind: "pod", name: deployment.roster.name(of:),
             at: directory.listing?.place ?? reader.place(of: deployment.roster.sets[0]))
         notes.warnings += LooseConfiguration.warnings(directory, reader.conf, reader.file.engine)
@@ -159,12 +159,13 @@ package enum ModelReader {
             deployment: .processes(deployment), environment: environment,
             standing: file.standing(shape, nodes: nil, observed: reader.listing?.standing))
         var notes = reader.notes
-        var hindrances = reader.hindrances
+        model.servers = reader.servers
+        model.evidence.roles = RoleKnowledge(reader.listing == nil ? .stated : .observed)
+        (model.evidence.placement, model.evidence.workers) = (.file, .file)
         let unsynced = UnsyncedReplicas(directory.infos, shape, model.standing, names: file.processNames(shape), &notes)
-        for replica in unsynced.replicas { hindrances[replica] = .outOfSync }
-        let hindered = HinderedReplicas(hindrances, of: model)
-        hindered.mark(in: &model.standing)
-        notes += hindered.notes(kind: "server", name: deployment.name(of:), at: reader.listing?.place ?? file.place)
+        for replica in unsynced.replicas { model.servers[replica].report(.cannotTakeOver(.linkDown), from: .server) }
+        notes += HinderedReplicas(of: model).notes(
+            kind: "server", name: deployment.name(of:), at: reader.listing?.place ?? file.place)
         return LoadedModel(model: model, directory: directory, conf: reader.conf, notes: notes)
     }
 }

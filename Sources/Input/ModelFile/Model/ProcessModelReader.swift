@@ -10,8 +10,7 @@ struct ProcessModelReader {
     let log: DiagnosticLog
     private(set) var notes = Notes()
     private(set) var conf: RedisConfReader
-    /// Processes, by number, that can't replace a master.
-    private(set) var hindrances: [Int: Hindrance] = [:]
+    private(set) var servers = ServerRecords()
 
     init(_ directory: ModelDirectory, _ file: EnvironmentFile, _ overrides: [Override], log: DiagnosticLog) {
         self.directory = directory
@@ -66,7 +65,6 @@ struct ProcessModelReader {
         notes.assume("cluster", "\(listing.shape.spoken), as CLUSTER NODES says", at: listing.place)
         notes += listing.notes
         takeHealth(from: listing)
-        deployment.down = listing.silentMasters
         warnOfWhatIsOpen(listing)
         if file.hosts.isEmpty {
             notes.assume("hosts", "each address is a host of its own: \(Self.few(deployment.hosts))")
@@ -93,7 +91,7 @@ struct ProcessModelReader {
     }
 
     private mutating func takeHealth(from listing: ClusterListing) {
-        for member in listing.members.indices { hindrances[member] = listing.hindrance(of: member) }
+        for member in listing.members.indices { listing.describe(member, in: &servers[member]) }
         for master in listing.silentMasters {
             notes += listing.notes(
                 onSilentMaster: master, kind: "server", name: listing.names[master],

@@ -92,7 +92,7 @@ struct OrderReader {
         guard let target = targets.alone(node) else { return nil }
         switch target {
         case .process, .pod, .masters(count: 1), .replicas(count: 1), .sameAs, .successorOf: return target
-        case .masters, .replicas, .shard, .replicasOf, .node, .all, .union:
+        case .masters, .replicas, .shard, .replicasOf, .node, .workerOf, .all, .union:
             log.error(
                 at: node.place, "\(node.spoken) as \(key)", "one server is needed, and this may be several",
                 instead: "write \(key): \(example), or \(key): master")

@@ -15,7 +15,7 @@ struct TargetExtent {
         case .union(let targets):
             let parts = targets.map { processes(of: $0) }
             return parts.contains(nil) ? nil : Set(parts.compactMap { $0 }.joined())
-        case .masters, .replicas, .shard, .replicasOf, .sameAs, .successorOf: return nil
+        case .masters, .replicas, .shard, .replicasOf, .sameAs, .successorOf, .workerOf: return nil
         }
     }
 

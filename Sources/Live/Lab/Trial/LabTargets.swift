@@ -27,6 +27,9 @@ struct LabTargets {
         case .sameAs(let step): return struck.indices.contains(step) ? struck[step] : []
         case .successorOf(let step): return successors(ofStep: step)
         case .node(let name): return hosts.first { $0.name == name }?.processes ?? []
+        case .workerOf(let other):
+            let servers = resolve(other, &dice)
+            return hosts.filter { $0.processes.contains(where: servers.contains) }.flatMap(\.processes)
         case .all: return Array(roles.indices)
         case .union(let targets): return targets.flatMap { resolve($0, &dice) }
         }

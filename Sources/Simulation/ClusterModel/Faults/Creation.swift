@@ -27,7 +27,7 @@ extension ClusterSimulation {
 
     /// Sets up a server that has never been in a cluster.
     func leaveAlone(_ p: Int) {
-        nodes[p].conf = model.conf
+        nodes[p].conf = traits[p].conf
         nodes[p].startFresh(id: processes[p].nodeID, &dice[p].node, &bus)
         nodes[p].ticksUntilRandomPing = 1 + dice[p].node.gossip.below(10)
         nodes[p].save(into: &storage.nodesConf[p], &bus)

@@ -148,7 +148,7 @@ extension ClusterSimulation {
             }
         case .cutNode(let target, let duration):
             for p in targets { faults.setVictim(p, wasMaster: nodes[p].isMaster) }
-            pods?.isolate(self, nodes: target.machines, duration)
+            pods?.isolate(self, nodes: workers(of: target, targets), duration)
             cut(targets, from: complement(targets), duration, isOfHost: true)
             cutStorage(targets, until: duration.map { events.now + $0 } ?? ClusterSimulation.never)
         case .partition(_, let duration): partition(groups, duration)
@@ -178,7 +178,7 @@ extension ClusterSimulation {
             hit(p) { die(p, goodbye: false) }
             network.addresses.vanish(p)
         }
-        pods?.crash(self, nodes: target.machines, duration)
+        pods?.crash(self, nodes: workers(of: target, targets), duration)
         if pods == nil, let duration { for p in targets { scheduleStart(p, after: duration, newAddress: false) } }
     }
 

@@ -10,7 +10,7 @@ extension ClusterSimulation {
     /// A master that can't append to its AOF, or save a snapshot, refuses writes with -MISCONF and stays master; under
     /// `always` it ends (aof.c, flushAppendOnlyFile). One that writes neither notices nothing.
     func fillDisk(of p: Int, for duration: Int64?) {
-        let conf = model.conf
+        let conf = nodes[p].conf
         guard conf.appendOnly || conf.savePoints else { return note(p, "writes no files, and needs no room") }
         let end = duration.map { events.now + $0 } ?? ClusterSimulation.never
         note(p, "has no room for its files")

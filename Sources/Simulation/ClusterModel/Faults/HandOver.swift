@@ -7,7 +7,7 @@ import SystemModel
 /// the outcome. If several qualify, the last one that connected is chosen.
 extension ClusterSimulation {
     func handOver(_ p: Int, at time: Int64) {
-        guard rules.handsOverAtShutdown, model.conf.failoverAtShutdown, nodes[p].isMaster,
+        guard rules.handsOverAtShutdown, nodes[p].conf.failoverAtShutdown, nodes[p].isMaster,
             time < ClusterSimulation.never
         else { return }
         guard let heir = heir(of: p, at: time) else {

@@ -173,7 +173,7 @@ extension ClusterSimulation {
         let timeline = scenario?.timeline ?? []
         guard timeline.indices.allSatisfy({ timeline[$0].at <= timeline[step].at }) else { return }
         let last = timeline.map { $0.at + ($0.action.duration ?? 0) }.max() ?? 0
-        let settling = 5_000_000_000 + 2 * model.conf.nodeTimeout * 1_000_000
+        let settling = 5_000_000_000 + 2 * longestNodeTimeout * 1_000_000
         horizon = min(horizon, max(events.now, faultTime + last) + settling)
     }
 }

@@ -29,6 +29,7 @@ extension ClusterSimulation {
         case .sameAs(let step): step < faults.targets.count ? faults.targets[step] : []
         case .successorOf(let step): successors(ofStep: step)
         case .node(let name): processes(onHost: name)
+        case .workerOf(let other): neighbours(of: resolve(other))
         case .all: Array(0..<count)
         case .union(let targets): ClusterSimulation.distinct(targets.map { resolve($0) })
         }
@@ -68,6 +69,16 @@ extension ClusterSimulation {
             let source = nodes[p].master
             return nodes[p].isReplica && source != noPeer && nodes[p].table.peers[Int(source)].id == id
         }
+    }
+
+    private func neighbours(of servers: [Int]) -> [Int] {
+        (0..<count).filter { p in machine(of: p) >= 0 && servers.contains { machine(of: $0) == machine(of: p) } }
+    }
+
+    /// The names of the workers that a step hits, given the processes that its target resolved to.
+    func workers(of target: Target, _ resolved: [Int]) -> [String] {
+        guard case .workerOf = target, let pods else { return target.machines }
+        return resolved.map { pods.workers[pods.worker(of: $0)].name }
     }
 
     private func processes(onHost name: String) -> [Int] {

@@ -14,7 +14,7 @@ extension ClusterSimulation {
         settleReplicas(of: p, at: time)
         settleOffset(p, at: time)
         leaveUnwritten(p, machineIsLost: !goodbye, isOrderly: isOrderly, at: time)
-        if isOrderly, processes[p].state == .running, model.conf.savePoints { saveSnapshot(p) }
+        if isOrderly, processes[p].state == .running, nodes[p].conf.savePoints { saveSnapshot(p) }
         let closing = goodbye ? flushAtDeath(p) : time
         processes[p].state = .absent
         processes[p].generation &+= 1
@@ -75,7 +75,7 @@ extension ClusterSimulation {
 
     /// exec: nodes.conf is locked and read, the ports open, the dataset loads.
     func startProcess(_ p: Int) {
-        guard processes[p].state == .absent, pods?.mayRun(p) ?? !model.downProcesses.contains(p) else { return }
+        guard processes[p].state == .absent, pods?.mayRun(p) ?? !traits[p].isDown else { return }
         pods?.missFiles(self, p)
         guard openVolume(p) else { return }
         processes[p].generation &+= 1
@@ -179,7 +179,7 @@ extension ClusterSimulation {
 
     /// prepareForShutdown, at a serverCron: wait for replicas that lag, then save and exit. True if the tick ends here.
     func shutdownStep(_ p: Int, _ time: inout Int64) -> Bool {
-        let limit = model.conf.shutdownTimeoutSeconds * 1_000_000_000
+        let limit = nodes[p].conf.shutdownTimeoutSeconds * 1_000_000_000
         if rules.waitsForReplicas, limit > 0, replicaLags(p, at: time) {
             if processes[p].shutdownWaitSince == 0 {
                 processes[p].shutdownWaitSince = time

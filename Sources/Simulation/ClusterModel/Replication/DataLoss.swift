@@ -79,9 +79,9 @@ extension ClusterSimulation {
 
     private func unwrittenBytes(_ p: Int, _ machineIsLost: Bool, _ isOrderly: Bool, at time: Int64) -> Int64 {
         if storage.lost(of: p).contains(.dataset) { return everything(of: p) }
-        if isOrderly, model.conf.appendOnly || model.conf.savePoints { return 0 }
+        if isOrderly, nodes[p].conf.appendOnly || nodes[p].conf.savePoints { return 0 }
         // No RDB file is newer than the rehearsal.
-        guard model.conf.appendOnly else { return everything(of: p) }
+        guard nodes[p].conf.appendOnly else { return everything(of: p) }
         let since = machineIsLost ? storage.lastDurable(p, at: time) : storage.lastWritten(p, at: time)
         return Int64(Double(max(0, time - since)) * model.environment.writeBytesPerNanosecond)
     }
@@ -109,7 +109,7 @@ extension ClusterSimulation {
     /// Whether its dataset survives a restart, in an AOF or a snapshot.
     func keepsDatasetInFiles(_ p: Int) -> Bool {
         !storage.lost(of: p).contains(.dataset)
-            && (model.conf.appendOnly || model.conf.savePoints || links[p].history.savedEnd != nil)
+            && (nodes[p].conf.appendOnly || nodes[p].conf.savePoints || links[p].history.savedEnd != nil)
     }
 
     /// Shards, by master, whose keys no server has at the horizon. A server that is down counts with its files. Keys

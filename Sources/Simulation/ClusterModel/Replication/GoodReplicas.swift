@@ -5,22 +5,22 @@ import SystemModel
 extension ClusterSimulation {
     /// A good replica's last acknowledgement is at most min-replicas-max-lag whole seconds old; 0 of either switches
     /// the rule off (refreshGoodSlavesCount).
-    var wantsGoodReplicas: Bool {
-        model.conf.minReplicasToWrite > 0 && model.conf.minReplicasMaxLagSeconds > 0
+    func wantsGoodReplicas(_ p: Int) -> Bool {
+        nodes[p].conf.minReplicasToWrite > 0 && nodes[p].conf.minReplicasMaxLagSeconds > 0
     }
 
     /// Otherwise writes are answered with NOREPLICAS.
     func hasGoodReplicas(_ p: Int) -> Bool {
-        !wantsGoodReplicas || Int(links[p].goodReplicas) >= model.conf.minReplicasToWrite
+        !wantsGoodReplicas(p) || Int(links[p].goodReplicas) >= nodes[p].conf.minReplicasToWrite
     }
 
     /// Recounts once a second and when a replica comes or goes. The caller re-evaluates availability.
     func refreshGoodReplicas(_ p: Int, at time: Int64) {
-        guard wantsGoodReplicas else { return }
+        guard wantsGoodReplicas(p) else { return }
         var good: Int32 = 0
         for r in 0..<count where Int(links[r].acknowledgedTo) == p {
             let lag = wall(time) / 1000 - wall(links[r].acknowledgedAt) / 1000
-            if lag <= model.conf.minReplicasMaxLagSeconds { good += 1 }
+            if lag <= nodes[p].conf.minReplicasMaxLagSeconds { good += 1 }
         }
         links[p].goodReplicas = good
     }

@@ -105,15 +105,15 @@ extension ClusterSimulation {
 
     /// Whether a starting server finds data: its AOF, a snapshot of one of its save points, or what a synchronisation
     /// left.
-    func loadsFiles(_ p: Int) -> Bool { model.conf.appendOnly || model.conf.savePoints || !links[p].isEmpty }
+    func loadsFiles(_ p: Int) -> Bool { nodes[p].conf.appendOnly || nodes[p].conf.savePoints || !links[p].isEmpty }
 
     /// loadDataFromDisk: an RDB tells a replica where it was, and since 7.0 a master up to where its replicas may have
     /// followed it. After an AOF the history is a new one.
     private func loadHistory(_ p: Int) {
         let isTold = nodes[p].isMaster || rules.restoresReplicasHistory
-        guard !model.conf.appendOnly, isTold, let end = links[p].history.savedEnd else {
+        guard !nodes[p].conf.appendOnly, isTold, let end = links[p].history.savedEnd else {
             links[p].history.restart(as: mintHistory())
-            links[p].isEmpty = !model.conf.appendOnly
+            links[p].isEmpty = !nodes[p].conf.appendOnly
             // A master's offset goes on here, where only differences count; a replica has none before it is in sync.
             if nodes[p].isReplica { forgetOffset(p, at: events.now) }
             return

@@ -47,7 +47,7 @@ extension ClusterSimulation {
 
     /// replicationCron: acknowledgements, PINGs, timeouts, reconnects.
     func replicationCron(_ p: Int, at time: Int64) {
-        if wantsGoodReplicas, nodes[p].isMaster {
+        if wantsGoodReplicas(p), nodes[p].isMaster {
             refreshGoodReplicas(p, at: time)
             servingChanged(at: time)
         }
@@ -314,7 +314,7 @@ extension ClusterSimulation {
         nodes[r].replication.downSince = 0
         nodes[r].replication.lastInteraction = wall(events.now) / 1000
         note(r, partial ? "in sync (partial)" : "in sync (full)")
-        if wantsGoodReplicas, source >= 0 {
+        if source >= 0, wantsGoodReplicas(Int(source)) {
             refreshGoodReplicas(Int(source), at: events.now)
             servingChanged(at: events.now)
         }

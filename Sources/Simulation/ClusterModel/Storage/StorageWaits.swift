@@ -32,10 +32,10 @@ extension ClusterSimulation {
     /// SIGTERM's last writes: the AOF is fsynced, and an RDB saved if save points exist; Valkey saves nodes.conf too.
     func shutdownWrites(_ p: Int, at time: Int64) -> Int64 {
         var end = time
-        if model.conf.appendOnly {
+        if nodes[p].conf.appendOnly {
             end = storage.syncEnd(p, bytes: max(1, dirtyBytes(p, at: time)), at: end, now: events.now)
         }
-        if model.conf.savePoints { end = storage.fileEnd(p, bytes: Storage.pageBytes, at: end, now: events.now) }
+        if nodes[p].conf.savePoints { end = storage.fileEnd(p, bytes: Storage.pageBytes, at: end, now: events.now) }
         if rules.savesAtShutdown { end = writeConfig(p, fsync: true, at: end) }
         storage.noteShutdown(of: p, at: end)
         return end

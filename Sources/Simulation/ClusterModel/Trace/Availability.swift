@@ -150,13 +150,22 @@ extension ClusterSimulation {
         processes[p].state == .running && nodes[p].isMaster && nodes[p].stateIsOk
             && processes[p].writesPausedUntil <= time && processes[p].stalledUntil <= time
             && !faults.hasFullDisk(p, at: time)
-            && hasGoodReplicas(p)
+            && hasGoodReplicas(p) && !traits[p].refusesWrites && !isStuckImporting(p)
+    }
+
+    /// A master ignores new claims on a slot that it is importing (clusterUpdateSlotsConfigWith). After a failover of
+    /// the source, the slot has no working owner in its view, and its cluster_state is fail.
+    func isStuckImporting(_ p: Int) -> Bool {
+        traits[p].importsFrom.contains { source in
+            guard let part = model.standing.part(ofMaster: source) else { return false }
+            return nodes[p].owners[part] != nodes[p].table.index(of: processes[source].nodeID)
+        }
     }
 
     /// Clients get an answer from a master, or from a replica if they have asked for READONLY (getNodeByQuery;
     /// processCommand has those of a server that loads, or has no link to its master).
     private func answersReads(_ p: Int, at time: Int64) -> Bool {
-        guard processes[p].state == .running, nodes[p].stateIsOk || model.conf.allowReadsWhenDown,
+        guard processes[p].state == .running, nodes[p].stateIsOk || nodes[p].conf.allowReadsWhenDown,
             processes[p].stalledUntil <= time, !refusesWhileCopying(p)
         else { return false }
         return nodes[p].isMaster || nodes[p].replication.linkUp || model.conf.servesStaleData

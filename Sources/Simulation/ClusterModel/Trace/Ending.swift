@@ -72,7 +72,8 @@ extension ClusterSimulation {
             }
             if !isElsewhereToo { isFatal[machine(of: server)] = true }
         }
-        for home in isFatal.indices where masters[home] > 0 && voters - masters[home] < size / 2 + 1 {
+        for home in isFatal.indices
+        where masters[home] > 0 && !Quorum(of: size).isKept(losing: size - voters + masters[home]) {
             isFatal[home] = true
         }
         return isFatal.indices.filter { isFatal[$0] }

@@ -26,6 +26,8 @@ extension ClusterSimulation {
             return majorityWasTogether ? .majorityTogether : .noQuorum
         }
         let master = owner(of: part)
+        if master >= 0, traits[master].refusesWrites { return .refusesWrites }
+        if master >= 0, isStuckImporting(master) { return .stuckImport }
         if master >= 0, faults.hasFullDisk(master, at: events.now) { return .diskFull }
         guard master < 0 else { return isCutForGood ? .cutOff : hasGoodReplicas(master) ? .notYet : .tooFewReplicas }
         let candidates = runningReplicas(ofOwnerOf: part)
@@ -114,7 +116,7 @@ extension ClusterSimulation {
     private var majorityWasTogether: Bool {
         let gone = (0..<count).filter { !isRunning($0) && ownsSlotsAsMaster($0) && machineIsLost(of: $0) }
         return gone.contains { p in
-            gone.count { network.areOnOneHost($0, p) } > shape.masters - shape.quorum
+            !Quorum(of: shape.masters).isKept(losing: gone.count { network.areOnOneHost($0, p) })
         }
     }
 

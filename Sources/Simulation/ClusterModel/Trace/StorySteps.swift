@@ -83,7 +83,7 @@ extension ClusterSimulation {
         switch target {
         case .node(let name): name
         case .union(let targets): targets.map(place).joined(separator: ", ")
-        default: "a machine"
+        default: "a worker"
         }
     }
 

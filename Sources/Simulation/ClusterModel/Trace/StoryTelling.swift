@@ -101,13 +101,3 @@ extension ClusterSimulation {
         return process < 0 ? "an unknown node" : model.name(ofProcess: process)
     }
 }
-
-extension SystemModel {
-    /// A server's display name: its pod's name or its process number.
-    package func name(ofProcess process: Int) -> String {
-        switch deployment {
-        case .processes(let deployment): deployment.name(of: process)
-        case .kubernetes(let deployment): deployment.roster.name(of: process)
-        }
-    }
-}

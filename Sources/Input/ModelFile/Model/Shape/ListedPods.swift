@@ -65,18 +65,18 @@ struct ListedPods {
         return standing
     }
 
-    /// Pods, by number, that can't replace a master.
-    func hindrances(_ roster: PodRoster) -> [Int: Hindrance] {
+    /// Adds what the listing says of each pod to its record.
+    func describe(_ roster: PodRoster, in servers: inout ServerRecords) {
         let leftOut = listing.leftOut.map(ClusterListing.identity).flatMap(pods.seats(in:))
-        var found: [Int: Hindrance] = [:]
         for (pod, member) in members(of: roster).enumerated() {
             guard let member else {
-                found[pod] = leftOut.contains(roster.seats[pod]) ? .outOfSync : .notAdded
+                let hindrance: Hindrance = leftOut.contains(roster.seats[pod]) ? .outOfSync : .notAdded
+                servers[pod].report(.cannotTakeOver(hindrance), from: .server)
                 continue
             }
-            found[pod] = isEmptyMaster(member) ? .emptyMaster : listing.hindrance(of: member)
+            if isEmptyMaster(member) { servers[pod].report(.cannotTakeOver(.emptyMaster), from: .server) }
+            listing.describe(member, in: &servers[pod])
         }
-        return found
     }
 
     /// The masters that own slots and don't answer.
@@ -84,12 +84,6 @@ struct ListedPods {
         members(of: roster).enumerated().compactMap { pod, member in
             member.flatMap { listing.silentMasters.contains($0) ? (pod, $0) : nil }
         }
-    }
-
-    /// The pods, by number, that follow a member.
-    func replicas(of master: Int, _ roster: PodRoster) -> [Int] {
-        members(of: roster).enumerated().filter { $0.element.flatMap(listing.shape.master(of:)) == master }.map(
-            \.offset)
     }
 
     /// By pod.

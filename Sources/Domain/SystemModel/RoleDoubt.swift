@@ -1,28 +1,3 @@
-/// How the roles and master-replica pairs are known. Kubernetes does not track them: its objects say the same before
-/// and after a failover.
-package struct RoleKnowledge: Sendable, Equatable {
-    package enum Source: String, Sendable, CaseIterable {
-        /// From CLUSTER NODES, or from what an operator writes on the pods.
-        case observed
-        /// The user says so.
-        case stated
-        /// Assumed to be the roles at cluster creation.
-        case assumed
-    }
-
-    package var source: Source
-    /// Sets, labels or names say which servers are one shard, though not which is currently its master.
-    package var knowsShards: Bool
-    /// The number of replicas per master is known; otherwise six pods could also be six masters.
-    package var knowsReplicas: Bool
-
-    package init(_ source: Source, knowsShards: Bool = false, knowsReplicas: Bool = true) {
-        self.knowsReplicas = knowsReplicas || source != .assumed
-        self.source = source
-        self.knowsShards = knowsShards || source != .assumed
-    }
-}
-
 /// The possible effects of losing a machine when the roles are unknown.
 package struct RoleDoubt: Sendable, Equatable {
     /// Machines that may hold so many masters that no replica can be promoted after their loss.
@@ -39,9 +14,9 @@ package struct RoleDoubt: Sendable, Equatable {
 
     /// Nil if the roles are known, or if the placement is unknown too.
     package init?(_ model: SystemModel) {
-        guard model.roles.source == .assumed, let situation = model.placedPods else { return nil }
+        guard model.evidence.roles.source == .assumed, let situation = model.placedPods else { return nil }
         masters = model.shape.masters
-        mayLackReplicas = model.shape.isReplicated && !model.roles.knowsReplicas
+        mayLackReplicas = model.shape.isReplicated && !model.evidence.roles.knowsReplicas
         mostMasters = masters - situation.quorum
         isOneFatal = masters > mostMasters * Set(situation.machines.compactMap(\.self)).count
         var machines: [String] = []
@@ -52,7 +27,7 @@ package struct RoleDoubt: Sendable, Equatable {
             let shards = situation.shards.count { !Set($0).isDisjoint(with: own) }
             // If the shards are unknown, any servers may form one.
             let (leading, isWhole) =
-                model.roles.knowsShards
+                model.evidence.roles.knowsShards
                 ? (shards, situation.shards.contains { $0.count > 1 && Set($0).isSubset(of: own) })
                 : (min(own.count, masters), fewest > 1 && own.count >= fewest)
             if leading > mostMasters { maybeMajority.append(machine) }

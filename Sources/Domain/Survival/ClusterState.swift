@@ -1,0 +1,144 @@
+import Kubernetes
+package import RedisCluster
+package import SystemModel
+
+/// Everything that decides whether a cluster survives a fault, with the origin of each fact.
+package struct ClusterState: Sendable {
+    package struct Server: Sendable {
+        /// The pod's name or the server's address. Unlike its number, it stays the same when roles change.
+        package let id: String
+        /// Nil for a pod without a worker, and if the scheduler places the pods.
+        package let worker: Fact<String?>
+        package let zone: Fact<String?>
+        package let role: Fact<Role>
+        package let health: Fact<Health>
+        package let conf: Fact<RedisConf>
+        package let writeRefusal: Fact<WriteRefusal?>
+        /// Shards whose failover makes this master refuse writes, because it is importing a slot from them.
+        package let blockingImports: Fact<[Int]>
+    }
+
+    package enum Role: Sendable, Equatable {
+        case master
+        case replica(of: String)
+    }
+
+    package let model: SystemModel
+    /// Assumptions make a verdict undecided.
+    package let isStrict: Bool
+    /// In the model's order.
+    package let servers: [Server]
+    /// The workers or hosts that have servers, or could get some.
+    package let workers: [String]
+    /// The workers that can take a pod now; all hosts.
+    package let usableWorkers: [String]
+    /// All zones, including a single one and those with one worker.
+    package let zones: [FaultDomain]
+    /// Zones and racks whose loss differs from that of one worker, or of all.
+    package let domains: [FaultDomain]
+    /// The placements and roles that the simulation begins with, and their probabilities.
+    package let situations: Situations
+    /// Nil if the placement is known.
+    let placementRules: PlacementRules?
+
+    package init(_ model: SystemModel, isStrict: Bool = false) {
+        self.model = model
+        self.isStrict = isStrict
+        let evidence = model.evidence
+        let placement: [String?]?
+        switch model.deployment {
+        case .processes(let processes):
+            (workers, usableWorkers) = (processes.hosts, processes.hosts)
+            placement = processes.placement.map { processes.hosts[$0] }
+        case .kubernetes(let kubernetes):
+            placement = kubernetes.placement
+            usableWorkers = kubernetes.usableWorkers
+            // A cordoned worker keeps its pods.
+            let inUse = Set((placement ?? []).compactMap(\.self)).union(usableWorkers)
+            workers = kubernetes.objects.nodes.map(\.name).filter(inUse.contains)
+        }
+        (zones, domains) = (model.zones, model.faultDomains)
+        situations = Situations(model)
+        placementRules = evidence.placement == .unknown ? PlacementRules(model) : nil
+        let zoneNames = Dictionary(zones.flatMap { zone in zone.machines.map { ($0, zone.name) } }) { first, _ in first
+        }
+        servers = (0..<model.shape.nodes).map { number in
+            let (record, worker) = (model.servers[number], placement?[number])
+            let zone = worker.flatMap { zoneNames[$0] }
+            let role = model.shape.master(of: number).map { Role.replica(of: model.name(ofProcess: $0)) } ?? .master
+            return Server(
+                id: model.name(ofProcess: number), worker: Fact(worker, evidence.placement),
+                zone: Fact(zone, zone == nil ? .unknown : min(evidence.placement, evidence.workers)),
+                role: Fact(role, evidence.roles.origin), health: record.health,
+                conf: Fact(model.conf(of: number), record.configuration),
+                writeRefusal: Fact(model.writeRefusal(of: number), record.writeRefusal.origin),
+                blockingImports: Fact(model.blockingImports(of: number), record.importsFrom.origin))
+        }
+    }
+
+    package var kubernetes: KubernetesDeployment? {
+        if case .kubernetes(let deployment) = model.deployment { deployment } else { nil }
+    }
+
+    /// Without replicas every server is a master, so there is nothing to know.
+    package var knowsRoles: Bool { servers.allSatisfy { $0.role.origin.isKnown } || !model.shape.isReplicated }
+
+    package var knowsPlacement: Bool { placementRules == nil }
+
+    /// The workers with a server on them; all of them if the scheduler places the pods.
+    package var occupiedWorkers: [String] {
+        guard situations.isKnown else { return workers }
+        let held = Set(servers.compactMap(\.worker.value))
+        return workers.filter(held.contains)
+    }
+
+    /// Occupied workers whose zone the input does not show.
+    package var workersWithoutZone: [String] {
+        let labelled = model.evidence.workers.isKnown ? Set(zones.flatMap(\.machines)) : []
+        return occupiedWorkers.filter { !labelled.contains($0) }
+    }
+
+    /// The facts that the input can't show, and that are assumed to be normal.
+    package var assumptions: [MissingEvidence] {
+        let running = servers.filter { $0.health.value != .down }
+        let replicas = running.filter { $0.role.value != .master }
+        let masters = running.filter { $0.role.value == .master }
+        let checks: [(MissingEvidence, [Origin])] = [
+            (.separateHosts, running.map(\.worker.origin)), (.settings, running.map(\.conf.origin)),
+            (.replicaSync, replicas.map(\.health.origin)), (.writeHealth, running.map(\.writeRefusal.origin)),
+            (.slotMigrations, masters.map(\.blockingImports.origin)),
+        ]
+        return checks.filter { $1.contains(.assumed) }.map(\.0)
+    }
+
+    /// Every fault of a kind. A gate passes only if all of them are survived.
+    package func faults(of kind: FaultKind) -> [Fault] {
+        if kind.needsKubernetes, kubernetes == nil { return [] }
+        switch kind {
+        case .loseZone:
+            let racks = domains.filter { $0.key == domains.first?.key }
+            let occupied = Set(occupiedWorkers)
+            return (zones.isEmpty ? racks : zones).filter { $0.machines.contains(where: occupied.contains) }
+                .map(Fault.loseDomain) + workersWithoutZone.map(Fault.loseUnknownZone)
+        case .loseWorker: return occupiedWorkers.map(Fault.loseWorker)
+        case .drain: return occupiedWorkers.map(Fault.drain)
+        case .restartAll: return [.restartAll]
+        case .rollingRestart: return [.rollingRestart]
+        case .storageStall: return model.isOnNFS ? [.storageStall] : []
+        case .deletePod: return [.master(.deletePod, nil)]
+        case .freeze: return [.master(.freeze, nil)]
+        case .crash: return [.master(.crash, nil)]
+        case .outOfMemory: return [.master(.outOfMemory, nil)]
+        }
+    }
+}
+
+extension RoleKnowledge {
+    fileprivate var origin: Origin {
+        switch source {
+        case .observed: .server
+        case .stated: .file
+        case .assumed: .unknown
+        }
+    }
+}

@@ -1,0 +1,182 @@
+import Kubernetes
+package import SystemModel
+
+/// The one place that decides whether a cluster survives a fault.
+extension ClusterState {
+    /// - Parameter simulated: nil judges by the protocol's rules alone, which is exact for the loss of workers and
+    ///   zones unless the simulation finds something worse.
+    package func verdict(of fault: Fault, simulated: SimulatedResult? = nil) -> Verdict {
+        if isDownAlready { return .fails(.downAlready) }
+        let expected = likeliestHarm(of: fault)
+        if let expected, isCertain(expected, of: fault) { return .fails(expected) }
+        var needs = missingStructure(for: fault, isHarmExpected: expected != nil)
+        switch simulated {
+        case .failed(let harm):
+            // The simulation ran on stand-ins for the unknown facts, and they may be the cause.
+            let isInDoubt = expected != nil || presentHarm != nil || needs.contains(.configuration)
+            if !isInDoubt || needs.isEmpty { return .fails(harm) }
+        case .tooClose: needs.append(.moreRuns)
+        case .passed, nil: break
+        }
+        return accepting(needs)
+    }
+
+    /// The verdict for a kind of fault that can't happen to this cluster as the input describes it.
+    package func verdictWithoutFaults(of kind: FaultKind) -> Verdict {
+        if isDownAlready { return .fails(.downAlready) }
+        let mayBePods = kubernetes == nil && !model.evidence.placement.isKnown
+        return mayBePods ? .undecided(needs: [.manifests]) : .survives(Proof(assumptions: []))
+    }
+
+    private func accepting(_ needs: [MissingEvidence]) -> Verdict {
+        let all = needs + (isStrict ? assumptions : [])
+        return all.isEmpty ? .survives(Proof(assumptions: assumptions)) : .undecided(needs: all)
+    }
+
+    /// Some slots refuse writes now, whatever the unknown facts are.
+    package var isDownAlready: Bool {
+        if !silentMasters.isEmpty { return true }
+        guard let harm = presentHarm, harm.stopsWrites, knowsRoles || model.servers.down.isEmpty else { return false }
+        return harm != .writesRefused || !hasUnreadConfiguration
+    }
+
+    private var hasUnreadConfiguration: Bool { servers.contains { $0.conf.origin == .unknown } }
+
+    // MARK: With the roles and placement that the simulation uses
+
+    /// The harm of a fault by the protocol's rules. Faults after which the servers come back have none: their result
+    /// depends on timing, and the simulation finds it.
+    package func harm(of fault: Fault, in situation: Situation) -> Harm? {
+        switch fault {
+        case .loseWorker(let worker), .loseUnknownZone(let worker):
+            return harm(in: situation, losing: isOn([worker], in: situation))
+        case .loseDomain(let domain): return harm(in: situation, losing: isOn(domain.machines, in: situation))
+        case .loseWorkerOfMaster:
+            let workers = situation.masters.compactMap { situation.machines[$0] }
+            return workers.lazy.compactMap { harm(of: .loseWorker($0), in: situation) }.first
+        case .master(let what, let master) where isPermanent(what):
+            let masters = master.map { [$0] } ?? situation.masters
+            return masters.lazy.compactMap { lost in harm(in: situation) { $0 == lost } }.first
+        case .master, .drain, .restartAll, .rollingRestart, .storageStall: return nil
+        }
+    }
+
+    /// The probability that the protocol's rules find no harm, over the placements that the scheduler may choose.
+    package func survivalProbability(of faults: [Fault]) -> Double {
+        situations.probability { situation in faults.allSatisfy { harm(of: $0, in: situation) == nil } }
+    }
+
+    /// The harm in the likeliest situation that has one.
+    package func likeliestHarm(of fault: Fault) -> Harm? {
+        situations.all.lazy.compactMap { harm(of: fault, in: $0.situation) }.first
+    }
+
+    private func isOn(_ workers: [String], in situation: Situation) -> (Int) -> Bool {
+        let lost = Set(workers)
+        return { server in (situation.machines[server] ?? servers[server].worker.value).map(lost.contains) ?? false }
+    }
+
+    /// Nothing restarts a bare process, or a frozen server without a liveness probe.
+    private func isPermanent(_ fault: Fault.MasterFault) -> Bool {
+        guard let kubernetes else { return true }
+        return fault == .freeze && kubernetes.containers.allSatisfy { $0.livenessProbe == nil }
+    }
+
+    // MARK: With every role and placement that the evidence allows
+
+    /// Whether a harm holds although some facts are unknown.
+    private func isCertain(_ harm: Harm, of fault: Fault) -> Bool {
+        // Settings decide these two harms.
+        if hasUnreadConfiguration, harm == .writesRefused || harm == .keysLost { return false }
+        if case .master = fault { return knowsRoles || model.servers.down.isEmpty && model.hinderedReplicas.isEmpty }
+        switch (knowsRoles, knowsPlacement) {
+        case (true, true): return true
+        // The cluster does not exist yet, and the scheduler may well create it this way.
+        case (false, false): return true
+        case (true, false): return hasIrreplaceableMaster || hasTooFew(fault)
+        case (false, true): return losesWholeShard(fault) || harm == .noQuorum && hasTooFew(fault)
+        }
+    }
+
+    /// The loss of some master alone is harmful, so that of its worker is too, wherever it runs.
+    private var hasIrreplaceableMaster: Bool {
+        let situation = situations.likeliest
+        return situation.masters.contains { lost in harm(in: situation) { $0 == lost } != nil }
+    }
+
+    /// There are so few workers or zones that one of them always holds too many masters.
+    private func hasTooFew(_ fault: Fault) -> Bool {
+        guard knowsPlacement || model.evidence.workers.isKnown else { return false }
+        var places = occupiedWorkers.count
+        if case .loseDomain(let domain) = fault, workersWithoutZone.isEmpty || domain.kind != "zone" {
+            places = faults(of: .loseZone).count { if case .loseDomain = $0 { true } else { false } }
+        }
+        // Two places are too few for any number of masters.
+        guard places > 2 else { return true }
+        let masters = situations.likeliest.shards.count
+        return model.evidence.roles.knowsReplicas && masters > Quorum(of: masters).tolerated * places
+    }
+
+    private func losesWholeShard(_ fault: Fault) -> Bool {
+        guard model.evidence.roles.knowsShards, let workers = fault.workers else { return false }
+        let situation = situations.likeliest
+        return !situation.losing(isOn(workers, in: situation)).shardsWithoutCopy.isEmpty
+    }
+
+    /// The unknown facts that could make the fault worse than the simulation shows.
+    private func missingStructure(for fault: Fault, isHarmExpected: Bool) -> [MissingEvidence] {
+        var needs: [MissingEvidence] = []
+        let isOpen = isHarmExpected || dependsOnStructure(fault)
+        if isOpen, !knowsRoles { needs.append(.roles) }
+        if !knowsRoles, !model.evidence.roles.knowsReplicas { needs.append(.replicaCount) }
+        if isOpen, !knowsPlacement, fault.kind.dependsOnPlacement { needs.append(.placement) }
+        if case .loseUnknownZone = fault { needs.append(.zones) }
+        if case .loseDomain = fault, !model.evidence.workers.isKnown { needs.append(.zones) }
+        if hasUnreadConfiguration { needs.append(.configuration) }
+        return needs
+    }
+
+    private func dependsOnStructure(_ fault: Fault) -> Bool {
+        if knowsRoles, knowsPlacement { return false }
+        switch fault {
+        case .loseWorker, .loseWorkerOfMaster, .loseDomain, .loseUnknownZone, .drain:
+            let worst = WorstCase(self, exposures: exposures(to: fault))
+            // More masters at once take longer to replace, so the simulation must have covered as many.
+            return !worst.isSafe || worst.masters > mostMastersSimulated(like: fault)
+        // The order in which masters and replicas restart decides the total downtime.
+        case .rollingRestart: return true
+        // A pod that is down or not in sync may be any master's only replica.
+        case .master, .restartAll, .storageStall: return servers.contains { $0.health.value != .ready }
+        }
+    }
+
+    private func exposures(to fault: Fault) -> [Exposure] {
+        guard let placementRules else {
+            let workers = Set(fault.workers ?? [])
+            return [Exposure(servers.indices.filter { servers[$0].worker.value.map(workers.contains) ?? false })]
+        }
+        guard case .loseDomain(let domain) = fault else { return placementRules.exposuresOfWorker }
+        return placementRules.exposures(of: domain)
+    }
+
+    private func mostMastersSimulated(like fault: Fault) -> Int {
+        let situation = situations.likeliest
+        let places = faults(of: fault.kind).compactMap(\.workers)
+        return places.map { situation.masters.count(where: isOn($0, in: situation)) }.max() ?? 0
+    }
+}
+
+extension Fault {
+    /// The workers that it is known to hit; nil if it does not hit workers by name.
+    package var workers: [String]? {
+        switch self {
+        case .loseWorker(let worker), .loseUnknownZone(let worker), .drain(let worker): [worker]
+        case .loseDomain(let domain): domain.machines
+        case .loseWorkerOfMaster, .master, .restartAll, .rollingRestart, .storageStall: nil
+        }
+    }
+}
+
+extension FaultKind {
+    fileprivate var dependsOnPlacement: Bool { [.loseZone, .loseWorker, .drain].contains(self) }
+}

@@ -1,0 +1,62 @@
+package import SystemModel
+
+/// A failure or a maintenance event that a cluster is judged on.
+package enum Fault: Sendable, Hashable {
+    /// A worker or host loses power for good.
+    case loseWorker(String)
+    /// The same for the worker of a random master, if the scheduler places the pods.
+    case loseWorkerOfMaster
+    /// All workers of a zone or rack lose power for good.
+    case loseDomain(FaultDomain)
+    /// The zone of a worker that has no zone label is lost.
+    case loseUnknownZone(of: String)
+    case drain(String)
+    /// Something happens to one master, given by its number; nil picks one at random.
+    case master(MasterFault, Int?)
+    /// All pods are deleted at once.
+    case restartAll
+    case rollingRestart
+    /// The NFS server hangs for 30 s.
+    case storageStall
+
+    package enum MasterFault: Sendable, Hashable {
+        case deletePod, freeze, crash, outOfMemory
+    }
+
+    package var kind: FaultKind {
+        switch self {
+        case .loseWorker, .loseWorkerOfMaster: .loseWorker
+        case .loseDomain, .loseUnknownZone: .loseZone
+        case .drain: .drain
+        case .master(.deletePod, _): .deletePod
+        case .master(.freeze, _): .freeze
+        case .master(.crash, _): .crash
+        case .master(.outOfMemory, _): .outOfMemory
+        case .restartAll: .restartAll
+        case .rollingRestart: .rollingRestart
+        case .storageStall: .storageStall
+        }
+    }
+}
+
+/// The kinds of fault. The raw values are the IDs in `--fail-on`, policy files and JSON.
+package enum FaultKind: String, Sendable, CaseIterable {
+    case loseZone = "lose-zone"
+    case loseWorker = "lose-worker"
+    case restartAll = "restart-all"
+    case rollingRestart = "rolling-restart"
+    case storageStall = "nfs-stall"
+    case drain
+    case deletePod = "delete-master"
+    case freeze = "freeze-master"
+    case crash = "kill-master"
+    case outOfMemory = "out-of-memory"
+
+    /// Planned maintenance, which should cause almost no downtime.
+    package var isPlanned: Bool { [.rollingRestart, .drain, .deletePod].contains(self) }
+
+    /// The failed component stays away, and writes may resume when it returns.
+    package var isLasting: Bool { [.loseZone, .loseWorker, .freeze].contains(self) }
+
+    package var needsKubernetes: Bool { isPlanned || self == .restartAll || self == .outOfMemory }
+}

@@ -1,0 +1,89 @@
+import RedisCluster
+package import SystemModel
+
+/// The exact result of losing some servers for good, for one placement and one assignment of roles.
+extension ClusterState {
+    /// Nil if every slot takes writes again, with all its keys.
+    package func harm(in situation: Situation, losing isLost: (Int) -> Bool) -> Harm? {
+        let loss = situation.losing(isLost)
+        if !loss.mastersLost.isEmpty, !loss.hasMajority { return .noQuorum }
+        var harms: [Harm] = []
+        var (orphans, spares) = (0, 0)
+        for (number, shard) in situation.shards.enumerated() {
+            let members = shard.filter { !isLost($0) && isLinked($0, in: situation) }
+            let candidates = candidates(of: shard, in: situation, isLost)
+            guard !candidates.isEmpty else {
+                harms.append(shard.contains { !isLost($0) && standsWithStaleData($0) } ? .keysLost : .shardLost)
+                continue
+            }
+            let replacesMaster = !candidates.contains(number)
+            if candidates.contains(where: { servers[$0].writeRefusal.value != nil })
+                || replacesMaster && hasBlockedImporter(of: number, isLost)
+            {
+                harms.append(.writesRefused)
+            }
+            let (replicas, needed) = (members.count - 1, candidates.map(replicasNeeded).max() ?? 0)
+            if replicas == 0, needed == 1, shard.count > 1 {
+                orphans += 1
+            } else if replicas < needed {
+                harms.append(.writesRefused)
+            }
+            spares += spareReplicas(among: members, keeping: needed)
+        }
+        if orphans > spares { harms.append(.writesRefused) }
+        return Harm.allCases.first(where: harms.contains)
+    }
+
+    /// The servers that may be the shard's master afterwards.
+    private func candidates(of shard: [Int], in situation: Situation, _ isLost: (Int) -> Bool) -> [Int] {
+        let left = shard.filter { !isLost($0) && situation.machines[$0] != nil }
+        if left.first == shard[0] { return [shard[0]] }
+        return left.filter { !servers[$0].conf.value.replicaNoFailover }
+    }
+
+    /// It is a master, or acknowledges writes as a replica. One that must not fail over still does.
+    private func isLinked(_ server: Int, in situation: Situation) -> Bool {
+        situation.machines[server] != nil
+            || servers[server].health.value == .ready && servers[server].worker.value != nil
+    }
+
+    /// Without the check of the data's age, a replica without a link to its master is elected too.
+    private func standsWithStaleData(_ server: Int) -> Bool {
+        guard case .cannotTakeOver(let hindrance) = servers[server].health.value else { return false }
+        let conf = servers[server].conf.value
+        return hindrance.isOnlyStaleData && conf.replicaValidityFactor == 0 && !conf.replicaNoFailover
+    }
+
+    private func hasBlockedImporter(of shard: Int, _ isLost: (Int) -> Bool) -> Bool {
+        (0..<model.shape.masters).contains { !isLost($0) && servers[$0].blockingImports.value.contains(shard) }
+    }
+
+    /// `min-replicas-to-write`, which `min-replicas-max-lag 0` turns off.
+    func replicasNeeded(by server: Int) -> Int {
+        let conf = servers[server].conf.value
+        return conf.minReplicasMaxLagSeconds > 0 ? conf.minReplicasToWrite : 0
+    }
+
+    /// Replicas that can migrate to a master that has lost all of its own (clusterHandleSlaveMigration).
+    private func spareReplicas(among members: [Int], keeping needed: Int) -> Int {
+        let confs = members.map { servers[$0].conf.value }
+        guard confs.allSatisfy(\.allowReplicaMigration) else { return 0 }
+        let barrier = confs.map(\.migrationBarrier).max() ?? 1
+        return max(0, members.count - 1 - max(barrier, needed))
+    }
+
+    /// Masters that own slots and that CLUSTER NODES shows not to answer.
+    package var silentMasters: [Int] {
+        situations.likeliest.shards.indices.filter { servers[$0].health == Fact(.down, .server) }
+    }
+
+    /// The harm before any fault, with the roles and placement that the simulation uses.
+    package var presentHarm: Harm? {
+        guard situations.isKnown || !model.servers.down.isEmpty else {
+            // Pods that the scheduler can't place are a result of each run, not a state of the cluster.
+            let placed = Situation(machines: servers.map(\.id), shape: model.shape).counting(model)
+            return harm(in: placed) { _ in false }
+        }
+        return harm(in: situations.likeliest) { _ in false }
+    }
+}

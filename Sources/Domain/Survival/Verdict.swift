@@ -1,0 +1,87 @@
+/// Whether a cluster survives a fault. Only `ClusterState.verdict` can make one that says so.
+package enum Verdict: Sendable, Equatable {
+    /// It survives in every state that the evidence allows.
+    case survives(Proof)
+    case fails(Harm)
+    /// The evidence allows states in which it survives and states in which it may not.
+    case undecided(needs: [MissingEvidence])
+
+    package var isSurvival: Bool { if case .survives = self { true } else { false } }
+    package var harm: Harm? { if case .fails(let harm) = self { harm } else { nil } }
+    package var needs: [MissingEvidence] { if case .undecided(let needs) = self { needs } else { [] } }
+
+    /// 0 for survival, 1 for undecided, 2 for failure.
+    package var severity: Int {
+        switch self {
+        case .survives: 0
+        case .undecided: 1
+        case .fails: 2
+        }
+    }
+}
+
+package struct Proof: Sendable, Equatable {
+    /// The facts that the input can't show, and that are assumed to be normal.
+    package let assumptions: [MissingEvidence]
+}
+
+/// The way in which a cluster fails. The raw values appear in JSON.
+package enum Harm: String, Sendable, CaseIterable {
+    /// Some slots refuse writes before any fault.
+    case downAlready
+    /// Too few masters are left to elect a replica.
+    case noQuorum
+    /// A master is lost, and none of its replicas can take over.
+    case shardLost
+    /// A master is elected or stays, but answers NOREPLICAS, OOM, MISCONF or CLUSTERDOWN.
+    case writesRefused
+    /// A shard comes back empty or with stale data.
+    case keysLost
+    /// Writes don't resume, or a server does not rejoin, for a reason that only the simulation finds.
+    case noRecovery
+    /// A drain or a rolling restart never finishes.
+    case hangs
+    /// The downtime exceeds the limit.
+    case tooSlow
+
+    /// Some slots refuse writes until an operator acts or the lost servers return.
+    package var stopsWrites: Bool { [.downAlready, .noQuorum, .shardLost, .writesRefused].contains(self) }
+}
+
+/// Something that the input does not show. The raw values appear in JSON.
+package enum MissingEvidence: String, Sendable, CaseIterable {
+    // Structure, which is never assumed.
+
+    /// Which servers are masters, and which master each replica follows.
+    case roles
+    /// Whether masters have replicas at all.
+    case replicaCount
+    /// Which servers share a worker.
+    case placement
+    case zones
+    /// The servers have a configuration that could not be read.
+    case configuration
+    /// The servers may be pods, and the event depends on their manifests.
+    case manifests
+    /// The downtime is too close to its limit for the runs that were made.
+    case moreRuns
+
+    // Assumed to be normal, except with `--strict`.
+
+    /// The servers' settings, if the input has no configuration at all.
+    case settings
+    case replicaSync
+    /// Whether a server is over its `maxmemory` or can't save.
+    case writeHealth
+    case slotMigrations
+    /// Whether each address in CLUSTER NODES is a separate host, and not a pod.
+    case separateHosts
+}
+
+/// The result of simulating a fault. It can only make a verdict worse.
+package enum SimulatedResult: Sendable, Equatable {
+    case passed
+    case failed(Harm)
+    /// The runs can't tell on which side of its limit the downtime is.
+    case tooClose
+}

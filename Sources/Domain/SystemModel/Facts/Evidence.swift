@@ -1,0 +1,14 @@
+/// The origin of the facts that concern the cluster as a whole. Everything is unknown until a reader says otherwise.
+package struct Evidence: Sendable, Equatable {
+    package var roles = RoleKnowledge(.assumed)
+    /// Which servers share a worker or host. It is `assumed` if each has an address of its own and nothing suggests
+    /// pods, and `unknown` if the scheduler places the pods or the addresses are those of pods.
+    package var placement = Origin.unknown
+    /// The list of workers and their labels. It is `unknown` if the manifests have no Node objects.
+    package var workers = Origin.unknown
+    /// Why the configuration of some server is `unknown`, each as a clause such as "the manifests don't show what
+    /// /start.sh does".
+    package var unreadConfiguration: [String] = []
+
+    package init() {}
+}

@@ -1,0 +1,91 @@
+import Kubernetes
+import RedisCluster
+import SystemModel
+
+/// Detects when a run can end before its horizon.
+extension ClusterSimulation {
+    /// Every slot takes writes, and nothing is under way that could change that. The caller must make sure that the
+    /// scenario has no further step and restarts no bare process.
+    package var isSettled: Bool {
+        !availability.any.isDown && (0..<count).allSatisfy { isSteady($0) || staysAway($0) } && !awaitsMigration
+            && (0..<count).allSatisfy { processes[$0].state != .running || hasCurrentView($0) }
+    }
+
+    /// Kubernetes may still restart a server, or replace a pod of a lost worker, which can take many minutes.
+    package var mayRestartServers: Bool {
+        guard let pods else { return false }
+        return (0..<count).contains { p in
+            processes[p].state != .running && (!staysAway(p) || pods.replacesPodOfLostWorker(p))
+        }
+    }
+
+    /// The time since the fault in which some slot had no master that takes writes, ns.
+    package var downtimeSoFar: Int64 { availability.any.total(at: now) }
+
+    /// It runs in its role, and nothing is about to stop it.
+    private func isSteady(_ p: Int) -> Bool {
+        guard processes[p].state == .running, !processes[p].shutdownRequested, processes[p].stalledUntil <= now,
+            nodes[p].manualFailover.end == 0, pods?.isUndisturbed(p) ?? true
+        else { return false }
+        if processes[p].isStranger || processes[p].isRenamed { return true }
+        guard nodes[p].stateIsOk else { return false }
+        guard nodes[p].isMaster else { return isRefused(p) || source(of: p).map(isRunningMaster) == true }
+        // A master keeps counting a lost replica until min-replicas-max-lag has passed.
+        return !wantsGoodReplicas(p) || runningReplicas(of: p) >= nodes[p].conf.minReplicasToWrite
+    }
+
+    private func isRunningMaster(_ p: Int) -> Bool { processes[p].state == .running && nodes[p].isMaster }
+
+    private func runningReplicas(of master: Int) -> Int {
+        (0..<count).count { processes[$0].state == .running && follows($0, master) }
+    }
+
+    /// It does not run, and only an operator or the replacement of a lost worker's pods would start it.
+    private func staysAway(_ p: Int) -> Bool {
+        switch processes[p].state {
+        case .running, .loading: false
+        case .frozen: pods.map { $0.probes[$0.roster.seats[p].set].liveness == nil } ?? true
+        case .absent: pods?.staysAway(p) ?? true
+        }
+    }
+
+    /// Some master has lost all its replicas, and another one has a replica to spare.
+    private var awaitsMigration: Bool {
+        guard model.conf.allowReplicaMigration, !lonelyServers.isEmpty else { return false }
+        return (0..<count).contains { isRunningMaster($0) && runningReplicas(of: $0) > model.conf.migrationBarrier }
+    }
+
+    /// The server knows the role of every running server and gets answers from it, and has marked the others as FAIL.
+    private func hasCurrentView(_ p: Int) -> Bool {
+        (0..<count).allSatisfy { q in
+            let index = nodes[p].table.index(of: processes[q].nodeID)
+            guard q != p, index != noPeer else { return true }
+            let peer = nodes[p].table.peers[Int(index)]
+            guard processes[q].state == .running else { return peer.flags.has(.fail) && !peer.ownsSlots }
+            let awaitsPong = peer.pingSent != 0 && wall(now) - peer.pingSent > Self.longestPong
+            return !peer.flags.has([.fail, .pfail]) && !awaitsPong && peer.isMaster == nodes[q].isMaster
+                && peer.address == network.addresses[q]
+        }
+    }
+
+    /// A ping that has gone unanswered for longer may end in PFAIL, ms.
+    private static let longestPong: Int64 = 200
+}
+
+extension PodWorld {
+    /// Nothing is deleting the pod or stopping its container, and its probes pass.
+    fileprivate func isUndisturbed(_ p: Int) -> Bool {
+        pods[p].phase == .running && pods[p].deletion == .none && pods[p].stop.killedAt == .max
+            && pods[p].probing.failures == 0 && pods[p].probing.hasStarted && !pods[p].isEvictionRefused
+    }
+
+    fileprivate func staysAway(_ p: Int) -> Bool {
+        isBroken(p) || isLost(worker: pods[p].worker) || pods[p].fitsNowhere || pods[p].isHeldBack
+    }
+
+    /// A StatefulSet waits for a lost worker, unless the cloud removes its Node. A Deployment does not wait.
+    fileprivate func replacesPodOfLostWorker(_ p: Int) -> Bool {
+        isLost(worker: pods[p].worker)
+            && (workers[pods[p].worker].isGone || roster.set(of: p).controller != .statefulSet)
+    }
+}
