@@ -15,7 +15,7 @@ let layers: [String: [String]] = [
         "RESP", "RedisClient", "LiveCluster", "LiveModel", "LiveCapacity", "Recording", "FlightRecorder",
         "StatusServer", "RequestTap", "Lab",
     ],
-    "Output": ["Reports"],
+    "Output": ["Results", "Reports"],
     "CLI": ["Commands", "rehearse"],
     "Tools": ["rehearse-bench", "measure-capacity", "CapacityChecks"],
     "C": [
@@ -211,8 +211,10 @@ let package = Package(
                 "Recording", "Experiments", "ClusterModel", "SystemModel", "Statistics", "DiscreteEvent",
                 "RedisCluster", "Randomness", "Wording",
             ]),
-        // Results' JSON in, pages for people out; charts by gnuplot. Knows no simulation.
-        seldom("Reports", ["CCrypto", "Quantities", "Wording", "JSON"]),
+        // The results of commands as typed values, to and from JSON. Knows no simulation.
+        seldom("Results", ["Quantities", "Wording", "JSON"]),
+        // Results in, pages for people out; charts by gnuplot. Knows no simulation.
+        seldom("Reports", ["Results", "CCrypto", "Quantities", "Wording", "JSON"]),
         // How the program looks names up where glibc is linked into it.
         c("CNameLookup"),
         // The command line: options, subcommands and exit statuses.
@@ -220,7 +222,7 @@ let package = Package(
             "Commands",
             [
                 "YAML", "Wording", "JSON", "Reports", "RESP", "RedisClient", "Recording", "FlightRecorder",
-                "StatusServer",
+                "StatusServer", "Results",
                 "LiveCluster", "Lab", "Replay",
                 "Advice", "Clients", "LiveModel", "LiveCapacity", "Dataset", "Findings", "Capacity", "ModelFile",
                 "SavedText", "Experiments",
@@ -312,7 +314,7 @@ let package = Package(
                 "DiscreteEvent", "RedisCluster", "RedisClient", "RESP", "Statistics",
             ]),
         tests("IncidentTests", ["Experiments", "ModelFile", "SystemModel", "Quantities", "Statistics"]),
-        tests("ReportTests", ["Reports"]),
+        tests("ReportTests", ["Reports", "Results", "JSON"]),
         tests("CommandTests", ["Wording"], resources: [.copy("Answers")]),
     ]
 )

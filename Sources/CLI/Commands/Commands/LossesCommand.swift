@@ -37,7 +37,7 @@ struct LossesCommand: ParsableCommand {
         }
         let arguments = load.map { ["--load", "\($0)"] } ?? []
         try options.finish(
-            LossesReport(study: study, options: options, loaded: loaded, arguments: arguments).document,
+            LossesReport(study: study, options: options, loaded: loaded, arguments: arguments).result,
             StudyEnd(isComplete: study.isComplete))
     }
 }

@@ -2,6 +2,8 @@ import Advice
 import ArgumentParser
 import Foundation
 import ModelFile
+import Reports
+import Results
 import Statistics
 import SystemModel
 import Wording
@@ -68,33 +70,51 @@ struct StudyOptions: ParsableArguments {
                 shouldStop: { Interruption.isRequested }, onProgress: { bar.show($0) }))
     }
 
-    /// A study's result.
+    /// The envelope of a study's result.
     ///
     /// - Parameters:
     ///   - name: the command's, and of its format.
     ///   - arguments: of this command only, as far as they reach the answer.
     ///   - scenario: the one whose file was read, if one was.
-    ///   - notes: what its words and numbers mean.
+    func envelope(
+        _ name: String, _ loaded: LoadedModel, arguments: [String] = [], scenario: String? = nil
+    ) -> ResultEnvelope {
+        let common = ["--replications", "\(replications)", "--seed", "\(random.seed)"]
+        return ResultEnvelope(
+            name, arguments: system.paths + arguments + common, loaded: loaded, scenario: scenario,
+            settings: system.overrides)
+    }
+
+    /// - Parameter notes: explanations of the study's terms and numbers.
+    func summary(_ loaded: LoadedModel, answer: String, notes: [String], isComplete: Bool) -> StudySummary {
+        StudySummary(
+            model: loaded.model.name, engine: loaded.model.engine.rawValue, seed: UInt64(random.seed),
+            replications: replications, set: system.overrides, guesses: loaded.guessed.count, complete: isComplete,
+            answer: answer, notes: notes)
+    }
+
+    /// The result of a study that has no type.
     func document(
         _ name: String, _ loaded: LoadedModel, arguments: [String] = [], scenario: String? = nil, answer: String,
         notes: [String] = [], isComplete: Bool, _ entries: [ResultEnvelope.Entry]
     ) -> Document {
-        let common = ["--replications", "\(replications)", "--seed", "\(random.seed)"]
-        let envelope = ResultEnvelope(
-            name, arguments: system.paths + arguments + common, loaded: loaded, scenario: scenario,
-            settings: system.overrides)
-        return envelope.document(
-            [
-                ("model", .text(loaded.model.name)), ("engine", .text(loaded.model.engine.rawValue)),
-                ("seed", .integer(random.seed)), ("replications", .integer(replications)),
-                ("set", .texts(system.overrides)), ("guesses", .integer(loaded.guessed.count)),
-                ("complete", .boolean(isComplete)), ("answer", .text(answer)), ("notes", .texts(notes)),
-            ] + entries)
+        let summary = summary(loaded, answer: answer, notes: notes, isComplete: isComplete)
+        return envelope(name, loaded, arguments: arguments, scenario: scenario)
+            .document(Document.entries(of: summary) + entries)
     }
 
     /// Writes the answer, and ends with what the study's end means.
+    func finish(_ result: some Reportable, _ end: StudyEnd) throws {
+        try output.give(result)
+        try exit(after: end)
+    }
+
     func finish(_ document: Document, _ end: StudyEnd) throws {
         try output.give(document)
+        try exit(after: end)
+    }
+
+    private func exit(after end: StudyEnd) throws {
         switch end {
         case .complete: return
         case .interrupted:

@@ -2,7 +2,7 @@ import Wording
 
 /// Writes a document as JSON (RFC 8259): two blanks a level, short lists and rows on one line.
 struct JSONWriter {
-    let output: ResultStream
+    let output: any TextOutput
 
     func write(_ document: Document) {
         write(document, level: 0)
@@ -51,6 +51,7 @@ struct JSONWriter {
         case .integer(let value): String(value)
         case .number(let value, let decimals): value.isFinite ? Digits.shortest(value, decimals) : "null"
         case .scientific(let value): value.isFinite ? Digits.scientific(value) : "null"
+        case .digits(let digits): digits
         case .text(let text): quoted(text)
         case .list(let elements): "[" + elements.map(compact).joined(separator: ", ") + "]"
         case .object(let entries):

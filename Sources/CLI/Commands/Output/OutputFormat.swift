@@ -33,16 +33,24 @@ extension OutputFormat {
     /// Writes a result to standard output: its page for people, or itself for programs.
     ///
     /// - Parameter isWide: people want to read more, whatever the form.
+    func print(_ result: some Reportable, isWide: Bool = false) {
+        print(Document(encoding: result), isWide: isWide, report: result.report(in:))
+    }
+
+    /// The same for a result that has no type.
     func print(_ document: Document, isWide: Bool = false) {
+        print(document, isWide: isWide) { ReportBuilder.report(of: document.result, in: $0) }
+    }
+
+    /// Only one of `document` and `report` is evaluated.
+    func print(_ document: @autoclosure () -> Document, isWide: Bool = false, report: (Report.Room) -> Report) {
         let stream = ResultStream()
-        var page: Page {
-            Page(ReportBuilder.report(of: document.result, in: isWide || self == .wide ? .wide : .narrow))
-        }
+        let room: Report.Room = isWide || self == .wide ? .wide : .narrow
         switch self {
-        case .table, .wide: page.write(to: stream)
-        case .markdown: stream.write(page.markdown)
-        case .json, .csv, .sarif, .junit: JSONWriter(output: stream).write(document)
-        case .yaml: YAMLWriter(output: stream).write(document)
+        case .table, .wide: Page(report(room)).write(to: stream)
+        case .markdown: stream.write(Page(report(room)).markdown)
+        case .json, .csv, .sarif, .junit: JSONWriter(output: stream).write(document())
+        case .yaml: YAMLWriter(output: stream).write(document())
         }
         stream.flush()
     }

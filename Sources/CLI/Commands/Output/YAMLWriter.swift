@@ -1,6 +1,6 @@
 /// Writes a document as YAML: block style, with texts in double quotes, which YAML shares with JSON.
 struct YAMLWriter {
-    let output: ResultStream
+    let output: any TextOutput
 
     func write(_ document: Document) {
         if isInline(document) {
@@ -29,7 +29,7 @@ struct YAMLWriter {
             for element in elements { writeElement(element, level: level) }
         case .rows(let count, let row):
             for index in 0..<count { output.write("\(indentation)- \(JSONWriter.compact(row(index)))\n") }
-        case .null, .boolean, .integer, .number, .scientific, .text:
+        case .null, .boolean, .integer, .number, .scientific, .digits, .text:
             output.write(indentation + JSONWriter.compact(document) + "\n")
         }
     }

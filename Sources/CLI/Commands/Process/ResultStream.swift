@@ -1,7 +1,12 @@
 import Foundation
 
+/// A destination for the text of a result.
+protocol TextOutput {
+    func write(_ text: String)
+}
+
 /// Standard output, for results only: buffered, and complete or an error.
-final class ResultStream {
+final class ResultStream: TextOutput {
     /// What sysexits.h calls EX_IOERR.
     static let writeFailure: Int32 = 74
 

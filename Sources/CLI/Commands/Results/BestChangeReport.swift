@@ -1,4 +1,5 @@
 import Advice
+import Results
 import Statistics
 
 /// The end of an answer: the one change that helps most, with its figure before and after, and where there is more.
@@ -8,28 +9,26 @@ struct BestChangeReport {
     let modelPath: [String]
     /// The `--set` options of the model.
     let overrides: [String]
-    /// What a result has of the change besides.
     var details: [ResultEnvelope.Entry] = []
 
-    /// For programs: `bestChange` of every result that can have one.
     var entry: ResultEnvelope.Entry {
-        guard let best else { return ("bestChange", .null) }
+        ("bestChange", change.map { .object(Document.entries(of: $0) + details) } ?? .null)
+    }
+
+    var change: AdvisedChange? {
+        guard let best else { return nil }
         let measure = best.measure
-        let scale = measure.unit == .duration ? 1e-6 : 1
-        // Only if it says more than this result.
-        let more: [ResultEnvelope.Entry] =
-            best.command.map { [("command", .text(ResultEnvelope.next($0, modelPath, overrides)))] } ?? []
-        return (
-            "bestChange",
-            .object(
-                [
-                    ("title", .text(best.title + (best.price.map { ", at the price of \($0.asPrice)" } ?? ""))),
-                    ("measure", .text(measure.name)),
-                    ("unit", .text(measure.unit == .duration ? "ms" : measure.unit.rawValue)),
-                    ("before", .estimate(measure.before, scale: scale)),
-                    ("after", .estimate(measure.after, scale: scale)), ("apply", .texts(best.apply)),
-                ] + more + details)
-        )
+        let (unit, scale): (AdvisedChange.Unit, Double) =
+            switch measure.unit {
+            case .duration: (.ms, 1e-6)
+            case .share: (.share, 1)
+            case .amount: (.amount, 1)
+            }
+        return AdvisedChange(
+            title: best.title + (best.price.map { ", at the price of \($0.asPrice)" } ?? ""),
+            measure: measure.name, unit: unit, before: EstimateValue(measure.before, scale: scale),
+            after: EstimateValue(measure.after, scale: scale), apply: best.apply,
+            command: best.command.map { ResultEnvelope.next($0, modelPath, overrides) })
     }
 }
 

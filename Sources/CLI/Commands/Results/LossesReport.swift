@@ -1,5 +1,6 @@
 import Advice
 import ModelFile
+import Results
 import Statistics
 import Wording
 
@@ -48,32 +49,20 @@ struct LossesReport {
             + "set to 2 as well \(with(.minReplicasSoon)), and with WAIT 1 after each write \(with(.wait))."
     }
 
-    var document: Document {
+    var result: LossesResult {
         let rows = study.rows.map { row in
-            Document.object([
-                ("fault", .text(row.fault)), ("protection", .text(row.protection.rawValue)),
-                ("words", .text(row.protection.name)),
-                (
-                    "lost",
-                    .object([
-                        ("mean", .estimate(row.lost, decimals: 3)), ("p99", .estimate(row.lostP99, decimals: 3)),
-                    ])
-                ),
-                ("anyLost", .share(row.anyLost)), ("wholeShard", .share(row.wholeShard)),
-                ("unavailable", .durations(row.unavailable)),
-            ])
+            LossesResult.Row(
+                fault: row.fault, protection: row.protection.rawValue, words: row.protection.name,
+                lost: .init(mean: EstimateValue(row.lost, decimals: 3), p99: EstimateValue(row.lostP99, decimals: 3)),
+                anyLost: ShareValue(row.anyLost), wholeShard: ShareValue(row.wholeShard),
+                unavailable: DurationSummary(row.unavailable))
         }
-        return options.document(
-            "losses", loaded, arguments: arguments, answer: answer, notes: notes, isComplete: study.isComplete,
-            [
-                ("load", .number(study.load, decimals: 3)),
-                (
-                    "waitLatency",
-                    .object([
-                        ("p50", .milliseconds(study.waitLatency.p50)), ("p99", .milliseconds(study.waitLatency.p99)),
-                    ])
-                ),
-                ("rows", .list(rows)), ending.entry,
-            ])
+        let envelope = options.envelope("losses", loaded, arguments: arguments)
+        return LossesResult(
+            header: envelope.header,
+            study: options.summary(loaded, answer: answer, notes: notes, isComplete: study.isComplete),
+            load: study.load.rounded(decimals: 3),
+            waitLatency: .init(p50: study.waitLatency.p50.inMilliseconds, p99: study.waitLatency.p99.inMilliseconds),
+            rows: rows, advice: envelope.advice(ending.change), provenance: envelope.provenance)
     }
 }

@@ -1,6 +1,7 @@
 import ModelFile
 import RedisCluster
 import Reports
+import Results
 import SystemModel
 import Wording
 
@@ -22,9 +23,9 @@ struct ResultEnvelope {
     let notModelled: [String]
     let evidence: [String]
     /// The roles and their source.
-    private var roles: Entry?
+    private var roles: RoleSource?
     /// Pods, or processes on hosts.
-    private var platform: Entry?
+    private var platform: ResultHeader.Platform?
     /// The unverified condition under which the advice was simulated.
     private var advisedOnlyIf: String?
 
@@ -66,50 +67,55 @@ struct ResultEnvelope {
     /// Records the platform and the source of the roles.
     mutating func tell(of loaded: LoadedModel, _ arguments: [String]) {
         let isKubernetes = if case .kubernetes = loaded.model.deployment { true } else { false }
-        platform = ("platform", .text(isKubernetes ? "kubernetes" : "processes"))
-        roles = RoleNotice(name, loaded, arguments: arguments, settings: settings).entry
+        platform = isKubernetes ? .kubernetes : .processes
+        roles = try? RoleNotice(name, loaded, arguments: arguments, settings: settings).entry.value.result.decoded()
         advisedOnlyIf = RoleDoubtWords.adviceHoldsOnlyIf(loaded.model)
     }
 
-    /// The whole result: format and version first, then what is the command's own, then the rest of the envelope.
-    func document(_ entries: [Entry]) -> Document {
-        let head: [Entry] =
-            [("format", .text("rehearse.\(name)/v1")), ("version", .text(Rehearse.version))]
-            + [platform, roles].compactMap(\.self)
-        let validation = Document.object([
-            ("status", .text("not validated against your cluster")), ("evidence", .texts(evidence)),
-        ])
-        let foot: [Entry] = [
-            ("command", .text(command)), ("inputs", inputsDocument),
-            ("assumptions", .list(assumptions.map(ResultEnvelope.document))), ("notModelled", .texts(notModelled)),
-            ("validation", validation),
-        ]
-        return .object(head + entries.flatMap(settled) + foot)
+    var header: ResultHeader {
+        ResultHeader(format: "rehearse.\(name)/v1", version: Rehearse.version, platform: platform, roles: roles)
+    }
+
+    var provenance: ResultProvenance {
+        let files = inputs.map { ResultProvenance.File(path: $0.path, sha256: $0.sha256) }
+        return ResultProvenance(
+            command: command, inputs: .init(digest: "\(InputDigest(inputs, settings: settings))", files: files),
+            assumptions: assumptions.map { .init($0) }, notModelled: notModelled,
+            validation: .init(status: "not validated against your cluster", evidence: evidence))
     }
 
     /// Programs act on `bestChange`, so a change that helps only under an unverified condition gets another key.
-    private func settled(_ entry: Entry) -> [Entry] {
-        guard let advisedOnlyIf, entry.key == "bestChange", case .object(let change) = entry.value else {
+    func advice(_ change: AdvisedChange?) -> ChangeAdvice {
+        guard let advisedOnlyIf, var change else { return ChangeAdvice(bestChange: change) }
+        change.onlyIf = advisedOnlyIf
+        return ChangeAdvice(bestChange: nil, conditionalChange: change)
+    }
+
+    /// A result that has no type: the header, the command's own entries, then the provenance.
+    func document(_ entries: [Entry]) -> Document {
+        .object(Document.entries(of: header) + entries.flatMap(conditional) + Document.entries(of: provenance))
+    }
+
+    private func conditional(_ entry: Entry) -> [Entry] {
+        guard entry.key == "bestChange", let change = try? entry.value.result.decoded(as: AdvisedChange.self) else {
             return [entry]
         }
-        return [
-            ("bestChange", .null), ("conditionalChange", .object([("onlyIf", .text(advisedOnlyIf))] + change)),
-        ]
+        return Document.entries(of: advice(change))
     }
+}
 
-    private var inputsDocument: Document {
-        let files = inputs.map { file in
-            Document.object([("path", .text(file.path)), ("sha256", .text(file.sha256))])
-        }
-        return .object([
-            ("digest", .text("\(InputDigest(inputs, settings: settings))")), ("files", .list(files)),
-        ])
-    }
+private typealias ModelAssumption = Assumption
 
-    private static func document(_ assumption: Assumption) -> Document {
-        .object([
-            ("subject", .text(assumption.subject)), ("value", .text(assumption.value)),
-            ("source", .text(assumption.source)), ("kind", .text(assumption.kind.rawValue)),
-        ])
+extension ResultProvenance.Assumption {
+    fileprivate init(_ assumption: ModelAssumption) {
+        let kind: Kind =
+            switch assumption.kind {
+            case .guess: .guess
+            case .default: .default
+            case .reader: .reader
+            case .set: .set
+            case .stated: .stated
+            }
+        self.init(subject: assumption.subject, value: assumption.value, source: assumption.source, kind: kind)
     }
 }

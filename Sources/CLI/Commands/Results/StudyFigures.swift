@@ -1,4 +1,5 @@
 import Advice
+import Results
 import Statistics
 import Wording
 
@@ -14,35 +15,25 @@ extension Phrase {
     }
 }
 
-/// Figures of studies for programs: times are ms.
+/// Figures of studies for results that have no type.
 extension Document {
     static func interval(_ interval: Interval, scale: Double, decimals: Int) -> Document {
-        .list([.number(interval.low * scale, decimals: decimals), .number(interval.high * scale, decimals: decimals)])
+        Document(encoding: Bounds(interval, scale: scale, decimals: decimals))
     }
 
-    static func share(_ share: Share) -> Document {
-        .object([
-            ("count", .integer(share.count)), ("of", .integer(share.trials)),
-            ("value", .number(share.value, decimals: 6)), ("interval", interval(share.interval, scale: 1, decimals: 6)),
-        ])
-    }
+    static func share(_ share: Share) -> Document { Document(encoding: ShareValue(share)) }
 
     static func estimate(_ estimate: Estimate, scale: Double = 1, decimals: Int = 6) -> Document {
-        .object([
-            ("value", .number(estimate.value * scale, decimals: decimals)),
-            ("interval", interval(estimate.possibleInterval, scale: scale, decimals: decimals)),
-        ])
+        Document(encoding: EstimateValue(estimate, scale: scale, decimals: decimals))
     }
 
-    static func durations(_ durations: Durations) -> Document {
-        let values = durations.quantiles.map { (key: $0.name, value: milliseconds($0.estimate.value)) }
-        let mean = durations.mean.map { [(key: "mean", value: milliseconds($0.value))] } ?? []
-        let named = durations.quantiles + (durations.mean.map { [(name: "mean", estimate: $0)] } ?? [])
-        let intervals = named.map {
-            (key: $0.name, value: interval($0.estimate.interval, scale: 1e-6, decimals: 3))
-        }
-        return .object(
-            [("count", .integer(durations.count)), ("unended", .integer(durations.unended))] + mean + values
-                + [("intervals", .object(intervals))])
-    }
+    static func durations(_ durations: Durations) -> Document { Document(encoding: DurationSummary(durations)) }
+}
+
+extension Aftermath {
+    var document: [ResultEnvelope.Entry] { Document.entries(of: AftermathShares(self)) }
+}
+
+extension Intervention {
+    var document: Document { Document(encoding: OperatorAction(self)) }
 }

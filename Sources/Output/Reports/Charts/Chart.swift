@@ -1,4 +1,5 @@
 import Foundation
+import Results
 
 /// A drawing in numbers: axes and marks. What it looks like is the business of `ChartScript`.
 package struct Chart: Sendable, Equatable {
@@ -177,9 +178,9 @@ package struct Chart: Sendable, Equatable {
 
         /// A bar for a result's value; nil if the value is infinite. An unknown end of the interval is set to the
         /// value.
-        init?(_ value: ResultValue?, _ interval: ResultValue?, scale: Double = 1, at place: Double = 0) {
-            guard let value = value?.number else { return nil }
-            let ends = interval?.interval
+        init?(_ estimate: some IntervalEstimate, scale: Double = 1, at place: Double = 0) {
+            guard let value = estimate.value else { return nil }
+            let ends = estimate.interval
             self.init(
                 at: place, value: value * scale, low: (ends?.low ?? value) * scale, high: (ends?.high ?? value) * scale)
         }

@@ -1,3 +1,5 @@
+import Quantities
+import Results
 import Wording
 
 /// Numbers of a result in the words of the terminal; a result has its times in ms, and null if an interval is open.
@@ -9,39 +11,27 @@ enum Amounts {
     static func setting(_ milliseconds: Double) -> String { Phrase.setting(milliseconds * 1e6) }
 
     /// Formats `[low, high]` in milliseconds: "7.96 to 8.09 s"; an open end is marked as such.
-    static func durations(_ interval: (low: Double?, high: Double?)) -> String {
+    static func durations(_ interval: Bounds) -> String {
         Phrase.interval(
             low: interval.low.map { $0 * 1e6 } ?? -.infinity, high: interval.high.map { $0 * 1e6 } ?? .infinity)
     }
 
     /// A change in milliseconds with its interval, in one unit: "+229 ms (189 to 269 ms)".
-    static func change(_ milliseconds: Double, _ interval: (low: Double?, high: Double?)?) -> String {
+    static func change(_ milliseconds: Double, _ interval: Bounds?) -> String {
         Phrase.change(
             milliseconds * 1e6, low: interval?.low.map { $0 * 1e6 } ?? -.infinity,
             high: interval?.high.map { $0 * 1e6 } ?? .infinity)
     }
 
     /// An interval of two shares; an open end is limited to 0 or 100 %.
-    static func percents(_ interval: (low: Double?, high: Double?)) -> String {
+    static func percents(_ interval: Bounds) -> String {
         Phrase.percentInterval(low: interval.low ?? 0, high: interval.high ?? 1)
     }
 
-    /// A quantile of a spread of times, with its 95 % interval where it has one: "24.60 s (24.20 to 25.10 s)".
-    static func estimate(_ spread: ResultValue?, _ quantile: String) -> String {
-        guard let spread else { return "-" }
-        return estimate(spread[quantile]?.number, spread[path: "intervals.\(quantile)"]?.interval)
-    }
-
-    /// The same for `{value, interval}`.
-    static func estimate(_ estimate: ResultValue?) -> String {
-        guard let estimate else { return "-" }
-        return self.estimate(estimate["value"]?.number, estimate["interval"]?.interval)
-    }
-
-    /// Milliseconds without an end are null.
-    private static func estimate(_ milliseconds: Double?, _ ends: (low: Double?, high: Double?)?) -> String {
-        let value = milliseconds.map(duration) ?? Phrase.duration(.infinity)
-        guard let ends, ends.low != ends.high else { return value }
+    /// A duration with its 95 % interval, if it has one: "24.60 s (24.20 to 25.10 s)".
+    static func estimate(_ estimate: EstimateValue) -> String {
+        let value = estimate.value.map(duration) ?? Phrase.duration(.infinity)
+        guard let ends = estimate.interval, ends.low != ends.high else { return value }
         return "\(value) (\(durations(ends)))"
     }
 
@@ -49,30 +39,27 @@ enum Amounts {
     private static let tiny = 0.0005
 
     /// An amount with its interval, where that says more: "2 (1.6 to 2.7)".
-    static func amount(_ estimate: ResultValue?) -> String {
-        guard let estimate else { return "-" }
-        let value = Phrase.small(estimate["value"]?.number ?? .infinity)
-        guard let ends = estimate["interval"]?.interval, let low = ends.low, let high = ends.high, low < high,
-            high >= tiny
+    static func amount(_ estimate: EstimateValue) -> String {
+        let value = Phrase.small(estimate.value ?? .infinity)
+        guard let low = estimate.interval?.low, let high = estimate.interval?.high, low < high, high >= tiny
         else { return value }
         return "\(value) (\(Phrase.small(max(0, low))) to \(Phrase.small(high)))"
     }
 
     /// A share with its 95 % interval: "81.0 % (72.2 to 87.5 %)".
-    static func share(_ share: ResultValue?) -> String {
-        guard let value = share?["value"]?.number else { return "-" }
-        return Phrase.percent(value) + (share?["interval"]?.interval.map { " (\(percents($0)))" } ?? "")
+    static func share(_ share: some IntervalEstimate) -> String {
+        guard let value = share.value else { return "-" }
+        return Phrase.percent(value) + (share.interval.map { " (\(percents($0)))" } ?? "")
     }
 
-    /// What a cluster that serves all its slots again has lost.
-    static func stillMissing(_ aftermath: ResultValue) -> String {
-        [
-            (AftermathWords.withoutKeys, "withoutKeys"), (AftermathWords.withoutReplica, "withoutReplica"),
-            (AftermathWords.withoutPod, "withoutPod"),
+    /// The things that a cluster lacks although it serves all its slots again.
+    static func stillMissing(_ aftermath: AftermathShares) -> String {
+        let shares = [
+            (AftermathWords.withoutKeys, aftermath.withoutKeys?.value ?? 0),
+            (AftermathWords.withoutReplica, aftermath.withoutReplica.value ?? 0),
+            (AftermathWords.withoutPod, aftermath.withoutPod.value ?? 0),
         ]
-        .filter { (aftermath[$0.1]?["value"]?.number ?? 0) > 0 }
-        .map { "\($0.0): \(aftermath[$0.1]?["value"]?.number.map(Phrase.percent) ?? "-")" }
-        .joined(separator: ", ")
+        return shares.filter { $0.1 > 0 }.map { "\($0.0): \(Phrase.percent($0.1))" }.joined(separator: ", ")
     }
 
     /// Milliseconds as scenario files write them: "70s", "10min".
@@ -85,9 +72,15 @@ enum Amounts {
             ? "\(Digits.shortest(milliseconds / 1e3, 3))s" : "\(Digits.shortest(milliseconds, 3))ms"
     }
 
-    /// How long some slots take no writes, as a bar in seconds; nil if that has no end.
-    static func bar(_ spread: ResultValue?, _ quantile: String, at place: Double = 0) -> Chart.Bar? {
-        Chart.Bar(spread?[quantile], spread?[path: "intervals.\(quantile)"], scale: 1e-3, at: place)
+    /// The median of a downtime as a bar in seconds; nil if it has no end.
+    static func medianBar(_ downtime: DurationSummary, at place: Double = 0) -> Chart.Bar? {
+        Chart.Bar(downtime.estimate(.p50), scale: 1e-3, at: place)
+    }
+
+    /// A milestone's label, or a label derived from any other name: `copyOnWrite` as "copy on write".
+    static func words(for name: String) -> String {
+        Milestone(named: name)?.words
+            ?? name.reduce(into: "") { $0 += $1.isUppercase ? " \($1.lowercased())" : String($1) }
     }
 
     /// A count of a result.

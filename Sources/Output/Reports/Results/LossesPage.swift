@@ -1,24 +1,23 @@
+import Results
 import Wording
 
 /// Acknowledged writes that are gone (`rehearse.losses/v1`) as a report.
 struct LossesPage {
-    let root: ResultValue
+    let result: LossesResult
 
     var report: Report {
-        let rows = root.list("rows").map { row in
+        let rows = result.rows.map { row in
             [
-                row["fault"]?.text ?? "?", row.words("protection"),
-                Amounts.amount(row[path: "lost.mean"]),
-                Phrase.small(row[path: "lost.p99.value"]?.number ?? .infinity), Amounts.share(row["anyLost"]),
-                Amounts.estimate(row["unavailable"], "p50"),
-                Phrase.duration((row[path: "unavailable.p99"]?.number ?? .infinity) * 1e6),
+                row.fault, row.words ?? Amounts.words(for: row.protection), Amounts.amount(row.lost.mean),
+                Phrase.small(row.lost.p99.value ?? .infinity), Amounts.share(row.anyLost),
+                Amounts.estimate(row.unavailable.estimate(.p50)), Amounts.duration(row.unavailable.p99 ?? .infinity),
             ]
         }
         let table = Report.Table(
             header: ["fault", "protection", "writes lost, mean", "p99", "any lost", "write downtime, p50", "p99"],
             rows: rows,
             left: [0, 1])
-        return StudyFrame(root: root).report(
+        return StudyFrame(result.header, result.study, result.advice, result.provenance).report(
             "acknowledged writes", question: "How many acknowledged writes does a fault cost, and what saves them?",
             subject: "Acknowledged writes of",
             sections: [Report.Section("Data loss, by fault and protection", [.table(table)])])

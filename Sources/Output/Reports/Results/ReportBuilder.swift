@@ -1,11 +1,16 @@
+import Results
+
 /// From results to reports.
 package enum ReportBuilder {
+    /// The formats that a file may have.
+    static let formats: [any Reportable.Type] = [LossesResult.self]
+
     /// One report for each result, in their order. What recordings say of the simulation (`replay`) is the validation
     /// of the others beside it.
     package static func reports(of results: [ResultFile]) -> [Report] {
         let replays = results.filter { $0.format.hasPrefix("rehearse.replay/") }
         return results.map { result in
-            var report = report(of: result.root)
+            var report = result.result?.report(in: .file) ?? report(of: result.root)
             if !result.format.hasPrefix("rehearse.replay/") {
                 report.validation = replays.map { ReplayPage(root: $0.root, room: .file).statement } + report.validation
             }
@@ -23,7 +28,7 @@ package enum ReportBuilder {
         case "rehearse.advise/v1": AdvicePage(root: root).report
         case "rehearse.tradeoff/v1": TradeoffPage(root: root).report
         case "rehearse.restart/v1": RestartPage(root: root).report
-        case "rehearse.losses/v1": LossesPage(root: root).report
+
         case "rehearse.clients/v1": ClientsPage(root: root, room: room).report
         case "rehearse.maintenance/v1": MaintenancePage(root: root).report
         case "rehearse.place/v1": PlacementPage(root: root, room: room).report

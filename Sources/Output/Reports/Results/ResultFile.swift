@@ -1,4 +1,5 @@
 import JSON
+import Results
 
 /// A result as a command printed it with `-o json`.
 package struct ResultFile: Sendable {
@@ -7,6 +8,8 @@ package struct ResultFile: Sendable {
     package let root: ResultValue
     /// `rehearse.run/v1`.
     package let format: String
+    /// Nil if the format has no type.
+    package let result: (any Reportable)?
 
     /// Why a text is no result; line and column count from 1.
     package struct Fault: Error, Equatable {
@@ -33,13 +36,18 @@ package struct ResultFile: Sendable {
                 instead: "give what a command printed with -o json")
         }
         self.format = format
+        do throws(FieldError) {
+            result = try ResultFile.decode(root, format: format)
+        } catch {
+            throw Fault(
+                line: 1, column: 1, what: "damaged \(format) result", why: error.description,
+                instead: "give what a command printed with -o json, unchanged")
+        }
     }
 
-    /// A result that a command has just made, for a report to the file of that name.
-    package init(name: String, root: ResultValue) {
-        self.name = name
-        self.root = root
-        format = root["format"]?.text ?? ""
+    private static func decode(_ root: JSONValue, format: String) throws(FieldError) -> (any Reportable)? {
+        guard let type = ReportBuilder.formats.first(where: { $0.format == format }) else { return nil }
+        return try root.decoded(as: type)
     }
 
     private static func position(ofByte offset: Int, in bytes: [UInt8]) -> (line: Int, column: Int) {

@@ -1,5 +1,4 @@
 package import JSON
-import Quantities
 
 /// A value of a result, as its JSON has it or as a command has just made it.
 package typealias ResultValue = JSONValue
@@ -24,12 +23,7 @@ extension ResultValue {
         self["words"]?.text ?? self[name]?.text.map(ResultValue.words(for:)) ?? "?"
     }
 
-    /// A milestone's label, or a label derived from the name if an older result has none: `copyOnWrite` as "copy on
-    /// write".
-    static func words(for name: String) -> String {
-        Milestone(named: name)?.words
-            ?? name.reduce(into: "") { $0 += $1.isUppercase ? " \($1.lowercased())" : String($1) }
-    }
+    static func words(for name: String) -> String { Amounts.words(for: name) }
 
     /// A member of a member: `outage.anySlot.p50`.
     package subscript(path path: String) -> ResultValue? {

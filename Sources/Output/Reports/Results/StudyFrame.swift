@@ -1,8 +1,10 @@
+import Results
 import Wording
 
 /// The common frame around the tables of every study's report.
 struct StudyFrame {
-    let root: ResultValue
+    let study: StudySummary
+    let envelope: Envelope
 
     /// - Parameters:
     ///   - title: "maintenance"
@@ -12,23 +14,29 @@ struct StudyFrame {
     func report(
         _ title: String, question: String, subject: String, details: [String] = [], sections: [Report.Section]
     ) -> Report {
-        let model = root["model"]?.text ?? "A model"
-        var report = Report(
-            title: "\(model): \(title)", question: question,
-            answer: [root["answer"]?.text ?? "The result names no answer."] + details)
-        report.caption = caption("\(subject) \(model)")
-        Envelope(root: root).fill(&report)
+        var report = Report(title: "\(study.model): \(title)", question: question, answer: [study.answer] + details)
+        report.caption = caption("\(subject) \(study.model)")
+        envelope.fill(&report)
         report.sections = sections.filter { !$0.isEmpty }
-        let notes = (root["notes"]?.texts ?? []) + [Envelope(root: root).guesses].compactMap(\.self)
+        let notes = study.notes + [envelope.guesses].compactMap(\.self)
         report.closing = notes.map { .paragraph($0) }
         return report
     }
 
     private func caption(_ subject: String) -> String {
-        let settings = root["set"]?.texts ?? []
-        let changes = settings.isEmpty ? "" : ", with \(settings.joined(separator: ", "))"
-        return "\(subject)\(changes): \(Phrase.count(root["replications"]?.integer ?? 0, "replication")) a case, "
-            + "seed \(root["seed"]?.scalar ?? "?"), \(root["engine"]?.text ?? "?"). "
-            + "Ranges in brackets are 95 % intervals."
+        let changes = study.set.isEmpty ? "" : ", with \(study.set.joined(separator: ", "))"
+        return "\(subject)\(changes): \(Phrase.count(study.replications, "replication")) a case, "
+            + "seed \(study.seed), \(study.engine). Ranges in brackets are 95 % intervals."
+    }
+}
+
+extension StudyFrame {
+    init(_ header: ResultHeader, _ study: StudySummary, _ advice: ChangeAdvice?, _ provenance: ResultProvenance) {
+        var envelope = Envelope(
+            header, provenance, seed: study.seed, replications: study.replications, engine: study.engine,
+            settings: study.set, advice: advice)
+        envelope.answer = study.answer
+        envelope.guessCount = study.guesses
+        self.init(study: study, envelope: envelope)
     }
 }

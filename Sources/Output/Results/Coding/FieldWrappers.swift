@@ -1,0 +1,56 @@
+/// A value that decoding accepts when its key is missing.
+protocol OptionalField {
+    static var absent: Self { get }
+}
+
+extension Optional: OptionalField {
+    static var absent: Self { nil }
+}
+
+/// A value that encoding may leave out, together with its key.
+protocol OmittableField {
+    var isOmitted: Bool { get }
+}
+
+/// A value whose fields belong to the enclosing object.
+protocol InlineField {}
+
+/// A field that is left out when it is nil, instead of being written as null.
+@propertyWrapper
+package struct OmittedIfNil<Value: Codable & Sendable>: Codable, Sendable, OptionalField, OmittableField {
+    package var wrappedValue: Value?
+
+    package init(wrappedValue: Value?) { self.wrappedValue = wrappedValue }
+
+    package init(from decoder: any Decoder) throws {
+        let container = try decoder.singleValueContainer()
+        let isNil = container.decodeNil() && !(Value.self is any NullableField.Type)
+        wrappedValue = isNil ? nil : try container.decode(Value.self)
+    }
+
+    package func encode(to encoder: any Encoder) throws { try wrappedValue.encode(to: encoder) }
+
+    static var absent: Self { Self(wrappedValue: nil) }
+    var isOmitted: Bool { wrappedValue == nil }
+}
+
+private protocol NullableField {}
+
+/// A value or an explicit null. With `@OmittedIfNil`, it tells a null field from a missing one.
+package struct Nullable<Value: Codable & Sendable>: Codable, Sendable, NullableField {
+    package var value: Value?
+
+    package init(_ value: Value?) { self.value = value }
+    package init(from decoder: any Decoder) throws { value = try Value?(from: decoder) }
+    package func encode(to encoder: any Encoder) throws { try value.encode(to: encoder) }
+}
+
+/// A group of fields that is written directly into the enclosing object, without a key of its own.
+@propertyWrapper
+package struct Inline<Value: Codable & Sendable>: Codable, Sendable, InlineField {
+    package var wrappedValue: Value
+
+    package init(wrappedValue: Value) { self.wrappedValue = wrappedValue }
+    package init(from decoder: any Decoder) throws { wrappedValue = try Value(from: decoder) }
+    package func encode(to encoder: any Encoder) throws { try wrappedValue.encode(to: encoder) }
+}

@@ -1,0 +1,17 @@
+// The results of commands as typed values. Their JSON is an interface, described in docs/results.md.
+//
+// To add a format:
+// 1. Add a struct in Formats/ that conforms to `CommandResult`. Its properties are written in the order in which they
+//    are declared. Start with `@Inline var header: ResultHeader`.
+// 2. Build it in the command, and pass it to `AnswerOptions.give`. Round each Double with `rounded(decimals:)`, or with
+//    `finite(decimals:)` if it can be infinite, so that a page shows the same whether or not it was read from a file.
+// 3. Give it a page: conform it to `Reportable` and list it in `ReportBuilder.formats`.
+//
+// A nil property is written as null, unless it is marked `@OmittedIfNil`. Either kind may be missing from a file, so a
+// field that is added to a released format must be optional.
+
+/// The result of one command.
+package protocol CommandResult: Codable, Sendable {
+    /// The value of the `format` field, such as `rehearse.run/v1`.
+    static var format: String { get }
+}

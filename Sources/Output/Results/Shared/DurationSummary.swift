@@ -1,0 +1,74 @@
+/// The statistics that summarise a distribution.
+package enum SummaryStatistic: String, CaseIterable, Sendable { case mean, p50, p90, p95, p99 }
+
+/// One value for each summary statistic.
+package protocol SummaryValues {
+    associatedtype Value
+    var mean: Value? { get }
+    var p50: Value? { get }
+    var p90: Value? { get }
+    var p95: Value? { get }
+    var p99: Value? { get }
+}
+
+extension SummaryValues {
+    package subscript(statistic: SummaryStatistic) -> Value? {
+        switch statistic {
+        case .mean: mean
+        case .p50: p50
+        case .p90: p90
+        case .p95: p95
+        case .p99: p99
+        }
+    }
+}
+
+/// A duration over many runs, in ms. A quantile is nil if it lies among the runs that did not end. It has no p95.
+package struct DurationSummary: SummaryValues, Codable, Sendable {
+    package struct Intervals: SummaryValues, Codable, Sendable {
+        package var p50: Bounds?
+        package var p90: Bounds?
+
+        package var p99: Bounds?
+        @OmittedIfNil package var mean: Bounds?
+
+        package init(p50: Bounds?, p90: Bounds?, p99: Bounds?, mean: Bounds? = nil) {
+            self.p50 = p50
+            self.p90 = p90
+
+            self.p99 = p99
+            self.mean = mean
+        }
+
+        package var p95: Bounds? { nil }
+    }
+
+    package var count: Int
+    /// The number of runs in which it lasted until the end of the simulation.
+    package var unended: Int
+    @OmittedIfNil package var mean: Double?
+    package var p50: Double?
+    package var p90: Double?
+
+    package var p99: Double?
+    package var intervals: Intervals?
+
+    package init(
+        count: Int, unended: Int, mean: Double? = nil, p50: Double?, p90: Double?, p99: Double?, intervals: Intervals?
+    ) {
+        self.count = count
+        self.unended = unended
+        self.mean = mean
+        self.p50 = p50
+        self.p90 = p90
+
+        self.p99 = p99
+        self.intervals = intervals
+    }
+
+    package var p95: Double? { nil }
+
+    package func estimate(_ statistic: SummaryStatistic) -> EstimateValue {
+        EstimateValue(value: self[statistic], interval: intervals?[statistic])
+    }
+}

@@ -1,0 +1,43 @@
+/// The first fields of a result.
+package struct ResultHeader: Codable, Sendable {
+    package enum Platform: String, Codable, Sendable { case kubernetes, processes }
+
+    package var format: String
+    package var version: String
+    @OmittedIfNil package var platform: Platform?
+    @OmittedIfNil package var roles: RoleSource?
+
+    package init(format: String, version: String, platform: Platform? = nil, roles: RoleSource? = nil) {
+        self.format = format
+        self.version = version
+        self.platform = platform
+        self.roles = roles
+    }
+}
+
+/// The origin of the master and replica roles that a result is based on.
+package struct RoleSource: Codable, Sendable {
+    /// `observed`, `stated` or `assumed`.
+    package var source: String
+    /// A sentence on slots that have no working master now.
+    @OmittedIfNil package var outage: String?
+    /// The assumed roles, in a sentence. This and the following fields are present only if the roles are assumed.
+    @OmittedIfNil package var notice: String?
+    @OmittedIfNil package var survivedOnlyIf: Nullable<String>?
+    /// The command that asks the same question with the real roles.
+    @OmittedIfNil package var command: String?
+    /// `assumed` if even the number of replicas is unknown.
+    @OmittedIfNil package var replicas: String?
+
+    package init(
+        source: String, outage: String? = nil, notice: String? = nil, survivedOnlyIf: Nullable<String>? = nil,
+        command: String? = nil, replicas: String? = nil
+    ) {
+        self.source = source
+        self.outage = outage
+        self.notice = notice
+        self.survivedOnlyIf = survivedOnlyIf
+        self.command = command
+        self.replicas = replicas
+    }
+}
