@@ -109,7 +109,7 @@ struct CapacityCommand: ParsableCommand {
         let report = CapacityReport(
             plan: plan, later: provision, modelPath: system.paths, overrides: system.overrides, arguments: arguments,
             inputs: files, loaded: loaded)
-        try output.give(report.document)
+        try output.give(report.result)
         try patch.write(report.remedy.map { ($0.title, $0.files) }, of: loaded)
         if !plan.isComplete {
             Console.error("interrupted: the results under load and for the largest load are incomplete")

@@ -2,6 +2,7 @@ import Advice
 import ArgumentParser
 import Findings
 import ModelFile
+import Results
 import SavedText
 
 /// How a model was understood, and what a careful engineer would remark.
@@ -46,8 +47,8 @@ struct CheckCommand: ParsableCommand {
         }
         let report = loaded.checkReport()
         let roles = RoleNotice("check", loaded, arguments: system.paths, settings: system.overrides)
-        let document = CheckDocument.document(of: report, roles: roles, command: system.command("check"))
-        try output.give(document, isWide: verbose) { _, stream in
+        let result = CheckResult(report, roles: roles, command: system.command("check"))
+        try output.give(result, isWide: verbose) { _, stream in
             JSONWriter(output: stream).write(SARIF.document(of: report.findings, loaded.places, roles: roles))
         }
         guard report.scenarioErrors.isEmpty else { throw ModelError(report.scenarioErrors) }

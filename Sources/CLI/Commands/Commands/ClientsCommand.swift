@@ -62,6 +62,6 @@ struct ClientsCommand: ParsableCommand {
         try options.finish(
             ClientsReport(
                 answers: answers, fileName: scenario, options: options, loaded: loaded, arguments: arguments
-            ).document, StudyEnd(isComplete: answers.allSatisfy(\.study.isComplete)))
+            ).result, StudyEnd(isComplete: answers.allSatisfy(\.study.isComplete)))
     }
 }

@@ -111,9 +111,9 @@ struct CompareCommand: ParsableCommand {
             let stream = ResultStream()
             stream.line()
             stream.flush()
-            let document = report.document
-            OutputFormat.table.print(document)
-            try writer?.write(document)
+            let result = report.result
+            OutputFormat.table.print(result)
+            try writer?.write(result)
             if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
             throw ExitCode(comparison.judgement.verdict.exitStatus)
         } catch let error as ReplayError {

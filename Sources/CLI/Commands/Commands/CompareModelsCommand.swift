@@ -54,7 +54,7 @@ struct CompareModelsCommand: ParsableCommand {
             first: first, second: second, differences: ModelDifference.all(one.loaded, other.loaded),
             comparisons: comparisons, seed: replication.random.seed,
             envelope: try envelope(one, other, statistics, plan))
-        try output.give(report.document)
+        try output.give(report.result)
         if comparisons.count < names.count || comparisons.contains(where: { !$0.result.isComplete }) {
             Console.error("interrupted: \(comparisons.count) of \(Phrase.count(names.count, "scenario")) compared")
             throw ExitCode(Interruption.exitStatus)

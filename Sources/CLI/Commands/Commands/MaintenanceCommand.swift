@@ -40,7 +40,7 @@ struct MaintenanceCommand: ParsableCommand {
         }
         try patch.write([study.bestChange?.proposal].compactMap(\.self), of: loaded)
         try options.finish(
-            MaintenanceReport(study: study, options: options, loaded: loaded).document,
+            MaintenanceReport(study: study, options: options, loaded: loaded).result,
             StudyEnd(isComplete: study.isComplete))
     }
 }

@@ -116,7 +116,7 @@ struct PlaceCommand: ParsableCommand {
         var dice = RandomStream(seed: UInt64(random.seed), replication: 0, purpose: .scheduler, entity: 0)
         let report = DecisionReport(
             pod: pod, rules: rules, decision: decision, chosen: scheduler.choose(decision, random: &dice))
-        try output.give(report.document, isWide: explain)
+        try output.give(report.result, isWide: explain)
     }
 
     /// What the objects lack for a true answer, or the version doesn't follow.

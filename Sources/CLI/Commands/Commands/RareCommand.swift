@@ -2,6 +2,7 @@ import ArgumentParser
 import Experiments
 import Foundation
 import ModelFile
+import Results
 import SystemModel
 
 /// The probability of what hardly ever happens.
@@ -70,7 +71,7 @@ struct RareCommand: ParsableCommand {
 
     /// - Parameter parts: what several machines have simulated; nil if this one does it all, or a part.
     /// - Returns: false if the parts are of another model.
-    func answer(from parts: RareParts? = nil, give: (Document) throws -> Void) throws -> Bool {
+    func answer(from parts: RareParts? = nil, give: (RareResult) throws -> Void) throws -> Bool {
         let event = try Expressions.event(event, option: "--event")
         let loaded = try system.loadToAsk(scenario)
         let scenario = loaded.watched(
@@ -92,7 +93,7 @@ struct RareCommand: ParsableCommand {
         let report = RareEventReport(
             model: loaded.model, scenario: scenario, overrides: system.overrides, seed: random.seed, event: event,
             estimate: estimate, envelope: envelope(of: loaded, scenario))
-        try give(report.document)
+        try give(report.result)
         if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
         if estimate.isVague { throw ExitCode(ExpectationStatus.undecided) }
         return true

@@ -83,7 +83,7 @@ struct ReplayCommand: ParsableCommand {
         let report = ReplayReport(
             comparison: comparison, paths: replays.map(\.path), inputs: inputs, options: options,
             unreadable: unreadable, scene: replays.count == 1 ? replays[0].scene : nil)
-        try output.give(report.document)
+        try output.give(report.result)
         if Interruption.isRequested {
             let count = Phrase.count(inputs.recordings.count, "recording")
             Console.error("interrupted: the answer is about \(replays.count) of \(count)")

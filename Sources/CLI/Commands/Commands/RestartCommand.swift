@@ -39,7 +39,7 @@ struct RestartCommand: ParsableCommand {
         }
         let arguments = times.map { ["--times", $0.defaultValueDescription] } ?? []
         try options.finish(
-            RestartReport(race: race, options: options, loaded: loaded, arguments: arguments, best: best).document,
+            RestartReport(race: race, options: options, loaded: loaded, arguments: arguments, best: best).result,
             StudyEnd(isComplete: race.isComplete))
     }
 }

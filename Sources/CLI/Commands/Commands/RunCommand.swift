@@ -5,6 +5,8 @@ import Experiments
 import Foundation
 import ModelFile
 import Quantities
+import Reports
+import Results
 import Statistics
 import SystemModel
 import Wording
@@ -83,17 +85,18 @@ struct RunCommand: ParsableCommand {
             let stream = ResultStream()
             stream.write(JUnit.text([("\(loaded.model.name) \(scenario.name)", verdicts)]))
             stream.flush()
-            try writer?.write(report.document)
+            try writer?.write(report.result)
         } else if output.format == .csv {
             VerdictReport.complain(verdicts)
             let stream = ResultStream()
             report.writeCSV(withSamples: samples, to: stream)
             stream.flush()
-            try writer?.write(report.document)
+            try writer?.write(report.result)
         } else {
-            let document = report.document
-            output.format.print(samples ? report.withSamples(document) : document)
-            try writer?.write(document)
+            let result = report.result
+            output.format.print(
+                samples ? report.withSamples(result) : Document(encoding: result), report: result.report)
+            try writer?.write(result)
         }
         if Interruption.isRequested || !isComplete { throw ExitCode(Interruption.exitStatus) }
         try ExpectationStatus.check(verdicts)

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ModelFile
+import Results
 import SavedText
 import SystemModel
 
@@ -22,11 +23,10 @@ struct ScenariosCommand: ParsableCommand {
         let loaded = try system.load()
         let (scenarios, errors) = loaded.scenarioListing()
         try output.give(
-            .object([
-                ("format", .text("rehearse.scenarios/v1")), ("version", .text(Rehearse.version)),
-                ("model", .text(loaded.model.name)), ("scenarios", .list(scenarios.map(CheckDocument.scenario))),
-                ("scenarioErrors", .texts(errors.map(\.description))), ("command", .text(system.command("scenarios"))),
-            ]))
+            ScenariosResult(
+                format: ScenariosResult.format, version: Rehearse.version, model: loaded.model.name,
+                scenarios: scenarios.map(\.inResults), scenarioErrors: errors.map(\.description),
+                command: system.command("scenarios")))
         guard errors.isEmpty else { throw ModelError(errors) }
     }
 }

@@ -105,7 +105,7 @@ struct SweepCommand: ParsableCommand {
         }
         guard !result.findings.isEmpty else { throw ExitCode(Interruption.exitStatus) }
         let report = SweepReport(request: request, result: result)
-        try output.give(report.document) { format, stream in
+        try output.give(report.table) { format, stream in
             if format == .csv { report.writeCSV(to: stream) } else { stream.write(JUnit.text(report.suites)) }
         }
         if !result.isComplete { throw ExitCode(Interruption.exitStatus) }

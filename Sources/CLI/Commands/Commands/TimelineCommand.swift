@@ -51,6 +51,6 @@ struct TimelineCommand: ParsableCommand {
             scene: StoryScene(of: replication, in: simulation),
             envelope: ResultEnvelope(
                 "timeline", arguments: arguments, loaded: loaded, scenario: scenario.name, settings: system.overrides))
-        try output.give(report.document)
+        try output.give(report.result)
     }
 }

@@ -36,7 +36,7 @@ struct TradeoffCommand: ParsableCommand {
         let tradeoff = options.study(total: total) { TimeoutTradeoff(loaded.model, timeouts: milliseconds, $0) }
         let arguments = timeouts.map { ["--timeouts", $0.defaultValueDescription] } ?? []
         try options.finish(
-            TradeoffReport(tradeoff: tradeoff, options: options, loaded: loaded, arguments: arguments).document,
+            TradeoffReport(tradeoff: tradeoff, options: options, loaded: loaded, arguments: arguments).result,
             StudyEnd(isComplete: tradeoff.isComplete))
     }
 }

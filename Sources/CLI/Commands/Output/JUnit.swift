@@ -21,7 +21,7 @@ enum JUnit {
     }
 
     private static func test(_ verdict: Verdict, in suite: String) -> String {
-        let cells = VerdictTable.cells(VerdictReport.document(verdict).result)
+        let cells = VerdictTable.cells(VerdictReport.outcome(verdict))
         let found = "\(cells[2]) \(cells[3])".withoutTrailingBlanks
         let begin =
             "    <testcase classname=\"\(escaped(suite))\" name=\"\(escaped("\(verdict.expectation)"))\" time=\"0\""

@@ -1,5 +1,5 @@
 import Quantities
-import Reports
+import Results
 import Statistics
 import SystemModel
 import Wording
@@ -14,7 +14,7 @@ extension Estimate {
 
 /// Values of statistics as a program reads them.
 extension Quantity.Kind {
-    private var inResults: StatisticUnit {
+    var unit: StatisticUnit {
         switch self {
         case .event: .share
         case .duration: .ms
@@ -22,16 +22,23 @@ extension Quantity.Kind {
         }
     }
 
-    /// Milliseconds of durations, shares and amounts as they are.
-    func document(_ value: Double) -> Document {
+    /// A value as results have it: durations in ms, fractions and amounts as they are. Nil if it is not finite.
+    func rounded(_ value: Double) -> Double? {
         switch self {
-        case .event: .number(value, decimals: 6)
-        case .duration: .milliseconds(value)
-        case .amount: .number(value, decimals: 3)
+        case .event: value.finite(decimals: 6)
+        case .duration: value.inMilliseconds
+        case .amount: value.finite(decimals: 3)
         }
     }
 
-    func document(_ interval: Interval) -> Document { .list([document(interval.low), document(interval.high)]) }
+    func rounded(_ interval: Interval) -> Bounds { Bounds(low: rounded(interval.low), high: rounded(interval.high)) }
 
-    var unit: String { inResults.rawValue }
+    func rounded(_ estimate: Estimate) -> EstimateValue {
+        EstimateValue(value: rounded(estimate.value), interval: rounded(estimate.possibleInterval))
+    }
+
+    /// The same value as a cell of a table.
+    func cell(_ value: Double) -> Document {
+        self == .duration ? .milliseconds(value) : .number(value, decimals: self == .event ? 6 : 3)
+    }
 }

@@ -9,11 +9,6 @@ struct BestChangeReport {
     let modelPath: [String]
     /// The `--set` options of the model.
     let overrides: [String]
-    var details: [ResultEnvelope.Entry] = []
-
-    var entry: ResultEnvelope.Entry {
-        ("bestChange", change.map { .object(Document.entries(of: $0) + details) } ?? .null)
-    }
 
     var change: AdvisedChange? {
         guard let best else { return nil }

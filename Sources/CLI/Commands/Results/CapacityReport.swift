@@ -2,6 +2,7 @@ import Advice
 import Capacity
 import ModelFile
 import Reports
+import Results
 import Statistics
 import SystemModel
 import Wording
@@ -85,16 +86,16 @@ struct CapacityReport {
         let exceeded = plan.limits.filter { $0.limit.kind == .hard && $0.isExceeded }
         if let worst = exceeded.first {
             let more = exceeded.count > 1 ? ", and \(Phrase.count(exceeded.count - 1, "other limit"))" : ""
-            let use = CapacityPage.amount(worst.limit.use, worst.limit.unit.rawValue)
-            let capacity = CapacityPage.amount(worst.limit.capacity, worst.limit.unit.rawValue)
+            let use = CapacityPage.amount(worst.limit.use, worst.limit.unit.inResults)
+            let capacity = CapacityPage.amount(worst.limit.capacity, worst.limit.unit.inResults)
             return "DOES NOT FIT: the \(worst.limit.subject) needs \(use) of \(capacity)\(more). Beyond it "
                 + "\(worst.limit.consequence). It holds \(Phrase.factor(worst.factor)) times today's demand."
         }
         let verb = first.limit.unit == .bytes ? "fill" : "be reached"
         let state =
             first.isExceeded
-            ? "which is exceeded already, with \(CapacityPage.amount(first.limit.use, first.limit.unit.rawValue)) of "
-                + CapacityPage.amount(first.limit.capacity, first.limit.unit.rawValue)
+            ? "which is exceeded already, with \(CapacityPage.amount(first.limit.use, first.limit.unit.inResults)) of "
+                + CapacityPage.amount(first.limit.capacity, first.limit.unit.inResults)
             : "at \(Phrase.factor(first.factor)) times today's demand\(month(first))"
         return "\(fits)First to \(verb): the \(first.limit.subject), \(state); then \(first.limit.consequence)."
     }
@@ -116,12 +117,14 @@ struct CapacityReport {
 
     /// What to request for each pod so that none is evicted first while a child writes, and what a limit must leave
     /// room for even if the child's parent writes to every page; bytes in whole MiB.
-    var memoryNeeded: (server: String, state: String, request: Double, limit: Double)? {
+    var memoryNeeded: CapacityResult.MemoryNeeded? {
         guard let largest = plan.now.max(by: { $0.largest.resident < $1.largest.resident }) else { return nil }
         let steady = plan.now.flatMap { $0.stacks() }.filter { $0.state == .steady }.map(\.resident).max() ?? 0
         func whole(_ bytes: Double) -> Double { (bytes / 0x1p20).rounded(.up) * 0x1p20 }
         let request = whole(largest.largest.resident)
-        return (largest.server.name, largest.largest.state.rawValue, request, max(request, whole(2 * steady)))
+        return CapacityResult.MemoryNeeded(
+            server: largest.server.name, state: largest.largest.state.rawValue, request: request,
+            limit: max(request, whole(2 * steady)))
     }
 
     private var memory: String {

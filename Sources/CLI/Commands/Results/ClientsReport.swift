@@ -1,6 +1,7 @@
 import Advice
 import Clients
 import ModelFile
+import Results
 import SavedText
 import Statistics
 import SystemModel
@@ -64,57 +65,49 @@ struct ClientsReport {
         DurationText.text(ofNanoseconds: Double(answer.scenario.horizon))
     }
 
-    private func entries(_ answer: Answer) -> [ResultEnvelope.Entry] {
-        let rows = answer.study.rows.map { row in
-            Document.object([
-                ("client", .text(row.client.name)), ("access", .text(row.access.rawValue)),
-                ("words", .text(row.access.words)),
-                ("summary", .text(row.client.summary)), ("source", .text(row.client.source)),
-                ("measured", measured(row.client)), ("back", .durations(row.back)),
-            ])
+    var result: ClientsResult {
+        let envelope = options.envelope("clients", loaded, arguments: arguments, scenario: fileName)
+        let summary = options.summary(
+            loaded, answer: answers.map(answer).joined(separator: " "), notes: notes,
+            isComplete: answers.allSatisfy(\.study.isComplete))
+        let first = answers[0]
+        return ClientsResult(
+            header: envelope.header, study: summary, scenario: first.scenario.name,
+            horizon: first.scenario.horizon.inMilliseconds, servers: first.study.servers.map { DurationSummary($0) },
+            clients: first.study.rows.map(client), others: answers.dropFirst().flatMap(others),
+            advice: envelope.advice(ending.change), provenance: envelope.provenance)
+    }
+
+    private func client(_ row: ClientStudy.Row) -> ClientsResult.Client {
+        let validation = row.client.measured.map { trial in
+            ClientsResult.Validation(
+                version: trial.version, trials: trial.trials,
+                p50: .init(measured: trial.measured.inMilliseconds, forecast: trial.forecast.inMilliseconds))
         }
-        return [
-            ("scenario", .text(answer.scenario.name)), ("horizon", .milliseconds(answer.scenario.horizon)),
-            ("servers", answer.study.servers.map { .durations($0) } ?? .null), ("clients", .list(rows)),
-        ]
-    }
-
-    private func measured(_ client: ClientBehaviour) -> Document {
-        guard let measured = client.measured else { return .null }
-        return .object([
-            ("version", .text(measured.version)), ("trials", .integer(measured.trials)),
-            (
-                "p50",
-                .object([
-                    ("measured", .milliseconds(measured.measured)), ("forecast", .milliseconds(measured.forecast)),
-                ])
-            ),
-        ])
-    }
-
-    var document: Document {
-        options.document(
-            "clients", loaded, arguments: arguments, scenario: fileName,
-            answer: answers.map(answer).joined(separator: " "), notes: notes,
-            isComplete: answers.allSatisfy(\.study.isComplete),
-            entries(answers[0]) + [("others", .list(answers.dropFirst().flatMap(others))), ending.entry])
+        return ClientsResult.Client(
+            client: row.client.name, access: row.access.inResults, words: row.access.words, summary: row.client.summary,
+            source: row.client.source, measured: Nullable(validation), back: DurationSummary(row.back))
     }
 
     /// A row for the servers, and one for each client.
-    private func others(_ answer: Answer) -> [Document] {
-        func row(_ client: Document, _ access: ClientAccess?, _ back: Durations) -> Document {
-            .object([
-                ("scenario", .text(answer.scenario.name)), ("horizon", .milliseconds(answer.scenario.horizon)),
-                ("client", client), ("access", access.map { .text($0.rawValue) } ?? .null),
-                ("words", access.map { .text($0.words) } ?? .null), ("back", .durations(back)),
-            ])
+    private func others(_ answer: Answer) -> [ClientsResult.OtherRow] {
+        func row(_ client: String?, _ access: ClientAccess?, _ back: Durations) -> ClientsResult.OtherRow {
+            ClientsResult.OtherRow(
+                scenario: answer.scenario.name, horizon: answer.scenario.horizon.inMilliseconds, client: client,
+                access: access?.inResults, words: access?.words, back: DurationSummary(back))
         }
-        return (answer.study.servers.map { [row(.null, nil, $0)] } ?? [])
-            + answer.study.rows.map { row(.text($0.client.name), $0.access, $0.back) }
+        return (answer.study.servers.map { [row(nil, nil, $0)] } ?? [])
+            + answer.study.rows.map { row($0.client.name, $0.access, $0.back) }
     }
 }
 
 extension ClientAccess {
+    fileprivate var inResults: ClientsResult.Access {
+        switch self {
+        case .addresses: .addresses
+        case .service: .service
+        }
+    }
     fileprivate var words: String {
         switch self {
         case .addresses: "seeds are server addresses"

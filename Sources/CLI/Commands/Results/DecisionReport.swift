@@ -1,4 +1,5 @@
 import Kubernetes
+import Results
 
 /// Which scheduler was used, and why.
 struct SchedulerRules {
@@ -24,32 +25,20 @@ struct DecisionReport {
     let chosen: String?
 
     /// `nodes`, `chosen` and `tied` are a promise; so are the keys of a node.
-    var document: Document {
-        .object([
-            ("format", .text("rehearse.place-one/v1")), ("pod", .text(pod.name)),
-            ("kubernetes", .text(rules.version.rawValue)), ("kubernetesReason", .text(rules.reason)),
-            ("weights", .object(weights)), ("nodes", .list(decision.nodes.map(node))),
-            ("chosen", chosen.map { .text($0) } ?? .null),
-            ("tied", .texts(decision.tied)),
-            ("unschedulable", decision.unschedulableReason.map { .text($0) } ?? .null),
-        ])
-    }
-
-    /// What each score counts in the total.
-    private var weights: [(key: String, value: Document)] {
+    var result: PodPlacementResult {
         let scored = decision.nodes.first { !$0.scores.isEmpty }
-        return (scored?.scores ?? []).map { (key: $0.name, value: .integer($0.weight)) }
+        return PodPlacementResult(
+            format: PodPlacementResult.format, pod: pod.name, kubernetes: rules.version.rawValue,
+            kubernetesReason: rules.reason, weights: OrderedMap((scored?.scores ?? []).map { ($0.name, $0.weight) }),
+            nodes: decision.nodes.map(node), chosen: chosen, tied: decision.tied,
+            unschedulable: decision.unschedulableReason)
     }
 
-    private func node(_ verdict: NodeVerdict) -> Document {
-        let scores = verdict.scores.map { (key: $0.name, value: Document.integer($0.score)) }
-        let filters = verdict.filters.map { filter in
-            (key: filter.name, value: Document.text(filter.passes ? "passes" : filter.reasons.joined(separator: "; ")))
-        }
-        return .object([
-            ("node", .text(verdict.node)), ("feasible", .boolean(verdict.feasible)),
-            ("reasons", .texts(verdict.reasons)),
-            ("scores", .object(scores)), ("total", .integer(verdict.total)), ("filters", .object(filters)),
-        ])
+    private func node(_ verdict: NodeVerdict) -> PodPlacementResult.Node {
+        let filters = verdict.filters.map { ($0.name, $0.passes ? "passes" : $0.reasons.joined(separator: "; ")) }
+        return PodPlacementResult.Node(
+            node: verdict.node, feasible: verdict.feasible, reasons: verdict.reasons,
+            scores: OrderedMap(verdict.scores.map { ($0.name, $0.score) }), total: verdict.total,
+            filters: OrderedMap(filters))
     }
 }

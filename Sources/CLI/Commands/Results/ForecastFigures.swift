@@ -2,6 +2,7 @@ import Experiments
 import Kubernetes
 import Quantities
 import Reports
+import Results
 import Statistics
 import SystemModel
 import Wording
@@ -19,52 +20,45 @@ extension ForecastReport {
         return shares + [0.9995, 0.9999, 0.99995, 0.99999, 0.999995, 0.999999]
     }()
 
-    /// `[share of the cases, at most so many ms]`; null if it has not ended at the horizon.
-    func distribution(_ length: (OutcomeTable.Row) -> Int64) -> Document {
+    /// The cumulative distribution of a downtime.
+    func distribution(_ length: (OutcomeTable.Row) -> Int64) -> [CumulativePoint] {
         let lengths = (0..<table.count).map { index -> Double in
             let row = table[index]
             return row.unservedAtHorizon ? .infinity : Double(length(row))
         }
-        guard let summary = Summary(lengths) else { return .list([]) }
+        guard let summary = Summary(lengths) else { return [] }
         let reached = ForecastReport.shares.filter { $0 == 0 || (1 - $0) * Double(table.count) >= 1 } + [1]
-        return .list(
-            reached.map { share in
-                let value = summary.quantile(share)
-                return .list([.number(share, decimals: 6), value.isNaN ? .null : .milliseconds(value)])
-            })
+        return reached.map {
+            CumulativePoint(fraction: $0.rounded(decimals: 6), time: summary.quantile($0).inMilliseconds)
+        }
     }
 
     // MARK: Cases
 
-    func example(_ example: ExampleCase) -> Document {
+    func example(_ example: ExampleCase) -> RunResult.Example {
         let row = table[example.replication]
         let milestones = Milestone.allCases.compactMap { milestone in
-            table.time(of: milestone, in: example.replication).map {
-                (key: milestone.name, value: Document.milliseconds($0))
-            }
+            table.time(of: milestone, in: example.replication).map { (milestone.name, $0.inMilliseconds) }
         }
-        let unserved = example.unserved.map { time in
-            Document.list([.milliseconds(time.lowerBound), .milliseconds(time.upperBound)])
-        }
-        return .object([
-            ("case", .text(example.name)), ("replication", .integer(example.replication)),
-            ("anySlotUnserved", .milliseconds(row.anySlotUnserved)), ("unended", .boolean(row.unservedAtHorizon)),
-            ("recovered", .boolean(row.recovered)), ("milestones", .object(milestones)), ("unserved", .list(unserved)),
-        ])
+        return RunResult.Example(
+            case: example.name, replication: example.replication, anySlotUnserved: row.anySlotUnserved.inMilliseconds,
+            unended: row.unservedAtHorizon, recovered: row.recovered, milestones: OrderedMap(milestones),
+            unserved: example.unserved.map {
+                Bounds(low: $0.lowerBound.inMilliseconds, high: $0.upperBound.inMilliseconds)
+            })
     }
 
     // MARK: What to ask next
 
     /// Questions that a reader of this answer has next, with the commands that answer them.
-    var related: Document {
+    var related: [RunResult.RelatedQuestion] {
         let deletesPods = scenario.timeline.contains { if case .deletePod = $0.action { true } else { false } }
-        guard deletesPods else { return .list([]) }
-        return .list([
-            .object([
-                ("question", .text("What if only the server's process crashes, and its container is started again?")),
-                ("command", .text(ResultEnvelope.next("restart", modelPath, modelOverrides))),
-            ])
-        ])
+        guard deletesPods else { return [] }
+        return [
+            RunResult.RelatedQuestion(
+                question: "What if only the server's process crashes, and its container is started again?",
+                command: ResultEnvelope.next("restart", modelPath, modelOverrides))
+        ]
     }
 
     /// Those that do not belong to the scenario.
@@ -73,18 +67,18 @@ extension ForecastReport {
     // MARK: Placement
 
     /// Where each server begins: as the model pins it, or the likeliest that the scheduler draws.
-    var placement: Document {
+    var placement: ServerPlacement? {
         switch model.deployment {
         case .processes(let deployment):
             let machines = deployment.placement.map { Optional(deployment.hosts[$0]) }
-            return PlacementDocument.of(model, on: deployment.hosts, machines, probability: 1)
+            return ServerPlacement(model, on: deployment.hosts, machines, probability: 1)
         case .kubernetes(let deployment):
             let nodes = deployment.objects.nodes.map(\.name)
             if let pinned = deployment.placement {
-                return PlacementDocument.of(model, on: nodes, pinned, probability: 1)
+                return ServerPlacement(model, on: nodes, pinned, probability: 1)
             }
-            guard let likeliest = deployment.likelyPlacements.outcomes.first else { return .null }
-            return PlacementDocument.of(
+            guard let likeliest = deployment.likelyPlacements.outcomes.first else { return nil }
+            return ServerPlacement(
                 model, on: nodes, likeliest.assignment.map(\.node), probability: likeliest.probability)
         }
     }

@@ -2,6 +2,7 @@ import Advice
 import ClusterModel
 import Experiments
 import RedisCluster
+import Results
 import SystemModel
 
 /// A forecast with everything that repeats it.
@@ -38,26 +39,25 @@ struct ForecastReport {
     var intervention: Intervention?
     var cases: [ExampleCase] = []
     /// The picture of the median case.
-    var picture: Document?
+    var picture: Scene?
 
-    /// How many shards are out of service at each moment; null if no two shards are without writes at once.
-    var shards: Document {
-        ShardRecovery(table)?.document(
-            of: model.standing.masters(model.shape).count, needsAll: model.conf.requireFullCoverage) ?? .null
+    /// Nil if no two shards are without writes at once.
+    var shards: ShardDowntime? {
+        ShardRecovery(table)?.downtime(
+            of: model.standing.masters(model.shape).count, needsAll: model.conf.requireFullCoverage)
     }
 
-    var ending: BestChangeReport {
-        BestChangeReport(best: best, modelPath: modelPath, overrides: modelOverrides, details: changed)
-    }
-
-    /// The best change beside the median case, where that is drawn: the same case with it, which hits the same servers,
-    /// or another one where this is among the few that are not helped.
-    private var changed: [ResultEnvelope.Entry] {
-        guard picture != nil, let median = cases.first, let trial = best?.trial else { return [] }
+    /// The best change. If the median run is drawn, it comes with a picture of the same run, which hits the same servers,
+    /// or of another run if the median one is among the few that the change does not help.
+    var change: AdvisedChange? {
+        var change = BestChangeReport(best: best, modelPath: modelPath, overrides: modelOverrides).change
+        guard picture != nil, let median = cases.first, let trial = best?.trial else { return change }
         let simulation = ClusterSimulation(model: trial.model, scenario: trial.scenario, seed: UInt64(seed))
         let isHelped = simulation.replicate(median.replication).recovered
         let scene = StoryScene(
             of: isHelped ? median.replication : trial.replication, in: simulation, names: trial.names)
-        return [("outage", .milliseconds(trial.outage)), ("picture", scene.picture)]
+        change?.outage = Nullable(trial.outage.inMilliseconds)
+        change?.picture = scene.picture
+        return change
     }
 }

@@ -2,6 +2,7 @@ import Advice
 import Kubernetes
 import ModelFile
 import Reports
+import Results
 import Statistics
 import SystemModel
 import Wording
@@ -186,31 +187,34 @@ struct MaintenanceReport {
         return estimates.map(Phrase.estimate(ofDuration:))
     }
 
-    var document: Document {
-        let rows = study.rows.map { row in
-            let pods = study.pods.indices.map { pod in
-                Document.object([
-                    ("pod", .text(study.pods[pod])),
-                    ("unserved", .estimate(row.byPod[pod], scale: 1e-6, decimals: 3)),
-                    ("caused", .estimate(row.caused[pod], scale: 1e-6, decimals: 3)),
-                ])
-            }
-            return Document.object(
-                [
-                    ("work", .text(row.work.work.name)), ("name", .text(words(row))),
-                    ("failoverFirst", .boolean(row.work.failoverFirst)),
-                    ("budget", .boolean(row.work.hasBudget)), ("end", .text(row.end.rawValue)),
-                    ("anySlot", .durations(row.anySlot)), ("worstSlot", .durations(row.worstSlot)),
-                    ("takes", row.length.map { .durations($0) } ?? .null),
-                    ("remains", row.remains.map { .text($0.sentence) } ?? .null),
-                ] + row.aftermath.document + [("pods", .list(pods))])
+    var result: MaintenanceResult {
+        let envelope = options.envelope("maintenance", loaded)
+        return MaintenanceResult(
+            header: envelope.header,
+            study: options.summary(loaded, answer: answer, notes: notes, isComplete: study.isComplete),
+            works: study.rows.map(operation),
+            hook: loaded.model.shape.isReplicated ? HandOverHook.lines(for: loaded.model) : [],
+            advice: envelope.advice(ending.change), provenance: envelope.provenance)
+    }
+
+    private func operation(_ row: MaintenanceStudy.Row) -> MaintenanceResult.Operation {
+        let pods = study.pods.indices.map { pod in
+            MaintenanceResult.Pod(
+                pod: study.pods[pod], unserved: EstimateValue(duration: row.byPod[pod]),
+                caused: EstimateValue(duration: row.caused[pod]))
         }
-        return options.document(
-            "maintenance", loaded, answer: answer, notes: notes, isComplete: study.isComplete,
-            [
-                ("works", .list(rows)),
-                ("hook", .texts(loaded.model.shape.isReplicated ? HandOverHook.lines(for: loaded.model) : [])),
-                ending.entry,
-            ])
+        let end: MaintenanceResult.End =
+            switch row.end {
+            case .done: .done
+            case .never: .hangs
+            case .underWay: .stillRunning
+            case .nobodyReplaced: .nothingReplaced
+            }
+        return MaintenanceResult.Operation(
+            work: row.work.work.name, name: words(row), failoverFirst: row.work.failoverFirst,
+            budget: row.work.hasBudget,
+            end: end, anySlot: DurationSummary(row.anySlot), worstSlot: DurationSummary(row.worstSlot),
+            takes: row.length.map { DurationSummary($0) }, remains: row.remains?.sentence,
+            aftermath: AftermathShares(row.aftermath), pods: pods)
     }
 }

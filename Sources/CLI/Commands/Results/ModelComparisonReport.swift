@@ -1,6 +1,7 @@
 import Experiments
 import ModelFile
 import Quantities
+import Results
 import Statistics
 import SystemModel
 import Wording
@@ -22,48 +23,32 @@ struct ModelComparisonReport {
     let seed: Int
     let envelope: ResultEnvelope
 
-    var document: Document {
-        envelope.document([
-            ("first", .text(first)), ("second", .text(second)), ("seed", .integer(seed)),
-            ("differences", .list(differences.map(ModelComparisonReport.document))),
-            ("scenarios", .list(comparisons.map(document))),
-        ])
+    var result: ModelComparisonResult {
+        ModelComparisonResult(
+            header: envelope.header, first: first, second: second, seed: UInt64(seed),
+            differences: differences.map(difference), scenarios: comparisons.map(scenario),
+            provenance: envelope.provenance)
     }
 
-    private static func document(_ difference: ModelDifference) -> Document {
-        .object([
-            ("section", .text(difference.section.rawValue)), ("name", .text(difference.name)),
-            ("first", difference.first.map { .text($0) } ?? .null),
-            ("second", difference.second.map { .text($0) } ?? .null),
-        ])
+    private func difference(_ difference: ModelDifference) -> ModelComparisonResult.Difference {
+        ModelComparisonResult.Difference(
+            section: difference.section.rawValue, name: difference.name, first: difference.first,
+            second: difference.second)
     }
 
-    private func document(_ comparison: ModelComparison) -> Document {
-        let result = comparison.result
-        let statistics = result.statistics.indices.map { index -> (key: String, value: Document) in
-            let kind = result.statistics[index].kind
-            let sides = result.findings.map { finding in
-                Document.object([
-                    ("value", kind.document(finding.estimates[index].value)),
-                    ("interval", kind.document(finding.estimates[index].possibleInterval)),
-                ])
-            }
-            return (
-                "\(result.statistics[index])",
-                .object([
-                    ("first", sides[0]), ("second", sides[1]), ("unit", .text(kind.unit)),
-                    ("difference", DifferenceDocument.document(result.findings[1].differences[index], kind)),
-                ])
-            )
+    private func scenario(_ comparison: ModelComparison) -> ModelComparisonResult.Scenario {
+        let sides = comparison.result.findings
+        let statistics = comparison.result.statistics.enumerated().map { index, statistic in
+            let kind = statistic.kind
+            let values = ModelComparisonResult.Statistic(
+                first: kind.rounded(sides[0].estimates[index]), second: kind.rounded(sides[1].estimates[index]),
+                unit: kind.unit, difference: sides[1].differences[index].map { DifferenceValue($0, kind) })
+            return ("\(statistic)", values)
         }
-        // Only if one was asked for.
-        let precisions = result.findings.compactMap { $0.reached.map(PrecisionReport.document) }
-        return .object(
-            [
-                ("scenario", .text(comparison.scenario)), ("question", .text(comparison.question)),
-                ("replications", .list(result.findings.map { .integer($0.replications) })),
-                ("differences", .list(comparison.differences.map(ModelComparisonReport.document))),
-                ("statistics", .object(statistics)),
-            ] + (precisions.isEmpty ? [] : [("precision", .list(precisions))]))
+        let precisions = sides.compactMap(\.reached).map { PrecisionOutcome($0) }
+        return ModelComparisonResult.Scenario(
+            scenario: comparison.scenario, question: comparison.question, replications: sides.map(\.replications),
+            differences: comparison.differences.map(difference), statistics: OrderedMap(statistics),
+            precision: precisions.isEmpty ? nil : precisions)
     }
 }

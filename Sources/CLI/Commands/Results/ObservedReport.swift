@@ -1,5 +1,6 @@
 import Experiments
 import Quantities
+import Results
 import Statistics
 import SystemModel
 import Wording
@@ -16,32 +17,26 @@ struct ObservedReport {
         checks = ObservedCheck.all(observed, in: table)
     }
 
-    var document: Document {
-        .object([("source", .text(source)), ("values", .list(checks.map(Self.document)))])
-    }
+    var incident: ObservedIncident { ObservedIncident(source: source, values: checks.map(Self.value)) }
 
-    private static func document(_ check: ObservedCheck) -> Document {
+    private static func value(_ check: ObservedCheck) -> ObservedIncident.Value {
         let kind = check.fact.quantity.kind
-        let end: [(key: String, value: Document)] = [
-            ("possible", .boolean(check.isPossible)), ("note", .text(check.fact.note)),
-        ]
+        var value = ObservedIncident.Value(
+            quantity: "\(check.fact)", measurement: nil, frequency: nil, possible: check.isPossible,
+            note: check.fact.note)
         switch (check.fact.finding, check.prediction) {
         case (.measured(_, let seen, let low, let high, let trials), .quantiles(let p5, let p50, let p95, let band)):
-            return .object(
-                [
-                    ("quantity", .text("\(check.fact)")), ("seen", kind.document(seen)),
-                    ("range", kind.document(Interval(low: low, high: high))), ("trials", .integer(trials)),
-                    ("unit", .text(kind.unit)), ("p5", kind.document(p5)), ("p50", kind.document(p50)),
-                    ("p95", kind.document(p95)), ("band", kind.document(band)),
-                ] + end)
+            value.measurement = ObservedIncident.Measurement(
+                seen: kind.rounded(seen), range: kind.rounded(Interval(low: low, high: high)), trials: trials,
+                unit: kind.unit,
+                p5: kind.rounded(p5), p50: kind.rounded(p50), p95: kind.rounded(p95), band: kind.rounded(band))
         case (.counted(_, let times, let trials), .probability(let estimate)):
-            let share = Quantity.Kind.event
-            return .object(
-                [
-                    ("event", .text("\(check.fact)")), ("times", .integer(times)), ("trials", .integer(trials)),
-                    ("value", share.document(estimate.value)), ("interval", share.document(estimate.interval)),
-                ] + end)
-        default: return .object([("quantity", .text("\(check.fact)"))] + end)
+            value.quantity = nil
+            value.frequency = ObservedIncident.Frequency(
+                event: "\(check.fact)", times: times, trials: trials, value: estimate.value.finite(decimals: 6),
+                interval: Bounds(estimate.interval))
+        default: break
         }
+        return value
     }
 }

@@ -1,29 +1,30 @@
 import ClusterModel
+import Results
 import SystemModel
 
-/// Which server is on which machine, for programs and for the maps of reports.
-enum PlacementDocument {
+extension ServerPlacement {
     /// - Parameters:
     ///   - machines: all of them, those without a server too.
     ///   - servers: each one's machine; nil if it has none.
-    static func of(
-        _ model: SystemModel, on machines: [String], _ servers: [String?], probability: Double
-    ) -> Document {
-        let workers = machines.map { machine -> Document in
-            let here = servers.indices.filter { servers[$0] == machine && $0 < model.shape.nodes }
-            return .object([("name", .text(machine)), ("servers", .list(here.map { server($0, of: model) }))])
+    init(_ model: SystemModel, on machines: [String], _ servers: [String?], probability: Double) {
+        func server(_ index: Int) -> Server {
+            let master = model.shape.master(of: index)
+            return Server(
+                name: model.name(ofProcess: index), shard: (master ?? index) + 1,
+                role: master == nil ? .master : .replica)
         }
-        return .object([
-            ("probability", .number(probability, decimals: 6)), ("workers", .list(workers)),
-            ("unplaced", .integer(servers.count { $0 == nil })),
-        ])
+        let workers = machines.map { machine in
+            let here = servers.indices.filter { servers[$0] == machine && $0 < model.shape.nodes }
+            return Worker(name: machine, servers: here.map(server))
+        }
+        self.init(
+            probability: probability.rounded(decimals: 6), workers: workers, unplaced: servers.count { $0 == nil })
     }
+}
 
-    private static func server(_ index: Int, of model: SystemModel) -> Document {
-        let master = model.shape.master(of: index)
-        return .object([
-            ("name", .text(model.name(ofProcess: index))), ("shard", .integer((master ?? index) + 1)),
-            ("role", .text(master == nil ? "master" : "replica")),
-        ])
+/// The same for results that have no type.
+enum PlacementDocument {
+    static func of(_ model: SystemModel, on machines: [String], _ servers: [String?], probability: Double) -> Document {
+        Document(encoding: ServerPlacement(model, on: machines, servers, probability: probability))
     }
 }

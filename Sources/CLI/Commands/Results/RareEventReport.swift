@@ -1,4 +1,5 @@
 import Experiments
+import Results
 import Statistics
 import SystemModel
 
@@ -13,26 +14,20 @@ struct RareEventReport {
     let envelope: ResultEnvelope
 
     /// Described in docs/results.md. Names and units here are a promise.
-    var document: Document {
+    var result: RareResult {
         let causes = estimate.causes.map { cause in
-            Document.object([
-                ("delay", .text(cause.delay)), ("unusually", .text(cause.isLong ? "long" : "short")),
-                ("draws", .number(cause.draws, decimals: 3)),
-            ])
+            RareResult.Cause(
+                delay: cause.delay, unusually: cause.isLong ? .long : .short, draws: cause.draws.finite(decimals: 3))
         }
-        // Fixed decimals would leave nothing of 1e-12.
         let interval = estimate.estimate.interval
-        return envelope.document([
-            ("model", .text(model.name)),
-            ("scenario", .text(scenario.name)), ("set", .texts(overrides)), ("seed", .integer(seed)),
-            ("event", .text("\(event)")), ("replications", .integer(estimate.replications)),
-            ("hits", .integer(estimate.hits)), ("effectiveHits", .number(estimate.effectiveHits, decimals: 1)),
-            ("searched", .integer(estimate.searched)), ("probability", .scientific(estimate.estimate.value)),
-            ("interval", .list([interval.low, interval.high].map(Document.scientific))),
-            ("trusted", .boolean(!estimate.isVague)),
-            ("meanLikelihoodRatio", .number(estimate.meanWeight.value, decimals: 6)),
-            ("likelihoodRatioInterval", .interval(estimate.meanWeight.interval, scale: 1, decimals: 6)),
-            ("unseenAtMost", .scientific(estimate.unseen)), ("causes", .list(causes)),
-        ])
+        return RareResult(
+            header: envelope.header, model: model.name, scenario: scenario.name, set: overrides, seed: UInt64(seed),
+            event: "\(event)", replications: estimate.replications, hits: estimate.hits,
+            effectiveHits: estimate.effectiveHits.finite(decimals: 1), searched: estimate.searched,
+            probability: Numeral(scientific: estimate.estimate.value),
+            interval: [interval.low, interval.high].map(Numeral.init(scientific:)), trusted: !estimate.isVague,
+            meanLikelihoodRatio: estimate.meanWeight.value.finite(decimals: 6),
+            likelihoodRatioInterval: Bounds(estimate.meanWeight.interval),
+            unseenAtMost: Numeral(scientific: estimate.unseen), causes: causes, provenance: envelope.provenance)
     }
 }

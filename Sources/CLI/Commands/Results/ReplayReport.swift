@@ -1,6 +1,7 @@
 import Recording
 import RedisCluster
 import Replay
+import Results
 import Statistics
 import SystemModel
 
@@ -17,141 +18,56 @@ struct ReplayReport {
     /// The story and picture, if there is only one recording.
     var scene: RecordedScene?
 
-    private typealias Entry = (key: String, value: Document)
-
-    var document: Document {
+    var result: ReplayResult {
         let (judgement, agreement) = (comparison.judgement, comparison.agreement)
         let numbers = ["--replications", "\(options.replications)", "--seed", "\(options.seed)"]
         let envelope = ResultEnvelope(
             "replay", arguments: inputs.arguments + numbers, inputs: inputs.files, settings: inputs.overrides,
             assumptions: inputs.assumptions, evidence: ModelBounds.evidence(for: inputs.model))
-        let explanation = comparison.explanation.map { explanation in
-            Document.object([("ifOnly", .text(explanation.clause)), ("gain", .number(explanation.gain, decimals: 3))])
-        }
-        return envelope.document([
-            ("verdict", .text(judgement.verdict.rawValue)), ("reasons", .texts(judgement.reasons)),
-            ("pointsTo", explanation ?? .null), ("environment", .text(inputs.modelPath ?? "built-in defaults")),
-            ("seed", .integer(Int(clamping: options.seed))), ("replications", .integer(options.replications)),
-            ("complete", .boolean(comparison.isComplete)), ("unreadable", .integer(unreadable)),
-            ("recordings", .list(zip(paths, comparison.replays).map(recording))),
-            ("stages", .list(agreement.stages.map(stage))),
-            ("transitions", .list(agreement.kinds.map(kind))), ("bands", .list(agreement.bands.map(band))),
-            ("scene", scene?.document ?? .null),
-        ])
+        let verdict: ReplayResult.Verdict =
+            switch judgement.verdict {
+            case .agrees: .agrees
+            case .disagrees: .disagrees
+            case .tooLittleData: .tooLittleData
+            }
+        return ReplayResult(
+            header: envelope.header, verdict: verdict, reasons: judgement.reasons,
+            pointsTo: comparison.explanation.map { .init(ifOnly: $0.clause, gain: $0.gain.finite(decimals: 3)) },
+            environment: inputs.modelPath ?? "built-in defaults", seed: UInt64(options.seed),
+            replications: options.replications, complete: comparison.isComplete, unreadable: unreadable,
+            recordings: zip(paths, comparison.replays).map { ReplayedRecording(path: $0, $1) },
+            stages: agreement.stages.map(stage), transitions: agreement.kinds.map(kind),
+            bands: agreement.bands.map(band),
+            scene: scene?.timeline, provenance: envelope.provenance)
     }
 
-    private func recording(_ path: String, _ replay: RecordingReplay) -> Document {
-        let model = replay.reconstruction.model
-        return .object([
-            ("path", .text(path)), ("engine", .text(model.engine.rawValue)), ("masters", .integer(model.shape.masters)),
-            ("nodes", .texts(replay.reconstruction.names.map(\.text))),
-            ("nodeTimeout", .integer(Int(model.conf.nodeTimeout))),
-            ("nodeTimeoutSource", .text(replay.reconstruction.nodeTimeoutSource.rawValue)),
-            ("noted", .boolean(!replay.scenario.isInferred)),
-            ("done", .texts(replay.actionsInWords)),
-            ("victims", .texts(replay.victims.map { replay.reconstruction.names[$0].text })),
-            ("caveats", .texts(replay.reconstruction.caveats + replay.scenario.gaps + replay.scenario.obstacles)),
-            ("repeatable", .boolean(replay.isRepeatable)),
-            ("pingsKnown", .boolean(replay.isConditionedOnPings)), ("horizon", .milliseconds(replay.horizon)),
-            ("lateness", .milliseconds(replay.lateness)),
-            ("replications", .integer(replay.predictions.replications)),
-            ("violation", replay.violation.map(violation) ?? .null),
-            ("unpredicted", replay.firstUnpredicted.map { unpredicted($0.seen, replay) } ?? .null),
-            ("typed", .list(replay.typedNotes.map(typed))),
-            ("timingSurprise", .number(replay.timingSurprise, decimals: 6)),
-            ("occurrenceSurprise", .number(replay.occurrenceSurprise, decimals: 6)),
-            ("missing", .texts(replay.missing.map(replay.sentence))),
-            ("stages", .list(replay.likelyStages.map(finding))),
-            ("transitions", .list(replay.findings.map { finding($0, replay) })),
-        ])
+    private func stage(_ stage: Agreement.StageAgreement) -> ReplayResult.Stage {
+        ReplayResult.Stage(
+            stage: stage.stage.name, words: stage.stage.words, reached: stage.reached,
+            expected: stage.expected.finite(decimals: 3), occurrenceProbability: stage.occurrence.finite(decimals: 6),
+            compared: stage.compared, distance: stage.distance?.finite(decimals: 6),
+            limit: stage.limit?.finite(decimals: 6),
+            pValue: stage.pValue?.finite(decimals: 6), error: stage.error.map(error),
+            observedMedian: stage.observedMedian?.inMilliseconds, predictedMedian: stage.predictedMedian?.inMilliseconds
+        )
     }
 
-    /// The first thing that no replication has.
-    private func unpredicted(_ seen: Seen, _ replay: RecordingReplay) -> Document {
-        .object([("time", .milliseconds(seen.before)), ("seen", .text(replay.sentence(seen.sighting)))])
+    private func kind(_ kind: Agreement.KindAgreement) -> ReplayResult.TransitionKind {
+        ReplayResult.TransitionKind(
+            kind: kind.kind.name, words: kind.kind.words, count: kind.transitions,
+            distance: kind.distance.finite(decimals: 6),
+            limit: kind.limit.finite(decimals: 6), error: kind.error.map(error), bands: kind.bands.map(band))
     }
 
-    private func typed(_ note: Note) -> Document {
-        .object([("time", .milliseconds(note.at * 1000)), ("text", .text(note.text))])
+    private func band(_ band: Agreement.Band) -> ReplayResult.Band {
+        ReplayResult.Band(
+            nominal: band.nominal.rounded(decimals: 3), covered: band.covered.value.finite(decimals: 6),
+            interval: Bounds(band.covered.wilson()), count: band.covered.trials,
+            worth: band.covered.effectiveTrials.finite(decimals: 1))
     }
 
-    private func violation(_ violation: Violation) -> Document {
-        .object([
-            ("time", .milliseconds(violation.time)), ("seen", .text(violation.seen)),
-            ("expected", .text(violation.expected)),
-        ])
-    }
-
-    private func predicted(_ prediction: Prediction) -> [Entry] {
-        let quantiles = [("p5", 0.05), ("p50", 0.5), ("p95", 0.95)].map { name, p in
-            (key: name, value: prediction.quantile(p).map(Document.milliseconds) ?? .null)
-        }
-        return [("share", .number(prediction.share, decimals: 6))] + quantiles
-    }
-
-    private func finding(_ stage: RecordingReplay.ComparedStage) -> Document {
-        .object(
-            [
-                ("stage", .text(stage.stage.name)), ("words", .text(stage.stage.words)),
-                ("after", stage.after.map(Document.milliseconds) ?? .null),
-                ("before", stage.before.map(Document.milliseconds) ?? .null),
-                ("rank", stage.rank.map { .number($0, decimals: 6) } ?? .null),
-                ("predicted", .object(predicted(stage.prediction))),
-            ])
-    }
-
-    private func finding(_ finding: RecordingReplay.ComparedSighting, _ replay: RecordingReplay) -> Document {
-        let sighting = finding.seen.sighting
-        return .object([
-            ("kind", .text(sighting.kind.name)),
-            ("observer", .text(replay.reconstruction.names[sighting.observer].text)),
-            ("subject", .text(replay.reconstruction.names[sighting.subject].text)),
-            ("occurrence", .integer(sighting.occurrence)), ("after", .milliseconds(finding.seen.after)),
-            ("before", .milliseconds(finding.seen.before)),
-            ("rank", finding.rank.map { .number($0, decimals: 6) } ?? .null),
-            ("predicted", .object(predicted(finding.prediction))),
-        ])
-    }
-
-    private func stage(_ stage: Agreement.StageAgreement) -> Document {
-        .object([
-            ("stage", .text(stage.stage.name)), ("words", .text(stage.stage.words)),
-            ("reached", .integer(stage.reached)),
-            ("expected", .number(stage.expected, decimals: 3)),
-            ("occurrenceProbability", .number(stage.occurrence, decimals: 6)), ("compared", .integer(stage.compared)),
-            ("distance", optional(stage.distance, 6)), ("limit", optional(stage.limit, 6)),
-            ("pValue", optional(stage.pValue, 6)), ("error", stage.error.map(error) ?? .null),
-            ("observedMedian", stage.observedMedian.map { .milliseconds($0) } ?? .null),
-            ("predictedMedian", stage.predictedMedian.map { .milliseconds($0) } ?? .null),
-        ])
-    }
-
-    private func kind(_ kind: Agreement.KindAgreement) -> Document {
-        .object([
-            ("kind", .text(kind.kind.name)), ("words", .text(kind.kind.words)), ("count", .integer(kind.transitions)),
-            ("distance", .number(kind.distance, decimals: 6)), ("limit", .number(kind.limit, decimals: 6)),
-            ("error", kind.error.map(error) ?? .null), ("bands", .list(kind.bands.map(band))),
-        ])
-    }
-
-    private func band(_ band: Agreement.Band) -> Document {
-        let interval = band.covered.wilson()
-        return .object([
-            ("nominal", .number(band.nominal, decimals: 3)), ("covered", .number(band.covered.value, decimals: 6)),
-            ("interval", .list([.number(interval.low, decimals: 6), .number(interval.high, decimals: 6)])),
-            ("count", .integer(band.covered.trials)),
-            ("worth", .number(band.covered.effectiveTrials, decimals: 1)),
-        ])
-    }
-
-    private func error(_ estimate: Estimate) -> Document {
-        .object([
-            ("median", .milliseconds(estimate.value)),
-            ("interval", .list([.milliseconds(estimate.interval.low), .milliseconds(estimate.interval.high)])),
-        ])
-    }
-
-    private func optional(_ value: Double?, _ decimals: Int) -> Document {
-        value.map { .number($0, decimals: decimals) } ?? .null
+    private func error(_ estimate: Estimate) -> ReplayResult.TimingError {
+        ReplayResult.TimingError(
+            median: estimate.value.inMilliseconds, interval: Bounds(nanoseconds: estimate.interval))
     }
 }

@@ -1,6 +1,7 @@
 import Advice
 import ModelFile
 import RedisCluster
+import Results
 import Statistics
 import SystemModel
 import Wording
@@ -89,33 +90,23 @@ struct RestartReport {
         ]
     }
 
-    var document: Document {
+    var result: RestartResult {
+        func outcome(_ promoted: Share, _ outage: Durations) -> RestartResult.Outcome {
+            RestartResult.Outcome(promoted: ShareValue(promoted), outage: DurationSummary(outage))
+        }
         let curves = race.curves.map { curve in
-            Document.object([
-                ("returns", .text(curve.how.rawValue)), ("words", .text(words(curve.how))),
-                ("crossing", curve.crossing.map { .estimate($0, scale: 1e-6, decimals: 3) } ?? .null),
-                (
-                    "points",
-                    .list(
-                        curve.points.map { point in
-                            .object([
-                                ("away", .milliseconds(point.away)), ("promoted", .share(point.promoted)),
-                                ("outage", .durations(point.outage)),
-                            ])
-                        })
-                ),
-            ])
+            RestartResult.Curve(
+                returns: curve.how.rawValue, words: words(curve.how),
+                crossing: curve.crossing.map(EstimateValue.init(duration:)),
+                points: curve.points.map {
+                    .init(away: $0.away.inMilliseconds, outcome: outcome($0.promoted, $0.outage))
+                })
         }
-        func document(_ result: (promoted: Share, outage: Durations)?) -> Document {
-            guard let result else { return .null }
-            return .object([("promoted", .share(result.promoted)), ("outage", .durations(result.outage))])
-        }
-        return options.document(
-            "restart", loaded, arguments: arguments, answer: answer, notes: notes,
-            isComplete: race.isComplete,
-            [
-                ("curves", .list(curves)), ("asModelled", document(race.asModelled)),
-                ("crashed", document(race.crashed)), options.ending(best).entry,
-            ])
+        let envelope = options.envelope("restart", loaded, arguments: arguments)
+        return RestartResult(
+            header: envelope.header,
+            study: options.summary(loaded, answer: answer, notes: notes, isComplete: race.isComplete), curves: curves,
+            asModelled: race.asModelled.map(outcome), crashed: race.crashed.map(outcome),
+            advice: envelope.advice(options.ending(best).change), provenance: envelope.provenance)
     }
 }

@@ -68,7 +68,7 @@ struct ResultEnvelope {
     mutating func tell(of loaded: LoadedModel, _ arguments: [String]) {
         let isKubernetes = if case .kubernetes = loaded.model.deployment { true } else { false }
         platform = isKubernetes ? .kubernetes : .processes
-        roles = try? RoleNotice(name, loaded, arguments: arguments, settings: settings).entry.value.result.decoded()
+        roles = RoleSource(RoleNotice(name, loaded, arguments: arguments, settings: settings))
         advisedOnlyIf = RoleDoubtWords.adviceHoldsOnlyIf(loaded.model)
     }
 
@@ -93,14 +93,7 @@ struct ResultEnvelope {
 
     /// A result that has no type: the header, the command's own entries, then the provenance.
     func document(_ entries: [Entry]) -> Document {
-        .object(Document.entries(of: header) + entries.flatMap(conditional) + Document.entries(of: provenance))
-    }
-
-    private func conditional(_ entry: Entry) -> [Entry] {
-        guard entry.key == "bestChange", let change = try? entry.value.result.decoded(as: AdvisedChange.self) else {
-            return [entry]
-        }
-        return Document.entries(of: advice(change))
+        .object(Document.entries(of: header) + entries + Document.entries(of: provenance))
     }
 }
 
@@ -117,5 +110,12 @@ extension ResultProvenance.Assumption {
             case .stated: .stated
             }
         self.init(subject: assumption.subject, value: assumption.value, source: assumption.source, kind: kind)
+    }
+}
+
+extension RoleSource {
+    init?(_ notice: RoleNotice) {
+        guard let roles = try? notice.entry.value.result.decoded(as: RoleSource.self) else { return nil }
+        self = roles
     }
 }

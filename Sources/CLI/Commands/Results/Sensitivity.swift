@@ -1,5 +1,6 @@
 import Experiments
 import ModelFile
+import Results
 import Statistics
 import SystemModel
 import Wording
@@ -58,32 +59,25 @@ struct Sensitivity {
         }.map(\.element)
     }
 
-    var document: Document {
-        .object([
-            ("statistic", .text("outage.anySlot mean, up to the horizon")),
-            ("replications", .integer(study.replications)), ("mean", .milliseconds(study.baseMean)),
-            ("promoted", .number(study.basePromotedShare, decimals: 6)), ("complete", .boolean(isComplete)),
-            ("settings", .list(settings.map(setting))),
-        ])
+    var table: SensitivityTable {
+        SensitivityTable(
+            statistic: "outage.anySlot mean, up to the horizon", replications: study.replications,
+            mean: study.baseMean.inMilliseconds, promoted: study.basePromotedShare.finite(decimals: 6),
+            complete: isComplete,
+            settings: settings.map(setting))
     }
 
-    private func setting(_ setting: Setting) -> Document {
+    private func setting(_ setting: Setting) -> SensitivityTable.Setting {
         let variation = setting.variation
-        return .object([
-            ("setting", .text("environment.\(variation.path)")), ("value", .text(variation.value)),
-            ("source", .text(variation.source)), ("low", effect(setting.low, variation.low)),
-            ("high", effect(setting.high, variation.high)),
-        ])
+        return SensitivityTable.Setting(
+            setting: "environment.\(variation.path)", value: variation.value, source: variation.source,
+            low: effect(setting.low, variation.low), high: effect(setting.high, variation.high))
     }
 
-    private func effect(_ effect: SensitivityStudy.Effect?, _ value: String?) -> Document {
-        guard let effect, let value else { return .null }
-        let interval = effect.difference.interval
-        return .object([
-            ("value", .text(value)), ("mean", .milliseconds(effect.mean)),
-            ("difference", .milliseconds(effect.difference.value)),
-            ("interval", .list([.milliseconds(interval.low), .milliseconds(interval.high)])),
-            ("promoted", .number(effect.promoted, decimals: 6)),
-        ])
+    private func effect(_ effect: SensitivityStudy.Effect?, _ value: String?) -> SensitivityTable.Effect? {
+        guard let effect, let value else { return nil }
+        return SensitivityTable.Effect(
+            value: value, mean: effect.mean.inMilliseconds, difference: effect.difference.value.inMilliseconds,
+            interval: Bounds(nanoseconds: effect.difference.interval), promoted: effect.promoted.finite(decimals: 6))
     }
 }

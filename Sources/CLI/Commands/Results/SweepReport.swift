@@ -1,6 +1,7 @@
 import Experiments
 import ModelFile
 import Quantities
+import Results
 import Statistics
 import SystemModel
 import Wording
@@ -14,43 +15,33 @@ struct SweepReport {
     var baselineName: String { sweep.alternatives[result.baseline].name }
 
     /// Described in docs/results.md. Names and units here are a promise.
-    var document: Document {
-        let factors = request.factors.map { factor in (key: factor.key, value: Document.texts(factor.values)) }
-        let meanings = request.factors.map { factor in
-            (key: factor.key, value: request.meaning(of: factor.key).map { Document.text($0) } ?? .null)
-        }
-        return request.envelope.document([
-            ("model", .text(request.modelName)), ("scenario", .text(request.scenario)),
-            ("seed", .integer(Int(clamping: sweep.seed))), ("engine", .text(request.engine)),
-            ("question", .text(request.question)), ("set", .texts(request.overrides)), ("vary", .object(factors)),
-            ("meanings", .object(meanings)),
-            ("digest", .text(request.digest)), ("complete", .boolean(result.isComplete)),
-            ("baseline", .text(baselineName)), ("alternatives", .list(result.findings.map(alternative))),
-        ])
+    var table: SweepTable {
+        let envelope = request.envelope
+        return SweepTable(
+            header: envelope.header, model: request.modelName, scenario: request.scenario, seed: sweep.seed,
+            engine: request.engine, question: request.question, set: request.overrides,
+            vary: OrderedMap(request.factors.map { ($0.key, $0.values) }),
+            meanings: OrderedMap(request.factors.map { ($0.key, request.meaning(of: $0.key)) }), digest: request.digest,
+            complete: result.isComplete, baseline: baselineName, alternatives: result.findings.map(alternative),
+            provenance: envelope.provenance)
     }
 
-    private func alternative(_ finding: SweepResult.Row) -> Document {
-        let settings = zip(request.factors, finding.alternative.values).map { (key: $0.key, value: Document.text($1)) }
-        let statistics = result.statistics.indices.map { index in
-            (key: "\(result.statistics[index])", value: statistic(index, of: finding))
-        }
-        return .object([
-            ("set", .object(settings)), ("replications", .integer(finding.replications)),
-            ("complete", .boolean(finding.isComplete)),
-            ("precision", finding.reached.map(PrecisionReport.document) ?? .null),
-            ("expectations", .list(finding.verdicts.map(VerdictReport.document))),
-            ("statistics", .object(statistics)),
-        ])
+    private func alternative(_ finding: SweepResult.Row) -> SweepTable.Alternative {
+        let settings = zip(request.factors, finding.alternative.values).map { ($0.key, $1) }
+        let statistics = result.statistics.indices.map { ("\(result.statistics[$0])", statistic($0, of: finding)) }
+        return SweepTable.Alternative(
+            set: OrderedMap(settings), replications: finding.replications, complete: finding.isComplete,
+            precision: finding.reached.map { PrecisionOutcome($0) },
+            expectations: finding.verdicts.map(VerdictReport.outcome),
+            statistics: OrderedMap(statistics))
     }
 
-    private func statistic(_ index: Int, of finding: SweepResult.Row) -> Document {
+    private func statistic(_ index: Int, of finding: SweepResult.Row) -> SweepTable.Statistic {
         let kind = result.statistics[index].kind
-        let estimate = finding.estimates[index]
-        return .object([
-            ("value", kind.document(estimate.value)), ("interval", kind.document(estimate.possibleInterval)),
-            ("unit", .text(kind.unit)),
-            ("difference", DifferenceDocument.document(finding.differences[index], kind)),
-        ])
+        let estimate = kind.rounded(finding.estimates[index])
+        return SweepTable.Statistic(
+            value: estimate.value, interval: estimate.interval, unit: kind.unit,
+            difference: finding.differences[index].map { DifferenceValue($0, kind) })
     }
 
     /// Each alternative's expectations.
@@ -75,26 +66,22 @@ struct SweepReport {
             let kind = statistic.kind
             let difference = finding.differences[row % width]
             return finding.alternative.values.map { .text($0) }
-                + [.integer(finding.replications), .text("\(statistic)"), .text(kind.unit)]
-                + [estimate.value, estimate.possibleInterval.low, estimate.possibleInterval.high].map(kind.document)
+                + [.integer(finding.replications), .text("\(statistic)"), .text(kind.unit.rawValue)]
+                + [estimate.value, estimate.possibleInterval.low, estimate.possibleInterval.high].map(kind.cell)
                 + (difference.map { [$0.estimate.value, $0.estimate.interval.low, $0.estimate.interval.high] }
-                    .map { $0.map(kind.document) } ?? [.null, .null, .null])
+                    .map { $0.map(kind.cell) } ?? [.null, .null, .null])
                 + [difference.map { .boolean($0.isVisible) } ?? .null]
         }
     }
 }
 
-/// A paired difference for programs.
-enum DifferenceDocument {
-    static func document(_ difference: SweepResult.Difference?, _ kind: Quantity.Kind) -> Document {
-        guard let difference else { return .null }
-        let value = kind.document(difference.estimate.value)
-        // Only if the value could be taken for no difference in any replication.
-        let isMistakable = !difference.isIdentical && JSONWriter.compact(value) == "0"
-        return .object(
-            [
-                ("value", value), ("interval", kind.document(difference.estimate.interval)),
-                ("visible", .boolean(difference.isVisible)),
-            ] + (isMistakable ? [("identical", .boolean(false))] : []))
+extension DifferenceValue {
+    init(_ difference: SweepResult.Difference, _ kind: Quantity.Kind) {
+        let value = kind.rounded(difference.estimate.value)
+        // Only if the value could be taken for no difference in any run.
+        let isMistakable = !difference.isIdentical && value == 0
+        self.init(
+            value: value, interval: kind.rounded(difference.estimate.interval), visible: difference.isVisible,
+            identical: isMistakable ? false : nil)
     }
 }

@@ -1,4 +1,5 @@
 import ClusterModel
+import Results
 import SystemModel
 
 /// A replication's story, line by line.
@@ -14,37 +15,24 @@ struct TimelineReport {
     /// The pod's or process's name; the world's own events have none.
     private func name(of process: Int) -> String { process < 0 ? "" : model.name(ofProcess: process) }
 
-    var document: Document {
+    var result: TimelineResult {
         let outcome = story.outcome
-        let told: [ResultEnvelope.Entry] = [
-            ("model", .text(model.name)),
-            ("scenario", .text(scenario.name)), ("seed", .integer(seed)),
-            ("replication", .integer(outcome.replication)),
-            ("horizon", .milliseconds(story.end)), ("recovered", .boolean(outcome.recovered)),
-            ("obstacle", outcome.recovered ? .null : .text(outcome.obstacle.rawValue)),
-            ("missing", .texts(story.missing)), ("anySlotUnserved", .milliseconds(outcome.anySlotUnserved)),
-            ("elections", .integer(Int(outcome.elections))), ("promotions", .integer(Int(outcome.promotions))),
-            ("fatalMachines", .texts(scene.fatalMachines)),
-            (
-                "before",
-                .list(story.cast.map { .object([("who", .text(name(of: $0.process))), ("line", .text($0.line))]) })
-            ),
-            ("story", .list(story.lines.map(line))),
-        ]
-        return envelope.document(told + scene.entries)
+        return TimelineResult(
+            header: envelope.header, model: model.name, scenario: scenario.name, seed: UInt64(seed),
+            replication: outcome.replication, horizon: story.end.inMilliseconds, recovered: outcome.recovered,
+            obstacle: outcome.recovered ? nil : outcome.obstacle.rawValue, missing: story.missing,
+            anySlotUnserved: outcome.anySlotUnserved.inMilliseconds, elections: Int(outcome.elections),
+            promotions: Int(outcome.promotions), fatalMachines: scene.fatalMachines,
+            before: story.cast.map { InitialNodeLine(who: name(of: $0.process), line: $0.line) },
+            story: story.lines.map(event), scene: scene.complete, provenance: envelope.provenance)
     }
 
-    private func line(_ line: StoryLine) -> Document {
-        let changes = line.changedLines.map { change in
-            Document.object([("before", .text(change.before)), ("after", .text(change.after))])
-        }
-        let shared: [ResultEnvelope.Entry] =
-            line.others > 0 ? [("others", .integer(line.others)), ("until", .milliseconds(line.until))] : []
-        let told: [ResultEnvelope.Entry] = [
-            ("time", .milliseconds(line.time)), ("who", line.process < 0 ? .null : .text(name(of: line.process))),
-            ("text", .text(line.text)), ("clusterNodes", .list(changes)),
-            ("news", line.news.map(Document.text) ?? .null),
-        ]
-        return .object(told + shared)
+    private func event(_ line: StoryLine) -> StoryEvent {
+        let isShared = line.others > 0
+        return StoryEvent(
+            time: line.time.inMilliseconds, who: line.process < 0 ? nil : name(of: line.process), text: line.text,
+            clusterNodes: line.changedLines.map { .init(before: $0.before, after: $0.after) },
+            news: Nullable(line.news),
+            others: isShared ? line.others : nil, until: isShared ? line.until.inMilliseconds : nil)
     }
 }

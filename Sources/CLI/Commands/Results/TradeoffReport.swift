@@ -1,6 +1,7 @@
 import Advice
 import ModelFile
 import RedisCluster
+import Results
 import Statistics
 import SystemModel
 import Wording
@@ -98,35 +99,29 @@ struct TradeoffReport {
             interval: Interval(low: part.perMonth * interval.low, high: part.perMonth * interval.high))
     }
 
-    var document: Document {
+    private static func cause(_ part: FalseFailovers.Part) -> TradeoffResult.Cause {
+        TradeoffResult.Cause(
+            cause: part.disturbance.rawValue, words: part.disturbance.words,
+            eventsPerMonth: part.perMonth.rounded(decimals: 6),
+            probability: EstimateValue(part.probability, decimals: 9),
+            perMonth: EstimateValue(monthly(part)))
+    }
+
+    var result: TradeoffResult {
         let points = tradeoff.points.map { point in
-            Document.object([
-                ("timeout", .integer(Int(point.timeout))), ("outage", .durations(point.outage)),
-                ("promoted", .share(point.promoted)),
-                ("falseFailoversPerMonth", .estimate(point.falseFailovers.total)),
-                (
-                    "causes",
-                    .list(
-                        point.falseFailovers.parts.map { part in
-                            .object([
-                                ("cause", .text(part.disturbance.rawValue)),
-                                ("words", .text(part.disturbance.words)),
-                                ("eventsPerMonth", .number(part.perMonth, decimals: 6)),
-                                ("probability", .estimate(part.probability, decimals: 9)),
-                                ("perMonth", .estimate(TradeoffReport.monthly(part))),
-                            ])
-                        })
-                ),
-            ])
+            TradeoffResult.Point(
+                timeout: Int(point.timeout), outage: DurationSummary(point.outage),
+                promoted: ShareValue(point.promoted),
+                falseFailoversPerMonth: EstimateValue(point.falseFailovers.total),
+                causes: point.falseFailovers.parts.map(TradeoffReport.cause))
         }
-        let knee = tradeoff.knee.map { Document.integer(Int(tradeoff.points[$0].timeout)) } ?? .null
-        return options.document(
-            "tradeoff", loaded, arguments: arguments, answer: answer, notes: notes, isComplete: tradeoff.isComplete,
-            [
-                ("modelTimeout", .integer(Int(loaded.model.conf.nodeTimeout))),
-                ("knee", knee), ("shortestQuiet", quiet.map { .integer(Int($0.timeout)) } ?? .null),
-                ("points", .list(points)), ending.entry,
-            ])
+        let envelope = options.envelope("tradeoff", loaded, arguments: arguments)
+        return TradeoffResult(
+            header: envelope.header,
+            study: options.summary(loaded, answer: answer, notes: notes, isComplete: tradeoff.isComplete),
+            modelTimeout: Int(loaded.model.conf.nodeTimeout), knee: tradeoff.knee.map { points[$0].timeout },
+            shortestQuiet: quiet.map { Int($0.timeout) }, points: points, advice: envelope.advice(ending.change),
+            provenance: envelope.provenance)
     }
 }
 

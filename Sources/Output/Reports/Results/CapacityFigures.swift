@@ -1,19 +1,20 @@
+import Results
 import Wording
 
 /// The charts of a sizing.
 struct CapacityFigures {
-    let root: ResultValue
+    let result: CapacityResult
 
     /// More rows would not be read.
     private static let mostRows = 16
 
-    private var servers: [ResultValue] { Array(root.list("servers").prefix(CapacityFigures.mostRows)) }
+    private var servers: [ServerUsage] { Array(result.servers.prefix(CapacityFigures.mostRows)) }
 
     /// How much more demand each limit takes.
     func headroom(numbers: Report.Table) -> Report.Picture? {
-        let limits = root.list("limits").prefix(12).compactMap {
+        let limits = result.limits.prefix(12).compactMap {
             limit -> (name: String, factor: Double)? in
-            limit["factor"]?.number.map { (CapacityPage.name(of: limit), $0) }
+            limit.factor.map { (limit.subject.capitalizedFirst, $0) }
         }.filter { $0.factor > 0 }
         guard let first = limits.first else { return nil }
         let rows = Array(limits.reversed())
@@ -47,14 +48,9 @@ struct CapacityFigures {
     /// Each server in its largest state, part on part, beside its limit.
     var memory: Report.Picture? {
         let stacks = servers.compactMap { server -> Stack? in
-            let states = server.list("memory.states")
-            let largest = states.max { ($0["resident"]?.number ?? 0) < ($1["resident"]?.number ?? 0) }
-            guard let largest else { return nil }
-            let parts = largest.list("parts").compactMap { part in
-                part["bytes"]?.number.map { (part["name"]?.text ?? "?", $0) }
-            }
+            guard let largest = server.memory.states.max(by: { $0.resident < $1.resident }) else { return nil }
             return Stack(
-                name: server["name"]?.text ?? "?", parts: parts, limit: server[path: "memory.limit"]?.number)
+                name: server.name, parts: largest.parts.map { ($0.name, $0.bytes) }, limit: server.memory.limit)
         }
         return stacked(
             stacks, title: "Memory of each server at its largest",
@@ -63,17 +59,18 @@ struct CapacityFigures {
 
     /// What lies on each volume at its peak.
     var files: Report.Picture? {
-        let stacks = servers.compactMap { server -> Stack? in
-            guard let files = server["files"] else { return nil }
+        let stacks = servers.map { server in
+            let files = server.files
             let parts = [
-                ("snapshot", "snapshot"), ("append-only files", "largestAppendOnly"), ("an older snapshot", "kept"),
-            ].compactMap { name, key in files[key]?.number.map { (name, $0) } }
+                ("snapshot", files.snapshot), ("append-only files", files.largestAppendOnly),
+                ("an older snapshot", files.kept),
+            ].compactMap { name, bytes in bytes.map { (name, $0) } }
             let sum = parts.reduce(0) { $0 + $1.1 }
-            let peak = max(files["rewritePeak"]?.number ?? 0, files["snapshotPeak"]?.number ?? 0)
+            let peak = max(files.rewritePeak ?? 0, files.snapshotPeak ?? 0)
             return Stack(
-                name: server["name"]?.text ?? "?",
+                name: server.name,
                 parts: parts + (peak > sum ? [("while one is being written", peak - sum)] : []),
-                limit: files["volume"]?.number)
+                limit: files.volume)
         }
         return stacked(
             stacks, title: "Files of each server at their peak",
@@ -117,8 +114,8 @@ struct CapacityFigures {
             numbers: Report.Table(
                 header: ["Server", "Part", "size"],
                 rows: stacks.flatMap { stack in
-                    stack.parts.map { [stack.name, $0.name, CapacityPage.amount($0.bytes, "bytes")] }
-                        + (stack.limit.map { [[stack.name, mark, CapacityPage.amount($0, "bytes")]] } ?? [])
+                    stack.parts.map { [stack.name, $0.name, CapacityPage.amount($0.bytes, .bytes)] }
+                        + (stack.limit.map { [[stack.name, mark, CapacityPage.amount($0, .bytes)]] } ?? [])
                 }, left: [0, 1]))
     }
 }

@@ -1,32 +1,37 @@
+package import Results
 import Wording
 
 /// A sizing (`rehearse.capacity/v1`) as a report.
 package struct CapacityPage {
-    let root: ResultValue
-    var room = Report.Room.file
+    let result: CapacityResult
+    let room: Report.Room
 
-    private var limits: [ResultValue] { root.list("limits") }
-    private var servers: [ResultValue] { root.list("servers") }
-    private var pods: [ResultValue] { root.list("pods") }
+    private var limits: [CapacityLimit] { result.limits }
+    private var servers: [ServerUsage] { result.servers }
+    private var pods: [CapacityResult.PodFit] { result.pods }
     /// The servers are processes on hosts: no scheduler was asked how many pods fit.
     private var isBare: Bool { pods.isEmpty }
 
     var report: Report {
-        let verdict = root["verdict"]?.text ?? "The result names no verdict."
+        let verdict = result.verdict
         var report = Report(
-            title: "\(root["model"]?.text ?? "A model"): capacity",
+            title: "\(result.model): capacity",
             question: "Does the demand fit, which limit comes first and when, and how much memory should be requested?",
             answer: [verdict] + enforced + memoryInWords)
         report.caption = demand
-        Envelope(root: root).fill(&report)
+        Envelope(
+            result.header, result.provenance, seed: result.seed, replications: result.replications,
+            engine: result.engine, settings: result.set, advice: result.advice
+        ).fill(&report)
         report.opening = [Report.Section(report.title, [.paragraph(verdict), .paragraph(demand)])]
         guard room != .narrow else {
-            report.sections = [LaterSection(root: root).section, reached].filter { !$0.isEmpty }
+            report.sections = [LaterSection(result: result).section, reached].filter { !$0.isEmpty }
             report.closing = [.paragraph("Details of each server, its files and its traffic: -o wide")]
             return report
         }
         report.sections = [
-            LaterSection(root: root).section, reached, memory, largest, workers, files, answers, network, fit, checks,
+            LaterSection(result: result).section, reached, memory, largest, workers, files, answers, network, fit,
+            checks,
         ].filter {
             !$0.isEmpty
         }
@@ -34,90 +39,80 @@ package struct CapacityPage {
         return report
     }
 
-    private func bytes(_ value: ResultValue?, unknown: String = "-") -> String {
-        value?.number.map(Phrase.bytes) ?? unknown
+    private func bytes(_ value: Double?, unknown: String = "-") -> String {
+        value.map(Phrase.bytes) ?? unknown
     }
 
     // MARK: The answer
 
     private var demand: String {
-        let demand = root["demand"]
-        func amount(_ name: String) -> String { demand?[name]?.number.map(Phrase.amount) ?? "?" }
-        let shards = Set(servers.compactMap { $0["shard"]?.integer }).count
-        return "The demand\(demand?["asOf"]?.text.map { " as of \($0)" } ?? ""): \(amount("keys")) keys, "
-            + "\(amount("readsPerSecond")) reads and \(amount("writesPerSecond")) writes a second over \(shards) "
-            + "shards, \(amount("connectionsPerServer")) connections to each of \(servers.count) servers."
+        let demand = result.demand
+        let shards = Set(servers.map(\.shard)).count
+        return "The demand\(demand.asOf.map { " as of \($0)" } ?? ""): \(Phrase.amount(demand.keys)) keys, "
+            + "\(Phrase.amount(demand.readsPerSecond)) reads and \(Phrase.amount(demand.writesPerSecond)) writes "
+            + "a second over \(shards) shards, \(Phrase.amount(demand.connectionsPerServer)) connections to each of "
+            + "\(servers.count) servers."
     }
 
     /// The first limit that stops something, where the answer is about one that nothing enforces.
     private var enforced: [String] {
-        guard limits.first?["kind"]?.text == "agreed", let hard = limits.first(where: { $0["kind"]?.text == "hard" }),
-            let factor = hard["factor"]?.number, let consequence = hard["consequence"]?.text
+        guard limits.first?.kind == .agreed, let hard = limits.first(where: { $0.kind == .hard }),
+            let factor = hard.factor
         else { return [] }
         return [
-            "The first hard limit: \(hard["subject"]?.text ?? "?"), at \(Phrase.factor(factor)) "
-                + "times today's demand; then \(consequence)."
+            "The first hard limit: \(hard.subject), at \(Phrase.factor(factor)) "
+                + "times today's demand; then \(hard.consequence)."
         ]
     }
 
     /// What a request and a limit do, and what they should be.
     private var memoryInWords: [String] {
-        guard let needed = root["memoryNeeded"], let request = needed["request"]?.number,
-            let limit = needed["limit"]?.number
-        else { return [] }
-        let server = servers.first { $0["name"]?.text == needed["server"]?.text }
-        let has = [("requests", "request"), ("limits it to", "limit")].map { verb, name in
-            server?[path: "memory.\(name)"]?.number.map { "\(verb) \(Phrase.bytes($0))" } ?? "sets no \(name)"
-        }
+        guard let needed = result.memoryNeeded else { return [] }
+        let stated = servers.first { $0.name == needed.server }?.memory
+        let has = [
+            stated?.request.map { "requests \(Phrase.bytes($0))" } ?? "sets no request",
+            stated?.limit.map { "limits it to \(Phrase.bytes($0))" } ?? "sets no limit",
+        ]
         let use =
-            "Memory: \(needed["server"]?.text ?? "the largest server") has \(Phrase.bytes(request)) in use at its "
-            + "largest (\(needed["state"]?.text ?? "?"))."
+            "Memory: \(needed.server) has \(Phrase.bytes(needed.request)) in use at its largest (\(needed.state))."
         if isBare { return [use] }
         return [
             "\(use) Request that much: it reserves room on the worker and protects the pod from eviction. A "
                 + "limit causes an OOM kill when the server needs more, so set no limit, or "
-                + "\(Phrase.bytes(limit)), which is enough even if a fork copies every page. The manifest "
+                + "\(Phrase.bytes(needed.limit)), which is enough even if a fork copies every page. The manifest "
                 + "\(has.joined(separator: " and "))."
         ]
     }
 
     // MARK: Limits
 
-    static func name(of limit: ResultValue) -> String {
-        (limit["subject"] ?? limit["name"])?.text?.capitalizedFirst ?? "?"
-    }
-
     /// A screen shows only the nearest limits: one that allows 50 times the demand is irrelevant.
-    private var shown: [ResultValue] {
+    private var shown: [CapacityLimit] {
         guard room == .narrow else { return limits }
-        let near = limits.filter { $0["exceeded"]?.boolean == true || $0["factor"]?.number ?? .infinity < 50 }
+        let near = limits.filter { $0.exceeded || $0.factor ?? .infinity < 50 }
         return Array((near.isEmpty ? limits : near).prefix(6))
     }
 
     private var reached: Report.Section {
         let rows = shown.map { limit -> [String] in
-            let unit = limit["unit"]?.text
-            let isExceeded = limit["exceeded"]?.boolean == true
-            let interval = limit["interval"]?.interval.map { ends in
+            let isExceeded = limit.exceeded
+            let interval = limit.interval.map { ends in
                 " (\(Phrase.factor(ends.low ?? 0)) to \(Phrase.factor(ends.high ?? .infinity)))"
             }
-            let name =
-                ((limit["subject"] ?? limit["name"])?.text ?? "?") + (limit["kind"]?.text == "agreed" ? " *" : "")
-            let use = [
-                CapacityPage.amount(limit["use"]?.number, unit), CapacityPage.amount(limit["capacity"]?.number, unit),
-            ]
-            let factor = isExceeded ? "exceeded" : Phrase.factor(limit["factor"]?.number ?? .infinity)
+            let name = limit.subject + (limit.kind == .agreed ? " *" : "")
+            let use = [limit.use, limit.capacity].map { CapacityPage.amount($0?.value, limit.unit) }
+            let factor = isExceeded ? "exceeded" : Phrase.factor(limit.factor ?? .infinity)
             guard room != .narrow else { return [name] + use + [factor, when(limit)] }
             return [name] + use + [
-                isExceeded ? "exceeded" : Phrase.use((limit["headroomPercent"]?.number ?? .infinity) / 100),
-                Phrase.factor(limit["factor"]?.number ?? .infinity) + (interval ?? ""), load(at: limit), when(limit),
+                isExceeded ? "exceeded" : Phrase.use((limit.headroomPercent ?? .infinity) / 100),
+                Phrase.factor(limit.factor ?? .infinity) + (interval ?? ""), load(at: limit), when(limit),
             ]
         }
         let numbers = Report.Table(
             header: room == .narrow
                 ? ["limit", "used", "of", "at x load", "when"]
                 : ["limit", "used", "of", "headroom", "at x load", "that is", "when"], rows: rows)
-        let isAgreed = shown.contains { $0["kind"]?.text == "agreed" }
+        let isAgreed = shown.contains { $0.kind == .agreed }
         let meaning =
             "x load multiplies keys, reads and writes"
             + (room == .narrow
@@ -125,34 +120,32 @@ package struct CapacityPage {
         return Report.Section(
             "Limits, the nearest first",
             [
-                CapacityFigures(root: root).headroom(numbers: numbers).map { .figure($0) } ?? .table(numbers),
+                CapacityFigures(result: result).headroom(numbers: numbers).map { .figure($0) } ?? .table(numbers),
                 .paragraph(meaning + (isAgreed ? " * Nothing enforces it." : "")),
             ])
     }
 
     /// Keys and writes when a limit is reached.
-    private func load(at limit: ResultValue) -> String {
-        guard let factor = limit["factor"]?.number, let keys = root[path: "demand.keys"]?.number,
-            let writes = root[path: "demand.writesPerSecond"]?.number
-        else { return "-" }
+    private func load(at limit: CapacityLimit) -> String {
+        guard let factor = limit.factor else { return "-" }
+        let (keys, writes) = (result.demand.keys, result.demand.writesPerSecond)
         let rate = "\(Phrase.amount(writes * factor)) writes/s"
-        return limit["unit"]?.text == "seconds" ? rate : "\(Phrase.amount(keys * factor)) keys, \(rate)"
+        return limit.unit == .seconds ? rate : "\(Phrase.amount(keys * factor)) keys, \(rate)"
     }
 
-    private func when(_ limit: ResultValue) -> String {
-        guard let months = limit["months"]?.number else { return "never" }
+    private func when(_ limit: CapacityLimit) -> String {
+        guard let months = limit.months else { return "never" }
         if months <= 0 { return "now" }
-        return limit["date"]?.text ?? "in \(Digits.shortest(months, 1)) months"
+        return limit.date ?? "in \(Digits.shortest(months, 1)) months"
     }
 
-    package static func amount(_ value: Double?, _ unit: String?) -> String {
+    package static func amount(_ value: Double?, _ unit: CapacityLimit.Unit) -> String {
         guard let value else { return "-" }
         switch unit {
-        case "bytes": return Phrase.bytes(value)
-        case "bytesPerSecond": return "\(Phrase.bytes(value))/s"
-        case "share": return Phrase.use(value)
-        case "seconds": return Amounts.duration(value * 1e3)
-        default: return Phrase.amount(value)
+        case .bytes: return Phrase.bytes(value)
+        case .bytesPerSecond: return "\(Phrase.bytes(value))/s"
+        case .share: return Phrase.use(value)
+        case .seconds: return Amounts.duration(value * 1e3)
         }
     }
 
@@ -160,69 +153,59 @@ package struct CapacityPage {
 
     private static let states = ["steady", "table doubling", "AOF rewrite", "snapshot", "full resync"]
 
-    private func states(_ server: ResultValue) -> [ResultValue] { server.list("memory.states") }
-
     private var memory: Report.Section {
         let rows = servers.map { server in
-            [
-                server["name"]?.text ?? "?",
-                "\(server["role"]?.text ?? "?") on \(server["worker"]?.text ?? "nowhere")",
-                server["keys"]?.number.map(Phrase.amount) ?? "-",
-            ]
-                + CapacityPage.states.map { state in
-                    bytes(states(server).first { $0["state"]?.text == state }?["resident"])
-                }
+            let resident = CapacityPage.states.map { state in
+                bytes(server.memory.states.first { $0.state == state }?.resident)
+            }
+            let role = "\(server.role.rawValue) on \(server.worker ?? "nowhere")"
+            return [server.name, role, Phrase.amount(server.keys)] + resident
         }
         return Report.Section(
             "Memory of each server (resident)",
-            [CapacityFigures(root: root).memory].compact + [
+            [CapacityFigures(result: result).memory].compact + [
                 .table(["server", "role", "keys"] + CapacityPage.states, rows, left: [0, 1]), .paragraph(statedMemory),
             ])
     }
 
     /// What manifests and redis.conf say of memory.
     private var statedMemory: String {
-        let memory = servers.first?["memory"]
-        let bound = "maxmemory: \(bytes(memory?["maxmemory"], unknown: "not set"))."
+        let memory = servers.first?.memory
+        let bound = "maxmemory: \(bytes(memory?.maxmemory, unknown: "not set"))."
         guard !isBare else { return "redis.conf: \(bound)" }
-        let stated = ["request", "limit"].map { name in
-            memory?[name]?.number.map { "\(name) \(Phrase.bytes($0))" } ?? "no \(name)"
+        let stated = [("request", memory?.request), ("limit", memory?.limit)].map { name, bytes in
+            bytes.map { "\(name) \(Phrase.bytes($0))" } ?? "no \(name)"
         }
         return "The manifest: \(stated.joined(separator: ", ")); \(bound)"
     }
 
     private var largest: Report.Section {
-        let stacks = servers.flatMap { server in states(server).map { (server: server, state: $0) } }
+        let stacks = servers.flatMap { server in server.memory.states.map { (server: server, state: $0) } }
         // The first one wins a tie.
         let most = stacks.dropFirst().reduce(stacks.first) { largest, stack in
-            let resident = largest?.state["resident"]?.number ?? 0
-            return stack.state["resident"]?.number ?? 0 > resident ? stack : largest
+            stack.state.resident > largest?.state.resident ?? 0 ? stack : largest
         }
         guard let (server, state) = most else { return Report.Section("", []) }
-        let total = state["resident"]?.number ?? 0
-        let rows = state.list("parts").map { part in
-            [part["name"]?.text ?? "?", bytes(part["bytes"]), Phrase.use((part["bytes"]?.number ?? 0) / total)]
-        }
-        let backlog = server["backlogSeconds"]?.number.map {
+        let rows = state.parts.map { [$0.name, bytes($0.bytes), Phrase.use($0.bytes / state.resident)] }
+        let backlog = server.backlogSeconds.map {
             " The backlog covers \(Amounts.duration($0 * 1e3)) without a link; after a longer break a replica needs a "
                 + "full copy."
         }
-        let name = server["name"]?.text ?? "?"
+        let name = server.name
         return Report.Section(
-            "Peak memory in parts: \(name), \(state["state"]?.text ?? "?")",
+            "Peak memory in parts: \(name), \(state.state)",
             [
                 .table(["part", "bytes", "share"], rows),
                 .paragraph(
-                    "A fork stops \(name) for \(Amounts.duration((server["forkPause"]?.number ?? 0) * 1e3))."
+                    "A fork stops \(name) for \(Amounts.duration((server.forkPause ?? 0) * 1e3))."
                         + (backlog ?? "")),
             ])
     }
 
     private var workers: Report.Section {
         var rows: [[String]] = []
-        for worker in root.list("workers") {
-            for situation in worker.list("situations")
-            where situation["pods"]?.integer != 0 || situation["lost"] != nil {
+        for worker in result.workers {
+            for situation in worker.situations where situation.pods != 0 || situation.lost != nil {
                 rows.append(cells(of: situation, on: worker))
             }
         }
@@ -233,17 +216,17 @@ package struct CapacityPage {
         return Report.Section(isBare ? "Hosts" : "Workers", [.table(header, rows, left: [0, 1])])
     }
 
-    private func cells(of situation: ResultValue, on worker: ResultValue) -> [String] {
-        let shards = situation["shardsLost"]?.integer ?? 0
+    private func cells(of situation: WorkerUsage.Situation, on worker: WorkerUsage) -> [String] {
+        let shards = situation.shardsLost
         let gone = shards > 0 ? ", \(Phrase.count(shards, "shard")) gone" : ""
         return [
-            worker["name"]?.text ?? "?", situation["lost"]?.text.map { "\($0) lost\(gone)" } ?? "all there",
-            "\(situation["pods"]?.scalar ?? "?") (\(situation["masters"]?.scalar ?? "?"))",
-            bytes(situation["steady"]), bytes(situation["largest"]),
+            worker.name, situation.lost.map { "\($0) lost\(gone)" } ?? "all there",
+            "\(situation.pods) (\(situation.masters))",
+            bytes(situation.steady), bytes(situation.largest),
             // Processes are started on no other host.
-        ] + (isBare ? [] : [bytes(situation["largestWithAll"])]) + [
-            bytes(worker["memory"], unknown: "unknown"), situation["threads"]?.number.map(Phrase.use) ?? "-",
-            worker["cores"]?.number.map { Digits.shortest($0, 2) } ?? "unknown", "\(bytes(situation["sent"]))/s",
+        ] + (isBare ? [] : [bytes(situation.largestWithAll)]) + [
+            bytes(worker.memory, unknown: "unknown"), situation.threads.map(Phrase.use) ?? "-",
+            worker.cores.map { Digits.shortest($0, 2) } ?? "unknown", "\(bytes(situation.sent))/s",
         ]
     }
 
@@ -251,55 +234,51 @@ package struct CapacityPage {
 
     private var files: Report.Section {
         let rows = servers.map { server in
-            let files = server["files"]
+            let files = server.files
             return [
-                server["name"]?.text ?? "?", bytes(files?["snapshot"]),
-                files?["growthPerSecond"]?.number.map { Phrase.bytes($0 * 86_400) } ?? "-",
-                files?["rewritesPerDay"]?.number.map { Digits.shortest($0, 1) } ?? "-",
-                bytes(files?["largestAppendOnly"]), bytes(files?["rewritePeak"]), bytes(files?["snapshotPeak"]),
-                bytes(files?["volume"], unknown: "unknown"),
+                server.name, bytes(files.snapshot), bytes(files.growthPerSecond.map { $0 * 86_400 }),
+                files.rewritesPerDay.map { Digits.shortest($0, 1) } ?? "-", bytes(files.largestAppendOnly),
+                bytes(files.rewritePeak), bytes(files.snapshotPeak), bytes(files.volume, unknown: "unknown"),
             ]
         }
         let header = [
             "server", "snapshot", "AOF a day", "rewrites a day", "AOF at most", "rewrite peak", "snapshot peak",
             "volume",
         ]
-        let commits = Digits.shortest(root[path: "storage.commitsPerSecond"]?.number ?? 0, 2)
+        let commits = Digits.shortest(result.storage.commitsPerSecond ?? 0, 2)
         let export = Report.Block.paragraph(
             "All servers together ask the NFS server for \(commits) commits and "
-                + "\(bytes(root[path: "storage.writtenPerSecond"])) a second, rewrites and snapshots included. It does "
+                + "\(bytes(result.storage.writtenPerSecond)) a second, rewrites and snapshots included. It does "
                 + "not enforce a volume's size: the files grow on the export's own disk.")
         return Report.Section(
             "Files of each server",
-            [CapacityFigures(root: root).files].compact + [.table(header, rows)]
-                + (root[path: "storage.nfs"]?.boolean == true ? [export] : []))
+            [CapacityFigures(result: result).files].compact + [.table(header, rows)]
+                + (result.storage.nfs ? [export] : []))
     }
 
     private var answers: Report.Section {
-        let answers = root.list("answers")
+        let answers = result.answers
         guard let first = answers.first else { return Report.Section("", []) }
-        func duration(_ seconds: ResultValue?) -> String {
-            Phrase.duration((seconds?.number ?? .infinity) * 1e9)
-        }
-        let names = (first["quantiles"]?.members ?? []).map(\.name)
+        func duration(_ seconds: Double?) -> String { Phrase.duration((seconds ?? .infinity) * 1e9) }
+        let names = first.quantiles.keys
         let rows = answers.map { answer in
-            [answer["situation"]?.text ?? "?"] + names.map { duration(answer["quantiles"]?[$0]?["seconds"]) } + [
-                answer["failedShare"]?.number.map(Phrase.percent) ?? "-", duration(answer["longestFreeze"]),
-                answer["commitsPerSecond"]?.number.map { Digits.shortest($0, 1) } ?? "-",
-                answer["storageBusy"]?.number.map(Phrase.percent) ?? "-",
+            [answer.situation] + names.map { duration(answer.quantiles[$0]?.seconds) } + [
+                answer.failedShare.map(Phrase.percent) ?? "-", duration(answer.longestFreeze),
+                answer.commitsPerSecond.map { Digits.shortest($0, 1) } ?? "-",
+                answer.storageBusy.map(Phrase.percent) ?? "-",
             ]
         }
-        let expected = root[path: "demand.expectations"]
-        func percent(_ name: String, _ decimals: Int) -> String {
-            "\(Digits.shortest((expected?[name]?.number ?? 0) * 100, decimals)) %"
+        let expected = result.demand.expectations
+        func percent(_ value: Double?, _ decimals: Int) -> String {
+            "\(Digits.shortest((value ?? 0) * 100, decimals)) %"
         }
         let simulated =
-            "Simulated: \(Phrase.count(root["replications"]?.integer ?? 0, "run")) of "
-            + "\(Digits.shortest(first["simulatedSeconds"]?.number ?? 0, 0)) s, "
-            + "\(Phrase.count(first["requests"]?.integer ?? 0, "request")), seed \(root["seed"]?.scalar ?? "?"). "
-            + "Expected: the \(percent("quantile", 2)) quantile at most \(duration(expected?["latency"])), "
-            + "\(percent("availability", 3)) answered within \(duration(expected?["timeout"]))."
-        let quota = root["coreLimit"]?.number.map { limit in
+            "Simulated: \(Phrase.count(result.replications, "run")) of "
+            + "\(Digits.shortest(first.simulatedSeconds ?? 0, 0)) s, "
+            + "\(Phrase.count(first.requests, "request")), seed \(result.seed). "
+            + "Expected: the \(percent(expected.quantile, 2)) quantile at most \(duration(expected.latency)), "
+            + "\(percent(expected.availability, 3)) answered within \(duration(expected.timeout))."
+        let quota = result.coreLimit.map { limit in
             Report.Block.paragraph(
                 "The CPU limit lets a server and its child run for \(Phrase.duration(limit * 100e6)) together in each "
                     + "100 ms; then both stand still until the next.")
@@ -315,10 +294,12 @@ package struct CapacityPage {
 
     private var network: Report.Section {
         let rows = servers.map { server in
-            let wire = server["network"]
-            return [server["name"]?.text ?? "?"]
-                + ["clients", "replication", "bus"].map { "\(bytes(wire?["\($0)In"])) / \(bytes(wire?["\($0)Out"]))" }
-                + [bytes(server[path: "files.writtenPerSecond"])]
+            let wire = server.network
+            return [
+                server.name, "\(bytes(wire.clientsIn)) / \(bytes(wire.clientsOut))",
+                "\(bytes(wire.replicationIn)) / \(bytes(wire.replicationOut))",
+                "\(bytes(wire.busIn)) / \(bytes(wire.busOut))", bytes(server.files.writtenPerSecond),
+            ]
         }
         return Report.Section(
             "Network of each server",
@@ -328,22 +309,21 @@ package struct CapacityPage {
     // MARK: Scheduling
 
     private var fit: Report.Section {
-        func text(_ count: ResultValue?) -> String {
-            let (least, most) = (count?["least"]?.scalar ?? "-", count?["most"]?.scalar ?? "-")
+        func text(_ count: CapacityResult.PodFit.Count) -> String {
+            let range = count.least == count.most ? "\(count.most)" : "\(count.least) to \(count.most)"
             // Without a reason, no limit was hit, so more pods may fit.
-            return (least == most ? most : "\(least) to \(most)") + (count?["reason"] == nil ? " and more" : "")
+            return range + (count.reason == nil ? " and more" : "")
         }
-        func most(_ fit: ResultValue) -> Int { fit[path: "asTheyAre.most"]?.integer ?? 0 }
         let rows = pods.map { fit in
-            [fit["lost"]?.text.map { "\($0) lost" } ?? "all there", text(fit["asTheyAre"]), text(fit["withVolumes"])]
+            [fit.lost.map { "\($0) lost" } ?? "all there", text(fit.asTheyAre), text(fit.withVolumes)]
         }
-        let subjects = [("The next pod", "asTheyAre"), ("With volumes for all, the next pod", "withVolumes")]
-        let next = subjects.compactMap { what, name in
-            pods.first?["\(name)"]?["reason"]?.text.map { "\(what) stays Pending: \($0)" }
-        }
+        let subjects = [
+            ("The next pod", pods.first?.asTheyAre), ("With volumes for all, the next pod", pods.first?.withVolumes),
+        ]
+        let next = subjects.compactMap { subject, count in count?.reason.map { "\(subject) stays Pending: \($0)" } }
         let without = pods.compactMap { fit -> String? in
-            guard let lost = fit["lost"]?.text, let reason = fit[path: "asTheyAre.reason"]?.text,
-                most(fit) < min(servers.count, pods.first.map(most) ?? 0)
+            guard let lost = fit.lost, let reason = fit.asTheyAre.reason,
+                fit.asTheyAre.most < min(servers.count, pods.first?.asTheyAre.most ?? 0)
             else { return nil }
             return "Without \(lost) the first pod that does not fit stays Pending: \(reason)"
         }
@@ -353,15 +333,13 @@ package struct CapacityPage {
     }
 
     private var checks: Report.Section {
-        let rows = root.list("checks").map { check in
-            let unit = check["unit"]?.text ?? ""
-            let error = Digits.fixed(check["errorPercent"]?.number ?? 0, 1)
-            return [check["formula"]?.text ?? "?", check["case"]?.text ?? "?"]
-                + ["measured", "predicted"].map { "\(check[$0]?.number.map(Phrase.amount) ?? "-") \(unit)" }
-                + ["\((check["errorPercent"]?.number ?? 0) > 0 ? "+" : "")\(error) %"]
+        let rows = result.checks.map { check in
+            let amounts = [check.measured, check.predicted].map { "\($0.map(Phrase.amount) ?? "-") \(check.unit)" }
+            let error = check.errorPercent ?? 0
+            return [check.formula, check.case] + amounts + ["\(error > 0 ? "+" : "")\(Digits.fixed(error, 1)) %"]
         }
         return Report.Section(
-            "Checked against \(root["checkedAgainst"]?.text ?? "a real server"): error of each formula",
+            "Checked against \(result.checkedAgainst): error of each formula",
             [.table(["formula", "case", "measured", "formula says", "error"], rows, left: [0, 1])])
     }
 }

@@ -1,30 +1,31 @@
+import Results
 import Wording
 
 /// How a model's files were understood, and what looks wrong (`rehearse.check/v1`), as a report: findings first.
 struct CheckPage {
-    let root: ResultValue
+    let result: CheckResult
     let room: Report.Room
 
     private var isBrief: Bool { room == .narrow }
 
     var report: Report {
-        let model = root["model"]?.text ?? "A model"
+        let model = result.model
         var report = Report(
             title: "\(model): its files", question: "How were the files understood, and what looks wrong?",
             answer: ["\(model): \(counts)"])
-        Envelope(root: root).fill(&report)
+        Envelope(version: result.header.version, roles: result.header.roles, command: result.command).fill(&report)
         report.validation = []
         let listed = [
-            section("Assumed, because the files leave it open", "assumed"),
-            section("Guessed: numbers of the environment without a better source", "guessed"),
+            section("Assumed, because the files leave it open", result.assumed),
+            section("Guessed: numbers of the environment without a better source", result.guessed),
             Report.Section(
                 "Ignored, because nothing in the model depends on it",
-                [.table([], root.list("ignored").map(ignored), left: [0, 2])]),
+                [.table([], result.ignored.map(ignored), left: [0, 2])]),
         ]
         report.sections =
-            ([Report.Section("Findings", findings), section("Understood", "understood")] + (isBrief ? [] : listed))
+            ([Report.Section("Findings", findings), section("Understood", result.understood)] + (isBrief ? [] : listed))
             .filter { !$0.isEmpty }
-        let scenarios = root.list("scenarios").compactMap { $0["name"]?.text }
+        let scenarios = result.scenarios.map(\.name)
         report.closing =
             (isBrief ? [.line(unlisted)] : [])
             + (scenarios.isEmpty ? [] : [.line("Scenarios: \(scenarios.joined(separator: ", "))")])
@@ -34,24 +35,23 @@ struct CheckPage {
     // MARK: Findings
 
     private var counts: String {
-        let counts = ["problem", "warning", "note"].compactMap { severity in
-            let count = root.list("findings").count { $0["severity"]?.text == severity }
-            return count > 0 ? Phrase.count(count, severity) : nil
+        let counts = CheckResult.Finding.Severity.allCases.compactMap { severity in
+            let count = result.findings.count { $0.severity == severity }
+            return count > 0 ? Phrase.count(count, severity.rawValue) : nil
         }
         return counts.isEmpty ? "nothing looks wrong" : counts.joined(separator: ", ")
     }
 
     private var findings: [Report.Block] {
-        func isCommon(_ finding: ResultValue) -> Bool { finding["scope"]?.text == "most clusters" }
-        let told = root.list("findings").filter { !isBrief || !isCommon($0) }
+        func isCommon(_ finding: CheckResult.Finding) -> Bool { finding.scope == .mostClusters }
+        let told = result.findings.filter { !isBrief || !isCommon($0) }
         let remarks = told.enumerated().map { index, finding in
-            let words = ["severity", "object", "finding"].compactMap { finding[$0]?.text }
-            let advice = finding["advice"]?.text
+            let words = [finding.severity.rawValue, finding.object, finding.finding]
             // A fix shared by several findings is printed after the last of them.
-            let isShared = index + 1 < told.count && told[index + 1]["advice"]?.text == advice
-            return Report.Remark(text: words.joined(separator: ": "), remedy: isShared ? nil : advice)
+            let isShared = index + 1 < told.count && told[index + 1].advice == finding.advice
+            return Report.Remark(text: words.joined(separator: ": "), remedy: isShared ? nil : finding.advice)
         }
-        let common = isBrief ? root.list("findings").filter(isCommon).compactMap { $0["headline"]?.text } : []
+        let common = isBrief ? result.findings.filter(isCommon).compactMap(\.headline) : []
         let others =
             "Also true here, as in most clusters: \(common.joined(separator: "; ")). --verbose explains them."
         return (remarks.isEmpty ? [] : [.remarks(remarks)]) + (common.isEmpty ? [] : [.paragraph(others)])
@@ -59,37 +59,29 @@ struct CheckPage {
 
     // MARK: What was read
 
-    private func section(_ heading: String, _ name: String) -> Report.Section {
-        let rows = root.list(name).map { line in
-            [
-                line["subject"]?.text ?? "?", line["text"]?.text ?? "?",
-                line["place"].map { "(\(CheckPage.line($0)))" } ?? "",
-            ]
-        }
+    private func section(_ heading: String, _ lines: [CheckResult.Line]) -> Report.Section {
+        let rows = lines.map { [$0.subject, $0.text, $0.place.map { "(\(CheckPage.line($0)))" } ?? ""] }
         let table = Report.Table(header: [], rows: rows, left: [0, 1, 2]).withoutEmptyLastColumn
         return Report.Section(heading, [.table(table)])
     }
 
-    private func ignored(_ field: ResultValue) -> [String] {
-        [
-            field["field"]?.text ?? "?", Phrase.count(field["count"]?.integer ?? 0, "time"),
-            "(first \(CheckPage.line(field["first"])))",
-        ]
+    private func ignored(_ field: CheckResult.IgnoredField) -> [String] {
+        [field.field, Phrase.count(field.count, "time"), "(first \(CheckPage.line(field.first)))"]
     }
 
     /// `FILE:LINE:COLUMN` without the column.
-    private static func line(_ place: ResultValue?) -> String {
-        let parts = (place?.text ?? "?").split(separator: ":", omittingEmptySubsequences: false)
+    private static func line(_ place: String) -> String {
+        let parts = place.split(separator: ":", omittingEmptySubsequences: false)
         let isFile = parts.count > 2 && parts.suffix(2).allSatisfy { Int($0) != nil }
         return parts.dropLast(isFile ? 1 : 0).joined(separator: ":")
     }
 
     private var unlisted: String {
         let parts = [
-            Phrase.count(root.list("assumed").count, "assumption"), "\(root.list("guessed").count) guessed",
-            "\(Phrase.count(root.list("ignored").count, "kind")) of fields ignored",
+            Phrase.count(result.assumed.count, "assumption"), "\(result.guessed.count) guessed",
+            "\(Phrase.count(result.ignored.count, "kind")) of fields ignored",
         ]
         return "Not listed: \(parts.joined(separator: ", ")). See them: "
-            + "\(root["command"]?.text ?? "rehearse check MODEL") --verbose"
+            + "\(result.command ?? "rehearse check MODEL") --verbose"
     }
 }

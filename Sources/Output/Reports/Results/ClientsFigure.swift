@@ -1,35 +1,36 @@
+import Results
 import Wording
 
 /// When each client is back after a fault, beside the servers: how long half of the cases take, and nine of ten.
 struct ClientsFigure {
-    let servers: ResultValue?
-    let clients: [ResultValue]
+    let servers: DurationSummary?
+    let clients: [ClientsPage.Row]
     /// In s.
     let horizon: Double
     /// As the table calls a client.
-    let name: (ResultValue) -> String
+    let name: (ClientsPage.Row) -> String
 
     /// Where a client was asked in two ways, the one that knows the servers' addresses.
-    private var drawn: [ResultValue] {
-        let direct = clients.filter { $0["access"]?.text == "addresses" }
+    private var drawn: [ClientsPage.Row] {
+        let direct = clients.filter { $0.access == .addresses }
         return direct.isEmpty ? clients : direct
     }
 
     /// Nil if no client ever recovers, or none was affected.
     func figure(_ numbers: Report.Table) -> Report.Picture? {
         let rows = Array(drawn.reversed())
-        let back = (servers.map { [$0] } ?? []) + rows.compactMap { $0["back"] }
-        let known = back.flatMap { [seconds($0, "p50"), seconds($0, "p90")] }
-        guard rows.contains(where: { seconds($0["back"], "p50") != nil }), let longest = known.compactMap(\.self).max(),
+        let back = (servers.map { [$0] } ?? []) + rows.map(\.back)
+        let known = back.flatMap { [seconds($0, .p50), seconds($0, .p90)] }
+        guard rows.contains(where: { seconds($0.back, .p50) != nil }), let longest = known.compactMap(\.self).max(),
             longest > 0
         else { return nil }
         let edge = known.contains(nil) ? max(horizon, longest) : longest * 1.05
         var (halves, most, endless): ([Chart.Box], [Chart.Box], [Chart.Box]) = ([], [], [])
         for (index, row) in rows.enumerated() {
             let height = (Double(index) + 0.7)...(Double(index) + 1.3)
-            let half = seconds(row["back"], "p50")
+            let half = seconds(row.back, .p50)
             if let half { halves.append(Chart.Box(x: 0...half, y: height)) }
-            if let nine = seconds(row["back"], "p90") {
+            if let nine = seconds(row.back, .p90) {
                 most.append(Chart.Box(x: min(half ?? 0, nine)...nine, y: height))
             } else {
                 endless.append(Chart.Box(x: (half ?? 0)...max(edge, half ?? 0), y: height))
@@ -39,7 +40,7 @@ struct ClientsFigure {
             (halves, .first, "the median case"), (most, .second, "nine of ten cases"),
             (endless, .alert, "not back within the scenario"),
         ]
-        let served = servers.flatMap { seconds($0, "p50") }
+        let served = servers.flatMap { seconds($0, .p50) }
         let rule = served.map { [Chart.Mark.verticalRule($0, "", .text)] } ?? []
         let line = served.map {
             "The line is when the servers are back in their median case, \(Amounts.duration($0 * 1e3)). "
@@ -53,13 +54,13 @@ struct ClientsFigure {
             numbers: numbers, standIn: [.table(numbers)])
     }
 
-    private func seconds(_ back: ResultValue?, _ quantile: String) -> Double? {
-        back?[quantile]?.number.map { $0 / 1e3 }
+    private func seconds(_ back: DurationSummary, _ quantile: SummaryStatistic) -> Double? {
+        back[quantile].map { $0 / 1e3 }
     }
 
-    private func words(_ rows: [ResultValue]) -> String {
+    private func words(_ rows: [ClientsPage.Row]) -> String {
         let known = rows.compactMap { row in
-            seconds(row["back"], "p50").map { (name: row["client"]?.text ?? "?", seconds: $0) }
+            seconds(row.back, .p50).map { (name: row.client, seconds: $0) }
         }
         guard let first = known.min(by: { $0.seconds < $1.seconds }) else { return "" }
         return "\(first.name) is back first, after \(Amounts.duration(first.seconds * 1e3)) in the median case."

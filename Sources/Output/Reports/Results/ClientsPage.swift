@@ -1,37 +1,53 @@
+import Results
 import Wording
 
 /// When applications are back after a fault (`rehearse.clients/v1`) as a report.
 struct ClientsPage {
-    let root: ResultValue
-    var room = Report.Room.file
+    let result: ClientsResult
+    let room: Report.Room
+
+    /// The recovery of one client from one fault.
+    struct Row {
+        var client: String
+        var access: ClientsResult.Access?
+        var accessWords: String
+        var back: DurationSummary
+
+        init(_ client: String, _ access: ClientsResult.Access?, _ words: String?, back: DurationSummary) {
+            self.client = client
+            self.access = access
+            accessWords = words ?? access?.rawValue ?? "?"
+            self.back = back
+        }
+    }
 
     /// A fault with its horizon, when the servers are back, and when each client is.
     private struct Fault {
         var name: String
         var horizon: String
         var horizonInSeconds: Double
-        var servers: ResultValue?
-        var clients: [ResultValue] = []
+        var servers: DurationSummary?
+        var clients: [Row] = []
 
-        init(_ value: ResultValue) {
-            name = value["scenario"]?.text ?? "a fault"
-            horizon = Amounts.written(value["horizon"]?.number ?? 0)
-            horizonInSeconds = (value["horizon"]?.number ?? 0) / 1e3
+        init(_ name: String, horizon: Double) {
+            self.name = name
+            self.horizon = Amounts.written(horizon)
+            horizonInSeconds = horizon / 1e3
         }
     }
 
     /// The first fault is at the top level of the result; the others are in a list.
     private var faults: [Fault] {
-        var first = Fault(root)
-        first.servers = root["servers"]
-        first.clients = root.list("clients")
+        var first = Fault(result.scenario, horizon: result.horizon)
+        first.servers = result.servers
+        first.clients = result.clients.map { Row($0.client, $0.access, $0.words, back: $0.back) }
         var faults = [first]
-        for row in root.list("others") {
-            if row["scenario"]?.text != faults[faults.count - 1].name { faults.append(Fault(row)) }
-            if row["client"] == nil {
-                faults[faults.count - 1].servers = row["back"]
+        for row in result.others ?? [] {
+            if row.scenario != faults.last?.name { faults.append(Fault(row.scenario, horizon: row.horizon)) }
+            if let client = row.client {
+                faults[faults.count - 1].clients.append(Row(client, row.access, row.words, back: row.back))
             } else {
-                faults[faults.count - 1].clients.append(row)
+                faults[faults.count - 1].servers = row.back
             }
         }
         return faults
@@ -40,48 +56,41 @@ struct ClientsPage {
     var report: Report {
         let faults = faults
         let names = faults.map(\.name).joined(separator: ", ")
-        return StudyFrame(root: root).report(
+        return StudyFrame(result.header, result.study, result.advice, result.provenance).report(
             "clients", question: "When does the application write to every slot again, by client library?",
             subject: "\(faults.count == 1 ? "Fault" : "Faults"): \(names). Clients of",
             sections: faults.map { section($0, isOnly: faults.count == 1) } + (room == .narrow ? [] : [presets]))
     }
 
     /// On a screen the Service has a row of its own only where it makes a difference.
-    private func shown(_ fault: Fault) -> [ResultValue] {
+    private func shown(_ fault: Fault) -> [Row] {
         guard room == .narrow else { return fault.clients }
         return fault.clients.enumerated().filter { index, client in
-            guard let first = fault.clients[..<index].first(where: { $0["client"]?.text == client["client"]?.text })
+            guard let first = fault.clients[..<index].first(where: { $0.client == client.client })
             else { return true }
-            return differ(first["back"], client["back"])
+            return differ(first.back, client.back)
         }.map(\.element)
     }
 
     /// Their medians' intervals are apart, or far more of one's runs have no end.
-    private func differ(_ one: ResultValue?, _ other: ResultValue?) -> Bool {
-        func share(_ back: ResultValue?) -> Double {
-            (back?["unended"]?.number ?? 0) / max(1, back?["count"]?.number ?? 1)
-        }
-        if abs(share(one) - share(other)) > 0.5 { return true }
-        guard let one = one?[path: "intervals.p50"]?.interval, let other = other?[path: "intervals.p50"]?.interval
-        else { return false }
+    private func differ(_ one: DurationSummary, _ other: DurationSummary) -> Bool {
+        func unended(_ back: DurationSummary) -> Double { Double(back.unended) / Double(max(1, back.count)) }
+        if abs(unended(one) - unended(other)) > 0.5 { return true }
+        guard let one = one.intervals?.p50, let other = other.intervals?.p50 else { return false }
         return one.high ?? .infinity < other.low ?? 0 || other.high ?? .infinity < one.low ?? 0
     }
 
     private func section(_ fault: Fault, isOnly: Bool) -> Report.Section {
         let clients = shown(fault)
         let untried = untried
-        func name(_ client: ResultValue) -> String {
-            let name = client["client"]?.text ?? "?"
-            return untried.contains(name) ? "\(name) *" : name
-        }
+        func name(_ row: Row) -> String { untried.contains(row.client) ? "\(row.client) *" : row.client }
         var rows = fault.servers.map { [["(the servers)", ""] + cells($0, fault)] } ?? []
         // No client recovers unless the servers do.
-        if fault.servers.map({ $0["unended"]?.number != $0["count"]?.number }) ?? true {
-            rows += clients.map { [name($0), $0.words("access")] + cells($0["back"], fault) }
-        }
+        let listed = fault.servers.map { $0.unended != $0.count } ?? true ? clients : []
+        rows += listed.map { [name($0), $0.accessWords] + cells($0.back, fault) }
         var header = ["client", "entry", "p50", "p90", "p99", "not back within \(fault.horizon)"]
         // All clients connect the same way: omit that column to leave room for the times.
-        if room == .narrow, Set(clients.map { $0.words("access") }).count == 1 {
+        if room == .narrow, Set(clients.map(\.accessWords)).count == 1 {
             header.remove(at: 1)
             for index in rows.indices { rows[index].remove(at: 1) }
         }
@@ -91,35 +100,30 @@ struct ClientsPage {
         return Report.Section(
             "Application downtime after \(isOnly ? "the fault" : fault.name): until writes succeed on every slot",
             [figure.figure(table).map(Report.Block.figure) ?? .table(table)]
-                + (rows.contains { $0[0].hasSuffix(" *") } ? [.paragraph(ClientsPage.untriedWords)] : []))
+                + (listed.contains { untried.contains($0.client) } ? [.paragraph(ClientsPage.untriedWords)] : []))
     }
 
     private static let untriedWords = "* Modelled from the library's source code, and not measured."
 
     /// Presets that were not validated with the real library; older results lack this field.
     private var untried: Set<String> {
-        Set(
-            root.list("clients").filter { client in
-                client["measured"] == nil && client.members.contains { $0.name == "measured" }
-            }.compactMap { $0["client"]?.text })
+        Set(result.clients.filter { $0.measured != nil && $0.measured?.value == nil }.map(\.client))
     }
 
-    private func cells(_ back: ResultValue?, _ fault: Fault) -> [String] {
+    private func cells(_ back: DurationSummary, _ fault: Fault) -> [String] {
         // A terminal has room for the interval of the first. Nothing is known beyond the horizon.
-        ["p50", "p90", "p99"].map { name in
-            guard let time = back?[name]?.number else { return "> \(fault.horizon)" }
-            return room != .narrow || name == "p50" ? Amounts.estimate(back, name) : Amounts.duration(time)
+        let times = [SummaryStatistic.p50, .p90, .p99].map { quantile in
+            guard let time = back[quantile] else { return "> \(fault.horizon)" }
+            let hasInterval = room != .narrow || quantile == .p50
+            return hasInterval ? Amounts.estimate(back.estimate(quantile)) : Amounts.duration(time)
         }
-            + ["\(back?["unended"]?.scalar ?? "?") of \(back?["count"]?.scalar ?? "?")"]
+        return times + ["\(back.unended) of \(back.count)"]
     }
 
     private var presets: Report.Section {
         var rows: [[String]] = []
-        for client in root.list("clients") {
-            let name = client["client"]?.text ?? "?"
-            guard !rows.contains(where: { $0[0] == name }) else { continue }
-            let source = room == .narrow ? [] : [client["source"]?.text ?? ""]
-            rows.append([name, client["summary"]?.text ?? "", trial(client)] + source)
+        for client in result.clients where !rows.contains(where: { $0[0] == client.client }) {
+            rows.append([client.client, client.summary, trial(client)] + (room == .narrow ? [] : [client.source]))
         }
         return Report.Section(
             "The clients",
@@ -131,11 +135,9 @@ struct ClientsPage {
             ])
     }
 
-    /// Older results lack this field.
-    private func trial(_ client: ResultValue) -> String {
-        guard let trial = client["measured"], let version = trial["version"]?.text,
-            let measured = trial[path: "p50.measured"]?.number, let forecast = trial[path: "p50.forecast"]?.number
+    private func trial(_ client: ClientsResult.Client) -> String {
+        guard let trial = client.measured?.value, let measured = trial.p50.measured, let forecast = trial.p50.forecast
         else { return "not run" }
-        return "\(version): \(Amounts.duration(measured)) (forecast \(Amounts.duration(forecast)))"
+        return "\(trial.version): \(Amounts.duration(measured)) (forecast \(Amounts.duration(forecast)))"
     }
 }

@@ -1,8 +1,9 @@
+import Results
 import Wording
 
 /// The placement and roles at the end of a scenario, and which loss would then be fatal.
 struct EndSection {
-    let root: ResultValue
+    let end: FinalPlacement
     let room: Report.Room
 
     private static func plain(_ heading: String, _ blocks: [Report.Block]) -> Report.Section {
@@ -11,9 +12,8 @@ struct EndSection {
 
     /// The masters at the end, and which loss would then be fatal.
     var section: Report.Section {
-        let machines = root.list("end.machines")
-        func isFatal(_ machine: ResultValue) -> Double { machine[path: "fatal.value"]?.number ?? 0 }
-        func mean(_ value: ResultValue?) -> String { Phrase.amount(value?.number ?? 0) }
+        let machines = end.machines
+        func isFatal(_ machine: FinalPlacement.Machine) -> Double { machine.fatal.value ?? 0 }
         let most = room == .wide || room == .file ? 40 : 8
         // The most dangerous first; ties keep their order.
         let sorted = machines.enumerated().sorted {
@@ -21,7 +21,7 @@ struct EndSection {
         }
         let shown = machines.count <= most + 1 ? machines : sorted.prefix(most).map(\.element)
         // With a single machine, its loss is obviously fatal.
-        guard max(machines.count, root[path: "end.of"]?.integer ?? 0) > 1 else {
+        guard max(machines.count, end.of ?? 0) > 1 else {
             return EndSection.plain("Placement at the end", masters)
         }
         let others = machines.count - shown.count
@@ -31,11 +31,11 @@ struct EndSection {
             equals == 0
             ? "less dangerous" : equals == others ? "as dangerous" : "\(equals) of them as dangerous, the rest less"
         let nextLoss =
-            AftermathWords.nextLoss(machines.filter { isFatal($0) == 1 }.compactMap { $0["name"]?.text })
-            ?? AftermathWords.someLoss(root[path: "end.anyFatal.value"]?.number ?? 0)
+            AftermathWords.nextLoss(machines.filter { isFatal($0) == 1 }.map(\.name))
+            ?? AftermathWords.someLoss(end.anyFatal.value ?? 0)
         let rows = shown.map { machine in
             [
-                machine["name"]?.text ?? "?", mean(machine["masters"]), mean(machine["replicas"]),
+                machine.name, Phrase.amount(machine.masters), Phrase.amount(machine.replicas),
                 isFatal(machine) > 0 ? Phrase.percent(isFatal(machine)) : "-",
             ]
         }
@@ -50,13 +50,13 @@ struct EndSection {
 
     /// The most frequent master of each slot range.
     private var masters: [Report.Block] {
-        let masters = root.list("end.masters")
+        let masters = end.masters ?? []
         let most = room == .wide || room == .file ? 40 : 6
         guard !masters.isEmpty, masters.count <= most else { return [] }
         let rows = masters.map { master in
             [
-                master["slots"]?.text ?? "?", master["master"]?.text ?? "nobody takes writes",
-                master["machine"]?.text ?? "-", master[path: "share.value"]?.number.map(Phrase.percent) ?? "-",
+                master.slots, master.master ?? "nobody takes writes",
+                master.machine ?? "-", master.share.value.map(Phrase.percent) ?? "-",
             ]
         }
         return [.table(["Slots at the end", "master", "machine", "cases"], rows, left: [0, 1, 2])]

@@ -1,64 +1,61 @@
+import Results
 import Wording
 
 /// One recording of a replay: what was done, whether it could have come from the simulation, and each stage beside its
 /// prediction.
 struct RecordedCase {
-    let recording: ResultValue
+    let recording: ReplayedRecording
 
     var sections: [Report.Section] {
-        let actions = recording["done"]?.texts ?? []
-        let typed = recording.list("typed").map { note in
-            "typed at \(Amounts.duration(note["time"]?.number ?? 0)): \(note["text"]?.text ?? "")"
-        }
+        let actions = recording.done
+        let typed = (recording.typed ?? []).map { "typed at \(Amounts.duration($0.time)): \($0.text)" }
         let done =
             actions.isEmpty
-            ? "Nothing was done to it." : recording["noted"]?.boolean == true ? "As noted:" : "Inferred from the nodes:"
+            ? "Nothing was done to it." : recording.noted ? "As noted:" : "Inferred from the nodes:"
         let notes =
-            (recording["caveats"]?.texts ?? []).map { "Note: \($0)." } + [beginning, acceptance].compactMap(\.self)
+            recording.caveats.map { "Note: \($0)." } + [beginning, acceptance].compactMap(\.self)
         let story = [servers, done] + (actions + typed).map { "  \($0)" } + notes
         return [
-            Report.Section(recording["path"]?.text ?? "?", story.map { .line($0) }),
+            Report.Section(recording.path, story.map { .line($0) }),
             Report.Section("", isRepeatable ? stages : []),
         ]
     }
 
     /// Older results lack this field.
-    private var isRepeatable: Bool { recording["repeatable"]?.boolean ?? true }
+    private var isRepeatable: Bool { recording.repeatable ?? true }
 
     private var servers: String {
-        let masters = recording["masters"]?.integer ?? 0
-        let replicas = (recording["nodes"]?.elements.count ?? 0) - masters
+        let masters = recording.masters
+        let replicas = recording.nodes.count - masters
         return "\(Phrase.count(masters, "master")), \(Phrase.count(replicas, "replica")), "
-            + "\(recording["engine"]?.text ?? "?"), cluster-node-timeout \(nodeTimeout)"
+            + "\(recording.engine), cluster-node-timeout \(nodeTimeout)"
     }
 
     private var nodeTimeout: String {
-        let text = "\(recording["nodeTimeout"]?.scalar ?? "?") ms"
-        switch recording["nodeTimeoutSource"]?.text {
-        case "reckoned": return "\(text) by the suspicions"
-        case "assumed": return "not told"
-        default: return text
+        let text = "\(recording.nodeTimeout) ms"
+        switch recording.nodeTimeoutSource {
+        case .reckoned: return "\(text) by the suspicions"
+        case .assumed: return "not told"
+        case .told, .set, nil: return text
         }
     }
 
     private var beginning: String? {
-        recording["pingsKnown"]?.boolean.map { isKnown in
-            isKnown
-                ? "Replications begin with the ages of the pings that the first views show."
-                : "Replications begin at a random moment between pings."
-        }
+        recording.pingsKnown
+            ? "Replications begin with the ages of the pings that the first views show."
+            : "Replications begin at a random moment between pings."
     }
 
     private var acceptance: String? {
         guard isRepeatable else { return "So there is nothing to compare." }
-        if let violation = recording["violation"] {
-            return "Not accepted: \(violation["seen"]?.text ?? "?"). Expected: \(violation["expected"]?.text ?? "?")."
+        if let violation = recording.violation {
+            return "Not accepted: \(violation.seen). Expected: \(violation.expected)."
         }
-        if let strange = recording["unpredicted"] {
-            return "Never seen in the simulation: \(strange["seen"]?.text ?? "?"), at "
-                + "\(Amounts.duration(strange["time"]?.number ?? 0))."
+        if let strange = recording.unpredicted {
+            return "Never seen in the simulation: \(strange.seen), at "
+                + "\(Amounts.duration(strange.time))."
         }
-        let count = recording.list("transitions").count
+        let count = recording.transitions.count
         return count > 0 ? "Each of the \(Phrase.count(count, "transition")) also occurs in the simulation." : nil
     }
 
@@ -72,23 +69,24 @@ struct RecordedCase {
         var cells: [String]
     }
 
-    private func stage(_ stage: ResultValue) -> Stage {
-        let ends = ["after", "before"].compactMap { stage[$0]?.number }
+    private func stage(_ stage: ReplayedRecording.Stage) -> Stage {
+        let (timing, predicted) = (stage.timing, stage.timing.predicted)
+        let ends = [timing.after, timing.before].compactMap(\.self)
         let observed = ends.count == 2 ? ends[0] / 2 + ends[1] / 2 : nil
-        let quantiles = ["p5", "p50", "p95"].map { stage[path: "predicted.\($0)"]?.number }
+        let quantiles = [predicted.p5, predicted.p50, predicted.p95]
         let known = quantiles.compactMap(\.self)
-        let name = stage.words("stage")
+        let name = stage.words ?? Amounts.words(for: stage.stage)
         return Stage(
             name: name, observed: observed.map { $0 / 1e3 },
             predicted: known.count == 3
                 ? Chart.Bar(at: 0, value: known[1] / 1e3, low: known[0] / 1e3, high: known[2] / 1e3) : nil,
             cells: [name, observed.map(Amounts.duration) ?? "not seen"]
                 + quantiles.map { $0.map(Amounts.duration) ?? "-" }
-                + [stage["rank"], stage[path: "predicted.share"]].map { $0?.number.map(Phrase.percent) ?? "-" })
+                + [timing.rank, predicted.share].map { $0.map(Phrase.percent) ?? "-" })
     }
 
     private var stages: [Report.Block] {
-        let stages = recording.list("stages").map(stage)
+        let stages = recording.stages.map(stage)
         guard !stages.isEmpty else { return [] }
         let numbers = Report.Table(
             header: ["after the fault", "observed", "p5", "p50", "p95", "percentile", "happens in"],

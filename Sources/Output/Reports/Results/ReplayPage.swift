@@ -1,11 +1,12 @@
+import Results
 import Wording
 
 /// Recordings compared with the simulation (`rehearse.replay/v1`) as a report.
 struct ReplayPage {
-    let root: ResultValue
+    let result: ReplayResult
     let room: Report.Room
 
-    private var recordings: [ResultValue] { root.list("recordings") }
+    private var recordings: [ReplayedRecording] { result.recordings }
 
     /// Up to this many recordings are shown individually.
     private static let mostShown = 3
@@ -13,17 +14,13 @@ struct ReplayPage {
     private var isFile: Bool { room == .file }
 
     var report: Report {
-        let engines = distinct(recordings.compactMap { $0["engine"]?.text })
+        let engines = distinct(recordings.map(\.engine))
         var report = Report(
             title: "Simulated against live: \(directory.map { "\($0), " } ?? "")"
                 + "\(Phrase.count(recordings.count, "recording")) of \(engines)",
             question: "Does the simulation agree with what was recorded of real clusters?", answer: answer)
-        Envelope(root: root).fill(&report)
-        if root["command"] == nil {
-            let paths = recordings.compactMap { $0["path"]?.text }
-            report.reproduction.append(Report.Fact("Recordings", paths.joined(separator: ", ")))
-        }
-        let latencies = root["environment"]?.text ?? "unknown"
+        Envelope(result.header, result.provenance, seed: result.seed, replications: result.replications).fill(&report)
+        let latencies = result.environment
         report.reproduction.append(Report.Fact("Latencies", latencies))
         report.validation = [statement]
         report.opening = [Report.Section("", [.answer(statement)] + (remarks.isEmpty ? [] : [.list(remarks)]))]
@@ -36,9 +33,9 @@ struct ReplayPage {
             .filter { !$0.isEmpty }
         if isFile, isOne { draw(&report) }
         if !isFile {
-            let effort = Phrase.count(root["replications"]?.integer ?? 0, "replication")
+            let effort = Phrase.count(result.replications, "replication")
             report.closing = [
-                .line("Latencies: \(latencies). \(effort) a recording, seed \(root["seed"]?.scalar ?? "?").")
+                .line("Latencies: \(latencies). \(effort) a recording, seed \(result.seed).")
             ]
         }
         return report
@@ -46,9 +43,14 @@ struct ReplayPage {
 
     /// What was recorded, to be played; the forecast is shown beside each stage below.
     private func draw(_ report: inout Report) {
-        guard let scene = root["scene"], var builder = StoryReelBuilder(scene) else { return }
+        guard let timeline = result.scene else { return }
+        var builder = StoryReelBuilder(
+            timeline.scene, before: timeline.before, story: timeline.story, horizon: timeline.horizon)
         let reel = builder.reel(end: "The recording ends.")
-        report.drawing = .story(reel, headline: StoryHeadline(root: scene, reel: reel).text)
+        let headline = StoryHeadline(
+            reel: reel, isRecovered: timeline.recovered, downtime: timeline.anySlotUnserved,
+            promotions: timeline.promotions)
+        report.drawing = .story(reel, headline: headline.text)
         // The story's page has room for the first sentence of an answer.
         report.sections.insert(
             Report.Section(
@@ -58,7 +60,7 @@ struct ReplayPage {
 
     /// The last name of the directory that all recordings lie in: a lab's is its scenario's.
     private var directory: String? {
-        let folders = recordings.compactMap { $0["path"]?.text?.split(separator: "/").dropLast().last }
+        let folders = recordings.compactMap { $0.path.split(separator: "/").dropLast().last }
         guard let first = folders.first, folders.count == recordings.count, folders.allSatisfy({ $0 == first }) else {
             return nil
         }
@@ -69,21 +71,21 @@ struct ReplayPage {
 
     /// The verdict with its reason in one sentence; also the validation status of results beside it.
     var statement: String {
-        let verdict = root["verdict"]?.text ?? "no verdict"
-        let engines = distinct(recordings.compactMap { $0["engine"]?.text })
+        let verdict = result.verdict.rawValue
+        let engines = distinct(recordings.map(\.engine))
         let what = directory.map { " (\($0))" } ?? ""
-        let reason = root["reasons"]?.texts.first.map { ", as \($0)" } ?? ""
+        let reason = result.reasons.first.map { ", as \($0)" } ?? ""
         return "Held against \(Phrase.count(recordings.count, "recording")) of \(engines)\(what): \(verdict)\(reason)."
     }
 
     /// The other reasons, and what a disagreement points to.
     private var remarks: [String] {
-        let others = (root["reasons"]?.texts ?? []).dropFirst().map { "\($0)." }
-        if let change = root[path: "pointsTo.ifOnly"]?.text {
-            let gain = root[path: "pointsTo.gain"]?.number.map { ": the misfit shrinks by \(Phrase.percent($0))" }
+        let others = result.reasons.dropFirst().map { "\($0)." }
+        if let change = result.pointsTo?.ifOnly {
+            let gain = result.pointsTo?.gain.map { ": the misfit shrinks by \(Phrase.percent($0))" }
             return others + ["It would fit better if \(change)\(gain ?? "")."]
         }
-        let isVain = root["verdict"]?.text == "disagrees" && root["complete"]?.boolean == true
+        let isVain = result.verdict == .disagrees && result.complete
         return others + (isVain ? ["No single change of the model that was tried would fit much better."] : [])
     }
 
@@ -94,23 +96,25 @@ struct ReplayPage {
         + "level; or the 90 % ranges contain clearly more or less than 90 % of the transitions."
 
     private var coverage: [String] {
-        guard let band = root.list("bands").first(where: { $0["nominal"]?.number == 0.9 }),
-            let covered = band["covered"]?.number
+        guard let band = result.bands.first(where: { $0.nominal == 0.9 }),
+            let covered = band.covered
         else { return [] }
-        let interval = band["interval"]?.interval.map { ", 95 %: \(Amounts.percents($0))" } ?? ""
-        let count = band["count"]?.number.map { " \(Amounts.grouped($0))" } ?? ""
-        return ["Of\(count) transitions \(Phrase.percent(covered)) came within the predicted 90 % range\(interval)."]
+        let interval = band.interval.map { ", 95 %: \(Amounts.percents($0))" } ?? ""
+        let count = Amounts.grouped(Double(band.count))
+        return ["Of \(count) transitions \(Phrase.percent(covered)) came within the predicted 90 % range\(interval)."]
     }
 
     private var answer: [String] {
-        let unreadable = root["unreadable"]?.integer ?? 0
+        let unreadable = result.unreadable
         return [statement] + remarks + coverage + [ReplayPage.criterion]
             + (unreadable > 0 ? ["\(Phrase.count(unreadable, "recording")) could not be read or replayed."] : [])
     }
 
     // MARK: Stages
 
-    private var stageRows: [ResultValue] { root.list("stages") }
+    private var stageRows: [ReplayResult.Stage] { result.stages }
+
+    private func name(_ stage: ReplayResult.Stage) -> String { stage.words ?? Amounts.words(for: stage.stage) }
 
     private var stageBlocks: [Report.Block] {
         if stageRows.isEmpty {
@@ -130,7 +134,7 @@ struct ReplayPage {
     /// How much later or earlier than predicted each stage came, with its interval.
     private var stageFigure: Report.Picture? {
         let known = stageRows.compactMap { stage in
-            Chart.Bar(stage[path: "error.median"], stage[path: "error.interval"]).map { (stage.words("stage"), $0) }
+            stage.error.flatMap { Chart.Bar($0) }.map { (name(stage), $0) }
         }
         guard !known.isEmpty else { return nil }
         let bars = known.enumerated().map { index, stage in
@@ -158,10 +162,9 @@ struct ReplayPage {
             ],
             rows: stageRows.map { stage in
                 [
-                    stage.words("stage"), stage["reached"]?.scalar ?? "-",
-                    stage["expected"]?.number.map { Digits.shortest($0, 1) } ?? "-",
-                    duration(stage["observedMedian"]), duration(stage["predictedMedian"]),
-                    error(stage["error"]), number(stage["distance"]), number(stage["limit"]),
+                    name(stage), "\(stage.reached)", stage.expected.map { Digits.shortest($0, 1) } ?? "-",
+                    duration(stage.observedMedian), duration(stage.predictedMedian), error(stage.error),
+                    number(stage.distance), number(stage.limit),
                 ]
             })
     }
@@ -178,9 +181,7 @@ struct ReplayPage {
     }
 
     private var bandFigure: Report.Picture? {
-        let bars = root.list("bands").compactMap { band in
-            Chart.Bar(band["covered"], band["interval"], scale: 100, at: (band["nominal"]?.number ?? 0) * 100)
-        }
+        let bars = result.bands.compactMap { Chart.Bar($0, scale: 100, at: $0.nominal * 100) }
         guard !bars.isEmpty else { return nil }
         return Report.Picture(
             title: "Coverage of the predicted ranges",
@@ -198,27 +199,20 @@ struct ReplayPage {
 
     /// All transitions together, and each kind, within the middle of what was predicted of them.
     private var transitions: Report.Table {
-        let shares = root.list("bands").map { $0["nominal"]?.number ?? 0 }
-        func cells(_ bands: [ResultValue]) -> [String] {
-            shares.map { share in
-                let band = bands.first { $0["nominal"]?.number == share }
-                return band?["covered"]?.number.map { covered in
-                    Phrase.percent(covered) + (band?["interval"]?.interval.map { " (\(Amounts.percents($0)))" } ?? "")
-                } ?? "-"
-            }
+        let shares = result.bands.map(\.nominal)
+        func cells(_ bands: [ReplayResult.Band]) -> [String] {
+            shares.map { share in bands.first { $0.nominal == share }.map { Amounts.share($0) } ?? "-" }
         }
-        func tests(_ kind: ResultValue?) -> [String] {
-            isFile ? [error(kind?["error"]), number(kind?["distance"]), number(kind?["limit"])] : []
+        func tests(_ kind: ReplayResult.TransitionKind?) -> [String] {
+            isFile ? [error(kind?.error), number(kind?.distance), number(kind?.limit)] : []
         }
-        let all = root.list("bands").first.map {
-            [["all", $0["count"]?.scalar ?? "-"] + cells(root.list("bands")) + tests(nil)]
-        }
+        let all = result.bands.first.map { [["all", "\($0.count)"] + cells(result.bands) + tests(nil)] }
         return Report.Table(
             header: ["", "transitions"] + shares.map { "in the middle \(Digits.shortest($0 * 100, 1)) %" }
                 + (isFile ? ["error (95 %)", "distance", "limit"] : []),
             rows: (all ?? [])
-                + root.list("transitions").map { kind in
-                    [kind.words("kind"), kind["count"]?.scalar ?? "-"] + cells(kind.list("bands"))
+                + result.transitions.map { kind in
+                    [kind.words ?? Amounts.words(for: kind.kind), "\(kind.count)"] + cells(kind.bands)
                         + tests(kind)
                 })
     }
@@ -230,16 +224,15 @@ struct ReplayPage {
             header: ["Recording", "Servers", "node timeout", "What was done", "Never simulated", "timing"],
             rows: recordings.map { recording in
                 [
-                    recording["path"]?.text ?? "?", recording["engine"]?.text ?? "-",
-                    recording["nodeTimeout"]?.number.map(Amounts.setting) ?? "-",
-                    recording["done"]?.texts.joined(separator: ", ") ?? "-", ReplayPage.strange(recording) ?? "nothing",
-                    number(recording["timingSurprise"]),
+                    recording.path, recording.engine, Amounts.setting(Double(recording.nodeTimeout)),
+                    recording.done.joined(separator: ", "), ReplayPage.strange(recording) ?? "nothing",
+                    number(recording.timingSurprise),
                 ]
             }, left: [0, 1, 3, 4])
     }
 
-    private static func strange(_ recording: ResultValue) -> String? {
-        (recording[path: "violation.seen"] ?? recording[path: "unpredicted.seen"])?.text
+    private static func strange(_ recording: ReplayedRecording) -> String? {
+        recording.violation?.seen ?? recording.unpredicted?.seen
     }
 
     /// With many recordings, only this many outliers are named.
@@ -247,7 +240,7 @@ struct ReplayPage {
 
     private var strange: Report.Section {
         let strange = recordings.compactMap { recording in
-            ReplayPage.strange(recording).map { [recording["path"]?.text ?? "?", $0] }
+            ReplayPage.strange(recording).map { [recording.path, $0] }
         }
         let others = strange.count - ReplayPage.mostStrange
         return Report.Section(
@@ -258,14 +251,14 @@ struct ReplayPage {
                     + (others > 0 ? [.line("  and \(others) more")] : []))
     }
 
-    private func error(_ error: ResultValue?) -> String {
-        error?["median"]?.number.map { Amounts.change($0, error?["interval"]?.interval) } ?? "-"
+    private func error(_ error: ReplayResult.TimingError?) -> String {
+        error?.median.map { Amounts.change($0, error?.interval) } ?? "-"
     }
 
-    private func duration(_ value: ResultValue?) -> String { value?.number.map(Amounts.duration) ?? "-" }
+    private func duration(_ value: Double?) -> String { value.map(Amounts.duration) ?? "-" }
 
-    private func number(_ value: ResultValue?) -> String {
-        value?.number.map { Digits.fixed($0, 3) } ?? "-"
+    private func number(_ value: Double?) -> String {
+        value.map { Digits.fixed($0, 3) } ?? "-"
     }
 
     private func distinct(_ texts: [String]) -> String {

@@ -8,3 +8,59 @@ package protocol Reportable: CommandResult {
 extension LossesResult: Reportable {
     package func report(in room: Report.Room) -> Report { LossesPage(result: self).report }
 }
+
+extension RestartResult: Reportable {
+    package func report(in room: Report.Room) -> Report { RestartPage(result: self).report }
+}
+
+extension TradeoffResult: Reportable {
+    package func report(in room: Report.Room) -> Report { TradeoffPage(result: self).report }
+}
+
+extension MaintenanceResult: Reportable {
+    package func report(in room: Report.Room) -> Report { MaintenancePage(result: self).report }
+}
+
+extension ClientsResult: Reportable {
+    package func report(in room: Report.Room) -> Report { ClientsPage(result: self, room: room).report }
+}
+
+extension RareResult: Reportable {
+    package func report(in room: Report.Room) -> Report { RarePage(result: self).report }
+}
+
+extension CheckResult: Reportable {
+    package func report(in room: Report.Room) -> Report { CheckPage(result: self, room: room).report }
+}
+
+extension ScenariosResult: Reportable {
+    package func report(in room: Report.Room) -> Report { ScenariosPage(result: self).report }
+}
+
+extension PodPlacementResult: Reportable {
+    package func report(in room: Report.Room) -> Report { DecisionPage(result: self, room: room).report }
+}
+
+extension SweepTable: Reportable {
+    package func report(in room: Report.Room) -> Report { SweepPage(result: self, room: room).report }
+}
+
+extension ModelComparisonResult: Reportable {
+    package func report(in room: Report.Room) -> Report { ModelComparisonPage(result: self, room: room).report }
+}
+
+extension TimelineResult: Reportable {
+    package func report(in room: Report.Room) -> Report { TimelinePage(result: self, room: room).report }
+}
+
+extension ReplayResult: Reportable {
+    package func report(in room: Report.Room) -> Report { ReplayPage(result: self, room: room).report }
+}
+
+extension RunResult: Reportable {
+    package func report(in room: Report.Room) -> Report { RunPage(result: self, room: room).report }
+}
+
+extension CapacityResult: Reportable {
+    package func report(in room: Report.Room) -> Report { CapacityPage(result: self, room: room).report }
+}

@@ -1,25 +1,27 @@
 import Quantities
+import Results
 import Wording
 
 /// The charts of a forecast; nil if the result lacks their numbers.
 struct RunFigures {
-    let root: ResultValue
+    let result: RunResult
 
-    private static let marked = ["p50", "p90", "p95", "p99"]
+    private var anySlot: Downtime { result.outage.anySlot }
+    private var worstSlot: Downtime { result.outage.worstSlot }
 
-    private func points(_ slots: String) -> [(share: Double, seconds: Double)] {
-        root.list("outage.\(slots).distribution").compactMap { pair in
-            guard pair.elements.count == 2, let share = pair.elements[0].number, let ms = pair.elements[1].number
-            else { return nil }
-            return (share, ms / 1e3)
-        }
+    private static let marked: [(quantile: SummaryStatistic, percent: Double)] = [
+        (.p50, 50), (.p90, 90), (.p95, 95), (.p99, 99),
+    ]
+
+    private func points(_ downtime: Downtime) -> [(share: Double, seconds: Double)] {
+        downtime.distribution.compactMap { point in point.time.map { (point.fraction, $0 / 1e3) } }
     }
 
     /// Nothing to draw where no outage lasts.
-    private var hasOutages: Bool { points("anySlot").count > 1 && points("anySlot").contains { $0.seconds > 0 } }
+    private var hasOutages: Bool { points(anySlot).count > 1 && points(anySlot).contains { $0.seconds > 0 } }
 
     private var worstDiffers: Bool {
-        zip(points("anySlot"), points("worstSlot")).contains { ($0.seconds - $1.seconds).magnitude > 0.05 * $0.seconds }
+        zip(points(anySlot), points(worstSlot)).contains { ($0.seconds - $1.seconds).magnitude > 0.05 * $0.seconds }
     }
 
     // MARK: Outage
@@ -28,11 +30,11 @@ struct RunFigures {
         guard hasOutages else { return nil }
         var marks = [
             Chart.Mark.line(
-                points("anySlot").map { Chart.Point($0.seconds, $0.share * 100) }, .first,
+                points(anySlot).map { Chart.Point($0.seconds, $0.share * 100) }, .first,
                 dashed: false, name: "some slot")
         ]
         if worstDiffers {
-            let worst = points("worstSlot").map { Chart.Point($0.seconds, $0.share * 100) }
+            let worst = points(worstSlot).map { Chart.Point($0.seconds, $0.share * 100) }
             marks.append(.line(worst, .second, dashed: true, name: "the worst shard"))
         }
         let bars = bars(at: { $0 })
@@ -50,7 +52,7 @@ struct RunFigures {
     /// As HdrHistogram plots it: each step to the right has a tenth of the cases beyond it.
     var tail: Report.Picture? {
         guard hasOutages else { return nil }
-        let beyond = points("anySlot").filter { $0.share < 1 }.map { Chart.Point(1 / (1 - $0.share), $0.seconds) }
+        let beyond = points(anySlot).filter { $0.share < 1 }.map { Chart.Point(1 / (1 - $0.share), $0.seconds) }
         guard beyond.count > 1, let last = beyond.last, last.x >= 10 else { return nil }
         let bars = bars(at: { 100 / (100 - $0) })
         let ticks = [
@@ -72,26 +74,21 @@ struct RunFigures {
 
     /// Quantiles of the outage with their intervals, in s, without those that are endless or unbounded.
     private func bars(at place: (_ percent: Double) -> Double) -> [Chart.Bar] {
-        RunFigures.marked.compactMap { name in
-            let interval = root[path: "outage.anySlot.intervals.\(name)"]
-            guard let percent = Double(name.dropFirst()), let ends = interval?.interval, ends.low != nil,
-                ends.high != nil
-            else { return nil }
-            return Chart.Bar(root[path: "outage.anySlot.\(name)"], interval, scale: 1e-3, at: place(percent))
+        RunFigures.marked.compactMap { quantile, percent in
+            guard let ends = anySlot.intervals[quantile], ends.low != nil, ends.high != nil else { return nil }
+            return Chart.Bar(EstimateValue(value: anySlot[quantile], interval: ends), scale: 1e-3, at: place(percent))
         }
     }
 
     private var quantilesInWords: String {
-        let known = [("p50", "half of the cases are over"), ("p90", "90 %"), ("p99", "99 %")].compactMap {
-            name, words in
-            root[path: "outage.anySlot.\(name)"]?.number.map { "\(words) after \(Amounts.duration($0))" }
-        }
+        let quantiles = [(anySlot.p50, "half of the cases are over"), (anySlot.p90, "90 %"), (anySlot.p99, "99 %")]
+        let known = quantiles.compactMap { time, words in time.map { "\(words) after \(Amounts.duration($0))" } }
         return known.isEmpty ? "" : known.joined(separator: ", ").capitalizedFirst + "."
     }
 
     private var numbers: Report.Table {
-        let worst = points("worstSlot")
-        let rows = points("anySlot").enumerated().map { index, point in
+        let worst = points(worstSlot)
+        let rows = points(anySlot).enumerated().map { index, point in
             [
                 "\(Digits.shortest(point.share * 100, 3)) %", Amounts.duration(point.seconds * 1e3),
                 index < worst.count ? Amounts.duration(worst[index].seconds * 1e3) : "-",
@@ -113,7 +110,7 @@ struct RunFigures {
     private static let endless = "some slot takes no writes, to the end"
 
     var cases: Report.Picture? {
-        let cases = root.list("cases").filter { $0["milestones"] != nil }
+        let cases = result.cases
         guard !cases.isEmpty else { return nil }
         var boxes = [[Chart.Box]](repeating: [], count: RunFigures.phases.count + 2)
         let edge = edge(of: cases)
@@ -131,7 +128,7 @@ struct RunFigures {
                 if let start, let end = time(of: step.to, in: example), end >= start { add(phase, start, end) }
             }
             if let end = returned(example), end > last { add(RunFigures.phases.count, last, end) }
-            if example["unended"]?.boolean == true, edge > last { add(RunFigures.phases.count + 1, last, edge) }
+            if example.unended, edge > last { add(RunFigures.phases.count + 1, last, edge) }
             ends.append(.text(" \(outage(of: example))", at: Chart.Point(last, row), .left, .text))
             rows += table(of: example)
         }
@@ -153,36 +150,36 @@ struct RunFigures {
 
     /// Where the chart ends, in s: what has no end goes on to there. The whole of a long scenario would leave no room
     /// for the stages.
-    private func edge(of cases: [ResultValue]) -> Double {
+    private func edge(of cases: [RunResult.Example]) -> Double {
         let known = cases.flatMap { example in
             [returned(example)] + Milestone.allCases.map { time(of: $0, in: example) }
         }
-        let horizon = (root["horizon"]?.number ?? 0) / 1e3
+        let horizon = result.horizon / 1e3
         return min(horizon, max(10, 1.5 * (known.compactMap(\.self).max() ?? 0)))
     }
 
     /// When every slot took writes again, in s, where no replica was promoted and it came to an end.
-    private func returned(_ example: ResultValue) -> Double? {
-        guard time(of: .promoted, in: example) == nil, example["unended"]?.boolean != true else { return nil }
-        return example["unserved"]?.elements.last?.interval?.high.map { $0 / 1e3 }
+    private func returned(_ example: RunResult.Example) -> Double? {
+        guard time(of: .promoted, in: example) == nil, !example.unended else { return nil }
+        return example.unserved.last?.high.map { $0 / 1e3 }
     }
 
-    private func time(of milestone: Milestone, in example: ResultValue) -> Double? {
-        example["milestones"]?[milestone.name]?.number.map { $0 / 1e3 }
+    private func time(of milestone: Milestone, in example: RunResult.Example) -> Double? {
+        example.milestones[milestone.name].map { $0 / 1e3 }
     }
 
-    private func title(of example: ResultValue) -> String {
-        "\(example["case"]?.text ?? "?"), case \(example["replication"]?.scalar ?? "?")"
+    private func title(of example: RunResult.Example) -> String {
+        "\(example.case), case \(example.replication)"
     }
 
-    private func outage(of example: ResultValue) -> String {
-        if example["unended"]?.boolean == true { return "no end" }
-        return example["anySlotUnserved"]?.number.map(Amounts.duration) ?? "-"
+    private func outage(of example: RunResult.Example) -> String {
+        if example.unended { return "no end" }
+        return Amounts.duration(example.anySlotUnserved)
     }
 
-    private func table(of example: ResultValue) -> [[String]] {
-        let milestones = (example["milestones"]?.members ?? []).map { name, value in
-            [title(of: example), ResultValue.words(for: name), value.number.map(Amounts.duration) ?? "-"]
+    private func table(of example: RunResult.Example) -> [[String]] {
+        let milestones = example.milestones.entries.map { name, value in
+            [title(of: example), Amounts.words(for: name), Amounts.duration(value)]
         }
         let back = returned(example).map {
             [[title(of: example), "every slot takes writes again", Amounts.duration($0 * 1e3)]]
@@ -194,14 +191,14 @@ struct RunFigures {
     // MARK: Placement
 
     var placement: Report.Picture? {
-        guard let placement = root["placement"] else { return nil }
-        return PlacementMap(placement: placement).figure
+        guard let placement = result.placement else { return nil }
+        return PlacementMap(placement: ResultValue(encoding: placement)).figure
     }
 
     // MARK: Sensitivity
 
     var sensitivity: Report.Picture? {
-        guard let sensitivity = root["sensitivity"] else { return nil }
+        guard let sensitivity = result.sensitivity else { return nil }
         return Tornado(sensitivity: sensitivity).figure
     }
 }

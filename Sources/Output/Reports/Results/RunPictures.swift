@@ -1,15 +1,16 @@
+import Results
 import Wording
 
 /// Pictures of a forecast: the cluster before the fault, what that comes to in the median case, and what it comes to
 /// with the change that helps most.
 struct RunPictures {
-    let root: ResultValue
+    let result: RunResult
 
-    private var horizon: Double { root["horizon"]?.number ?? 0 }
+    private var horizon: Double { result.horizon }
 
     /// None if nothing is to be seen of the fault.
     var all: [ScenePicture] {
-        guard let course = SceneCourse(root["picture"]) else { return [] }
+        guard let course = result.picture.map(SceneCourse.init) else { return [] }
         let moment = isLeftWrong ? horizon : course.worst(until: horizon) ?? horizon
         let (before, after) = (course.before, course.scene(at: moment))
         guard after != before else { return [] }
@@ -24,9 +25,8 @@ struct RunPictures {
 
     /// Most cases end with something wrong; the end state then matters more than the outage.
     private var isLeftWrong: Bool {
-        guard root[path: "remains.sentence"] != nil else { return false }
-        let replications = root["replications"]?.integer ?? 0
-        return (root[path: "remains.wrong"]?.integer ?? replications) * 2 >= replications
+        guard let remains = result.remains else { return false }
+        return (remains.wrong ?? result.replications) * 2 >= result.replications
     }
 
     private static func toll(_ scene: ClusterScene) -> String {
@@ -39,27 +39,25 @@ struct RunPictures {
     // MARK: With a change
 
     private func changed(at moment: Double, without: ClusterScene) -> ScenePicture? {
-        guard let change = root.advisedChange, let title = change["title"]?.text,
-            let scene = SceneCourse(change["picture"])?.scene(at: moment),
+        guard let change = result.advice.change, let scene = change.picture.map(SceneCourse.init)?.scene(at: moment),
             scene.unserved.count <= without.unserved.count
         else { return nil }
-        let how = change["command"]?.text.map { "How: \($0)" } ?? "The notes below say how."
-        return ScenePicture(title: "The same with a change", text: "\(title). \(gain(change)). \(how)", scene: scene)
+        let how = change.command.map { "How: \($0)" } ?? "The notes below say how."
+        return ScenePicture(
+            title: "The same with a change", text: "\(change.title). \(gain(change)). \(how)", scene: scene)
     }
 
     /// What is better by it, beside what there is without.
-    private func gain(_ change: ResultValue) -> String {
-        let outage = root[path: "outage.anySlot.p50"]?.number
-        if let shorter = change["outage"]?.number, change["unit"]?.text == "ms" || outage == nil {
+    private func gain(_ change: AdvisedChange) -> String {
+        let outage = result.outage.anySlot.p50
+        if let shorter = change.outage?.value, change.unit == .ms || outage == nil {
             let usual = outage.map(Amounts.duration) ?? "longer than \(Amounts.setting(horizon))"
             return shorter > 0
                 ? "Some slot takes no writes for \(Amounts.duration(shorter)) instead of \(usual)"
                 : "Every slot takes writes all the time; without it some takes none for \(usual)"
         }
-        func share(_ side: String) -> String { change[side]?["value"]?.number.map(Phrase.percent) ?? "?" }
-        return
-            "\(MeasureWords.of(change["measure"]?.text ?? "?").capitalizedFirst): "
-            + "\(share("after")) instead of "
-            + share("before")
+        func share(_ side: EstimateValue) -> String { side.value.map(Phrase.percent) ?? "?" }
+        let measure = MeasureWords.of(change.measure).capitalizedFirst
+        return "\(measure): \(share(change.after)) instead of \(share(change.before))"
     }
 }

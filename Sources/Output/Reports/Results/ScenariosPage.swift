@@ -1,32 +1,29 @@
+import Results
 import Wording
 
 /// What can be asked of a model (`rehearse.scenarios/v1`) as a report.
 struct ScenariosPage {
-    let root: ResultValue
+    let result: ScenariosResult
 
     var report: Report {
-        let scenarios = root.list("scenarios")
-        let path = Envelope(root: root).path ?? "the model"
-        let names = scenarios.compactMap { $0["name"]?.text }.joined(separator: ", ")
+        let scenarios = result.scenarios
+        let envelope = Envelope(version: result.version, command: result.command)
+        let path = envelope.path ?? "the model"
+        let names = scenarios.map(\.name).joined(separator: ", ")
         let nothing =
-            root.list("scenarioErrors").isEmpty
+            (result.scenarioErrors ?? []).isEmpty
             ? "\(path) has no scenario; add files to \(path)/scenarios/" : "No scenario of \(path) can be read."
         var report = Report(
-            title: "\(root["model"]?.text ?? "A model"): scenarios", question: "What can be asked of this model?",
+            title: "\(result.model): scenarios", question: "What can be asked of this model?",
             answer: [scenarios.isEmpty ? nothing : "\(Phrase.count(scenarios.count, "scenario")): \(names)"])
-        Envelope(root: root).fill(&report)
+        envelope.fill(&report)
         report.validation = []
         report.opening = scenarios.isEmpty ? nil : []
         report.sections = scenarios.map { scenario in
-            let rows = scenario.list("parameters").map { parameter in
-                [
-                    "--set scenario.\(parameter["name"]?.text ?? "?")=\(parameter["value"]?.text ?? "?")",
-                    legal(parameter), parameter["description"]?.text ?? "",
-                ]
-            }
+            let rows = scenario.parameters.map { ["--set scenario.\($0.name)=\($0.value)", legal($0), $0.description] }
             return Report.Section(
-                scenario["name"]?.text ?? "?",
-                [.paragraph(scenario["question"]?.text ?? "")]
+                scenario.name,
+                [.paragraph(scenario.question)]
                     + (rows.isEmpty ? [] : [.table([], rows, left: [0, 1, 2])]))
         }
         return report
@@ -35,13 +32,13 @@ struct ScenariosPage {
     private static let mostChoices = 6
 
     /// The values allowed for a parameter, or their type if the list does not fit a line.
-    private func legal(_ parameter: ResultValue) -> String {
-        let choices = parameter["choices"]?.texts ?? []
+    private func legal(_ parameter: ScenariosResult.Parameter) -> String {
+        let choices = parameter.choices
         let shown = choices.prefix(ScenariosPage.mostChoices).joined(separator: ", ")
-        switch parameter["type"]?.text {
-        case "duration": return "duration, such as 500ms, 10s or 2min"
-        case "count": return "whole number"
-        case let type: return choices.count > ScenariosPage.mostChoices ? "\(type ?? "?"): \(shown), ..." : shown
+        switch parameter.type {
+        case .duration: return "duration, such as 500ms, 10s or 2min"
+        case .count: return "whole number"
+        case let type: return choices.count > ScenariosPage.mostChoices ? "\(type.rawValue): \(shown), ..." : shown
         }
     }
 }

@@ -1,14 +1,31 @@
+import Quantities
+import Results
 import Wording
 
 /// How many shards take no writes at each moment after a fault (`shards` of a forecast).
 struct ShardsSection {
-    let root: ResultValue
+    let shards: ShardDowntime
+    /// The run's figures, for the traffic of the cluster bus.
+    let figures: FigureSpreads
     let room: Report.Room
 
-    private static let courses = [
-        (name: "withoutWrites", words: "Shards without a master that takes writes"),
-        (name: "withoutMaster", words: "Shards whose master is gone and not replaced"),
-    ]
+    /// One of the two ways in which shards are out of service.
+    private struct Series {
+        var words: String
+        var recovery: ShardDowntime.Recovery
+        var counts: [ShardDowntime.Counts]
+    }
+
+    private var series: [Series] {
+        [
+            Series(
+                words: "Shards without a master that takes writes", recovery: shards.withoutWrites,
+                counts: moments.map(\.withoutWrites)),
+            Series(
+                words: "Shards whose master is gone and not replaced", recovery: shards.withoutMaster,
+                counts: moments.map(\.withoutMaster)),
+        ]
+    }
 
     /// With fewer shards than this, the outage alone is enough.
     private static let many = 5
@@ -16,12 +33,11 @@ struct ShardsSection {
     /// Rows of the table of moments on a terminal, at most.
     private static let mostRows = 10
 
-    private var moments: [ResultValue] { root.list("shards.moments") }
+    private var moments: [ShardDowntime.Moment] { shards.moments }
 
     /// Empty if no two shards are without writes at once, and in small clusters.
     var section: Report.Section {
-        let shards = root[path: "shards.of"]?.integer ?? 0
-        guard !moments.isEmpty, shards >= Self.many else { return Report.Section("", []) }
+        guard !moments.isEmpty, shards.of >= Self.many else { return Report.Section("", []) }
         return Report.Section(
             "How many shards take no writes",
             [.table(["In half of the cases (p50)", "most at once", "half of them back", "all back"], summary)]
@@ -32,54 +48,49 @@ struct ShardsSection {
     }
 
     private var summary: [[String]] {
-        Self.courses.map { name, words in
-            let course = root[path: "shards.\(name)"]
-            func time(_ end: String) -> String {
-                course?[path: "\(end).p50"]?.number.map { "after \(Amounts.duration($0))" } ?? "not by the end"
+        series.map { series in
+            func time(_ back: DurationSummary) -> String {
+                back.p50.map { "after \(Amounts.duration($0))" } ?? "not by the end"
             }
-            let most = course?[path: "most.value"]?.number ?? 0
-            if most == 0 { return [words, "none", "-", "-"] }
-            let share = "\(Phrase.amount(most)) of \(root[path: "shards.of"]?.scalar ?? "?")"
-            return [words, share, time("halfBack"), time("allBack")]
+            let most = series.recovery.most.value ?? 0
+            if most == 0 { return [series.words, "none", "-", "-"] }
+            let share = "\(Phrase.amount(most)) of \(shards.of)"
+            return [series.words, share, time(series.recovery.halfBack), time(series.recovery.allBack)]
         }
     }
 
     /// Moments at which something has changed, or every so many of them.
     private var rows: [[String]] {
-        let counts = moments.map { moment in Self.courses.map { Self.range(moment[$0.name]) } }
+        let counts = moments.map { [Self.range($0.withoutWrites), Self.range($0.withoutMaster)] }
         let changes = counts.indices.filter { $0 == 0 || counts[$0] != counts[$0 - 1] }
         // The last one is a row in any case.
         let stride = (changes.count + Self.mostRows - 2) / (Self.mostRows - 1)
         return changes.enumerated().filter { $0.offset % stride == 0 || $0.offset == changes.count - 1 }.map {
-            [Amounts.setting(moments[$0.element]["time"]?.number ?? 0)] + counts[$0.element]
+            [Amounts.setting(moments[$0.element].time)] + counts[$0.element]
         }
     }
 
     /// Why shards whose masters are there take no writes either.
     private var coverage: Report.Block? {
-        func most(_ course: String) -> Double { root[path: "shards.\(course).most.value"]?.number ?? 0 }
-        guard root[path: "shards.fullCoverage"]?.boolean == true, most("withoutMaster") > 0,
-            most("withoutWrites") > most("withoutMaster")
-        else {
-            return nil
-        }
+        let withoutMaster = shards.withoutMaster.most.value ?? 0
+        let withoutWrites = shards.withoutWrites.most.value ?? 0
+        guard shards.fullCoverage == true, withoutMaster > 0, withoutWrites > withoutMaster else { return nil }
         return .line(
             "A server that knows of a failed master refuses writes for all slots: "
                 + "cluster-require-full-coverage is yes.")
     }
 
     /// "12 (9 to 15)", or one number where they are the same.
-    private static func range(_ value: ResultValue?) -> String {
-        let numbers = value?.elements.compactMap(\.number).map(Phrase.amount) ?? []
-        guard numbers.count == 3 else { return "-" }
+    private static func range(_ counts: ShardDowntime.Counts) -> String {
+        let numbers = [counts.p5, counts.p50, counts.p95].map { Phrase.amount(Double($0)) }
         return numbers[0] == numbers[2] ? numbers[1] : "\(numbers[1]) (\(numbers[0]) to \(numbers[2]))"
     }
 
     /// What all this costs the servers' links.
     private var bus: Report.Block? {
-        func bytes(_ value: String) -> String? { root[path: value]?.number.map(Phrase.bytes) }
-        guard let rest = bytes("busAtRest.mean"), let highestAtRest = bytes("busHighestAtRest.p99"),
-            let busiest = bytes("busBusiest.mean"), let highest = bytes("busHighest.p99")
+        func bytes(_ value: Double?) -> String? { value.map(Phrase.bytes) }
+        guard let rest = bytes(figures[.busAtRest]?.mean), let highestAtRest = bytes(figures[.busHighestAtRest]?.p99),
+            let busiest = bytes(figures[.busBusiest]?.mean), let highest = bytes(figures[.busHighest]?.p99)
         else { return nil }
         return .line(
             "The cluster bus: a server sends \(rest) a second at rest (\(highestAtRest) at most), and \(busiest) in "
@@ -90,11 +101,11 @@ struct ShardsSection {
 
     private var figure: Report.Picture {
         let inks = [Chart.Ink.first, .second]
-        let marks = Self.courses.enumerated().flatMap { index, course in
+        let marks = series.enumerated().flatMap { index, series in
             [
-                Chart.Mark.line(steps(course.name, 1), inks[index], dashed: false, name: course.words),
-                .line(steps(course.name, 0), inks[index], dashed: true, name: nil),
-                .line(steps(course.name, 2), inks[index], dashed: true, name: nil),
+                Chart.Mark.line(steps(series, \.p50), inks[index], dashed: false, name: series.words),
+                .line(steps(series, \.p5), inks[index], dashed: true, name: nil),
+                .line(steps(series, \.p95), inks[index], dashed: true, name: nil),
             ]
         }
         return Report.Picture(
@@ -107,12 +118,7 @@ struct ShardsSection {
             numbers: nil)
     }
 
-    private func steps(_ course: String, _ place: Int) -> [Chart.Point] {
-        moments.compactMap { moment in
-            guard let time = moment["time"]?.number, let counts = moment[course]?.elements, place < counts.count,
-                let count = counts[place].number
-            else { return nil }
-            return Chart.Point(time / 1e3, count)
-        }
+    private func steps(_ series: Series, _ quantile: (ShardDowntime.Counts) -> Int) -> [Chart.Point] {
+        zip(moments, series.counts).map { moment, counts in Chart.Point(moment.time / 1e3, Double(quantile(counts))) }
     }
 }

@@ -1,8 +1,8 @@
+package import Results
 import Wording
 
-/// What the values of a statistic are, by the unit that results give them: times in ns here, in ms there.
-package enum StatisticUnit: String, Sendable {
-    case share, ms, count
+/// The values of a statistic in words. Times are in ns here.
+extension StatisticUnit {
 
     package func phrase(_ value: Double) -> String {
         guard !value.isNaN else { return "-" }
@@ -45,23 +45,22 @@ package enum StatisticUnit: String, Sendable {
 
 /// A statistic, an expectation or a precision of a result in words.
 struct StatisticValue {
-    let json: ResultValue
+    private let estimate: (any IntervalEstimate)?
     let unit: StatisticUnit
 
-    /// - Parameter unit: where the value itself names none.
-    init(_ json: ResultValue, unit: StatisticUnit? = nil) {
-        self.json = json
-        self.unit = unit ?? json["unit"]?.text.flatMap(StatisticUnit.init) ?? .count
+    init(_ estimate: (any IntervalEstimate)?, unit: StatisticUnit) {
+        self.estimate = estimate
+        self.unit = unit
     }
 
     private var scale: Double { unit == .ms ? 1e6 : 1 }
 
-    var number: Double { (json["value"]?.number ?? .infinity) * scale }
+    var number: Double { (estimate?.value ?? .infinity) * scale }
     var value: String { unit.phrase(number) }
 
     /// Both ends, where the result names them.
     var ends: (low: Double, high: Double)? {
-        json["interval"]?.interval.map { ends in
+        estimate?.interval.map { ends in
             // An infinite value has no finite lower bound unless the result gives one.
             let low = ends.low ?? (number.isFinite ? -.infinity : .infinity)
             return (low * scale, (ends.high ?? .infinity) * scale)
@@ -71,12 +70,11 @@ struct StatisticValue {
     var interval: String { ends.map { unit.phrase(low: $0.low, high: $0.high) } ?? "-" }
 
     /// A paired difference, from replications with the same random numbers.
-    static func difference(_ json: ResultValue?, _ unit: StatisticUnit) -> String {
-        guard let json else { return "both endless" }
-        let difference = StatisticValue(json, unit: unit)
-        if difference.number == 0, json["identical"]?.boolean != false { return "the same in every replication" }
-        let ends = json["interval"]?.interval
-        let isVisible = json["visible"]?.boolean == true
+    static func difference(_ value: DifferenceValue?, _ unit: StatisticUnit) -> String {
+        guard let value else { return "both endless" }
+        let difference = StatisticValue(value, unit: unit)
+        if difference.number == 0, value.identical != false { return "the same in every replication" }
+        let (ends, isVisible) = (value.interval, value.visible)
         if !isVisible, ends?.low == nil || ends?.high == nil { return "unknown: too few replications" }
         let interval = unit.signed(
             low: (ends?.low ?? -.infinity) * difference.scale, high: (ends?.high ?? .infinity) * difference.scale)
@@ -84,40 +82,36 @@ struct StatisticValue {
     }
 
     /// What a precision came to.
-    static func precision(_ json: ResultValue, replications: Int) -> String {
-        let unit = json["unit"]?.text.flatMap(StatisticUnit.init) ?? .ms
-        let goal = json["goal"]?.text ?? "?"
-        let statistic = goal.components(before: " within ")
+    static func precision(_ precision: PrecisionOutcome, replications: Int) -> String {
+        let (unit, goal, statistic) = (precision.unit, precision.goal, precision.statisticName)
         let half =
-            json["halfWidth"]?.number.map { width in
+            precision.halfWidth.map { width in
                 unit == .share
                     ? "within \(Digits.fixed(width * 100, 2)) points"
                     : "within \(unit.phrase(width * (unit == .ms ? 1e6 : 1)))"
             } ?? "the interval has no end yet"
-        let share = unit == .share ? nil : json["relative"]?.number.map { " (\(Digits.fixed($0 * 100, 1)) %)" }
-        return "Precision \(json["reached"]?.boolean == true ? "reached" : "not reached") after "
+        let share = unit == .share ? nil : precision.relative.map { " (\(Digits.fixed($0 * 100, 1)) %)" }
+        return "Precision \(precision.reached ? "reached" : "not reached") after "
             + "\(Phrase.count(replications, "replication")): \(statistic) \(half)\(share ?? ""); asked was \(goal)"
-    }
-}
-
-extension String {
-    /// All of it where the separator is missing.
-    fileprivate func components(before separator: String) -> String {
-        firstRange(of: separator).map { String(self[..<$0.lowerBound]) } ?? self
     }
 }
 
 /// Expectations with their verdicts: what is read first.
 package enum VerdictTable {
-    private static let marks = ["met": "[+] met", "missed": "[x] missed", "undecided": "[?] undecided"]
+    private static func mark(_ verdict: ExpectationOutcome.Verdict) -> String {
+        switch verdict {
+        case .met: "[+] met"
+        case .missed: "[x] missed"
+        case .undecided: "[?] undecided"
+        }
+    }
 
     /// Mark, expectation, what was found, and its interval.
-    package static func cells(_ verdict: ResultValue) -> [String] {
-        let name = verdict["verdict"]?.text ?? "?"
-        let found = StatisticValue(verdict)
-        let isKnown = verdict["interval"] != nil
+    package static func cells(_ outcome: ExpectationOutcome) -> [String] {
+        let found = StatisticValue(outcome, unit: outcome.unit)
+        let isKnown = outcome.interval != nil
         return [
-            marks[name] ?? name, verdict["expectation"]?.text ?? "?", isKnown ? found.value : "-",
+            mark(outcome.verdict), outcome.expectation, isKnown ? found.value : "-",
             isKnown ? "(95 %: \(found.interval))" : "",
         ]
     }

@@ -1,41 +1,45 @@
+import Results
 import Wording
 
 /// Alternatives side by side (`rehearse.sweep/v1`) as a report: a chart for each statistic.
 struct SweepPage {
-    let root: ResultValue
+    private typealias Alternative = SweepTable.Alternative
+
+    let result: SweepTable
     let room: Report.Room
 
-    private var alternatives: [ResultValue] { root.list("alternatives") }
-    private var factors: [String] { root["vary"]?.members.map(\.name) ?? [] }
+    private var alternatives: [Alternative] { result.alternatives }
+    private var factors: [String] { result.vary.keys }
 
     /// The number of answers in the index line; the others follow below it.
     private static let leading = 2
 
     var report: Report {
-        let title = "\(root["model"]?.text ?? "A model"): \(root["scenario"]?.text ?? "a scenario")"
+        let title = "\(result.model): \(result.scenario)"
         let answers = statistics.map(answer)
         var report = Report(
-            title: "\(title), by \(varied)", question: root["question"]?.text,
+            title: "\(title), by \(varied)", question: result.question,
             answer: [answers.prefix(SweepPage.leading).joined(separator: " ")] + meanings
                 + answers.dropFirst(SweepPage.leading))
         if answers.isEmpty { report.answer = ["The result names no statistic."] }
-        if root["complete"]?.boolean == false {
+        if !result.complete {
             report.answer.append(
                 "The sweep was stopped. These "
                     + "alternatives are complete.")
         }
-        Envelope(root: root).fill(&report)
+        Envelope(result.header, result.provenance, seed: result.seed, engine: result.engine, settings: result.set).fill(
+            &report)
         let verdicts = VerdictTable.sections(
             alternatives.flatMap { alternative in
-                alternative.list("expectations").map {
+                alternative.expectations.map {
                     [fullName(alternative)] + VerdictTable.cells($0)
                 }
             })
         report.opening = verdicts.opening + [heading]
         report.sections = verdicts.sections + statistics.map(section)
         report.closing = alternatives.compactMap { alternative in
-            alternative["precision"].map { precision in
-                let replications = alternative["replications"]?.integer ?? 0
+            alternative.precision.map { precision in
+                let replications = alternative.replications
                 let words = StatisticValue.precision(precision, replications: replications)
                 return .line("\(fullName(alternative)): \(words)")
             }
@@ -43,25 +47,25 @@ struct SweepPage {
         return report
     }
 
-    private var baseline: String { root["baseline"]?.text ?? "the first" }
+    private var baseline: String { result.baseline }
 
     /// What is compared, and how.
     private var heading: Report.Section {
-        let counts = alternatives.map { $0["replications"]?.integer ?? 0 }
+        let counts = alternatives.map { $0.replications }
         let (least, most) = (counts.min() ?? 0, counts.max() ?? 0)
         let replications =
             least == most
             ? "\(Phrase.count(most, "replication")) each"
             : "\(Digits.grouped(least)) to \(Phrase.count(most, "replication"))"
-        let settings = root["set"]?.texts ?? []
+        let settings = result.set
         return Report.Section(
-            "\(root["model"]?.text ?? "A model"), \(root["scenario"]?.text ?? "a scenario"): "
+            "\(result.model), \(result.scenario): "
                 + factors.joined(separator: " and "),
             [
                 .line(
                     "\(Phrase.count(alternatives.count, "alternative")), \(replications), "
-                        + "seed \(root["seed"]?.scalar ?? "?"), \(root["engine"]?.text ?? "?")"),
-                .paragraph(root["question"]?.text ?? ""),
+                        + "seed \(result.seed), \(result.engine)"),
+                .paragraph(result.question),
             ] + (settings.isEmpty ? [] : [.line("With " + settings.joined(separator: ", "))]) + [
                 .line(
                     "Beside \(baseline): the difference of replications with the same random numbers, with its "
@@ -70,12 +74,12 @@ struct SweepPage {
     }
 
     /// As `--baseline` takes it.
-    private func fullName(_ alternative: ResultValue) -> String {
+    private func fullName(_ alternative: Alternative) -> String {
         settings(alternative).map { "\($0.key)=\($0.value)" }.joined(separator: ", ")
     }
 
     private func section(_ name: String) -> Report.Section {
-        let isGrid = factors.count == 2 && root["complete"]?.boolean != false
+        let isGrid = factors.count == 2 && result.complete
         let standIn = isGrid ? grid(name) : [.table(table(name))]
         let heading = room == .file ? StatisticWords(name).title : name
         return Report.Section(heading, [figure(name, standIn: standIn).map(Report.Block.figure) ?? .table(table(name))])
@@ -88,7 +92,7 @@ struct SweepPage {
         return "\(names.dropLast().joined(separator: ", ")) and \(last)"
     }
 
-    private var statistics: [String] { alternatives.first?["statistics"]?.members.map(\.name) ?? [] }
+    private var statistics: [String] { alternatives.first?.statistics.keys ?? [] }
 
     /// What the varied settings stand for, in a sentence; none if they say it themselves.
     private var meanings: [String] {
@@ -96,7 +100,7 @@ struct SweepPage {
         return meanings.isEmpty ? [] : ["Varied: \(meanings.joined(separator: ", "))."]
     }
 
-    private func meaning(of key: String) -> String? { root["meanings"]?[key]?.text }
+    private func meaning(of key: String) -> String? { result.meanings[key].flatMap(\.self) }
 
     // MARK: Names
 
@@ -108,8 +112,8 @@ struct SweepPage {
         return key
     }
 
-    private func settings(_ alternative: ResultValue) -> [(key: String, value: String)] {
-        (alternative["set"]?.members ?? []).map { ($0.name, $0.value.scalar ?? "?") }
+    private func settings(_ alternative: Alternative) -> [(key: String, value: String)] {
+        alternative.set.entries
     }
 
     private func name(_ settings: [(key: String, value: String)]) -> String {
@@ -118,14 +122,15 @@ struct SweepPage {
 
     // MARK: The answer
 
-    private func statistic(_ name: String, of alternative: ResultValue) -> ResultValue? {
-        alternative["statistics"]?[name]
+    private func statistic(_ name: String, of alternative: Alternative) -> StatisticValue {
+        let statistic = alternative.statistics[name]
+        return StatisticValue(statistic, unit: statistic?.unit ?? .count)
     }
 
     /// The largest value and where it is, and where there is nothing at all.
     private func answer(_ name: String) -> String {
         let words = StatisticWords(name)
-        let values = alternatives.map { StatisticValue(statistic(name, of: $0) ?? .missing) }
+        let values = alternatives.map { statistic(name, of: $0) }
         let numbers = values.map(\.number)
         guard let most = numbers.indices.max(by: { numbers[$0] < numbers[$1] }) else { return "\(name) is unknown." }
         let largest = values[most]
@@ -148,8 +153,8 @@ struct SweepPage {
     /// Settings with which, whatever the others are, the value is 0: `load=0`, `for=2s, 5s`.
     private func whereNothing(_ values: [Double]) -> [String] {
         guard values.contains(0) else { return [] }
-        return (root["vary"]?.members ?? []).compactMap { factor, list in
-            let nothing = list.texts.filter { value in
+        return result.vary.entries.compactMap { factor, list in
+            let nothing = list.filter { value in
                 alternatives.indices.allSatisfy { index in
                     values[index] == 0
                         || !settings(alternatives[index]).contains { $0.key == factor && $0.value == value }
@@ -162,11 +167,11 @@ struct SweepPage {
     /// One row an alternative.
     private func table(_ name: String) -> Report.Table {
         let rows = alternatives.map { alternative -> [String] in
-            let value = StatisticValue(statistic(name, of: alternative) ?? .missing)
+            let value = statistic(name, of: alternative)
             let isBaseline = fullName(alternative) == baseline
             return settings(alternative).map(\.value) + [
                 value.value, value.interval,
-                isBaseline ? "-" : StatisticValue.difference(value.json["difference"], value.unit),
+                isBaseline ? "-" : StatisticValue.difference(alternative.statistics[name]?.difference, value.unit),
             ]
         }
         let columns = factors.count
@@ -177,17 +182,17 @@ struct SweepPage {
 
     /// The first factor downwards, the second to the right.
     private func grid(_ name: String) -> [Report.Block] {
-        let values = (root["vary"]?.members ?? []).map(\.value.texts)
+        let values = result.vary.values
         var hasEqual = false
         let rows = values[0].enumerated().map { row, value in
             [value]
                 + values[1].indices.map { column in
                     let number = row * values[1].count + column
                     guard alternatives.indices.contains(number) else { return "-" }
-                    let found = StatisticValue(statistic(name, of: alternatives[number]) ?? .missing)
+                    let found = statistic(name, of: alternatives[number])
                     let isEqual =
                         fullName(alternatives[number]) != baseline
-                        && found.json["difference"]?["visible"]?.boolean == false
+                        && alternatives[number].statistics[name]?.difference?.visible == false
                     hasEqual = hasEqual || isEqual
                     return (isEqual ? "~ " : "") + found.value + (room == .wide ? " (\(found.interval))" : "")
                 }
@@ -207,17 +212,20 @@ struct SweepPage {
 
     /// Curves over a factor of numbers, one for each setting of the others, or else a row for each alternative.
     private func figure(_ name: String, standIn: [Report.Block]) -> Report.Picture? {
-        guard let unit = alternatives.first.flatMap({ statistic(name, of: $0)?["unit"]?.text }) else { return nil }
-        let scale = unit == "ms" ? 1e-3 : unit == "share" ? 100.0 : 1
-        let places = alternatives.compactMap { alternative -> Row? in
-            let statistic = statistic(name, of: alternative)
-            return Chart.Bar(statistic?["value"], statistic?["interval"], scale: scale).map {
-                Row(settings: settings(alternative), bar: $0)
+        guard let unit = alternatives.first?.statistics[name]?.unit else { return nil }
+        let (scale, label): (Double, String) =
+            switch unit {
+            case .ms: (1e-3, "time, s")
+            case .share: (100, "% of the cases")
+            case .count: (1, "in each case")
             }
+        let places = alternatives.compactMap { alternative -> Row? in
+            let bar = alternative.statistics[name].flatMap { Chart.Bar($0, scale: scale) }
+            return bar.map { Row(settings: settings(alternative), bar: $0) }
         }
         guard places.count > 1 else { return nil }
         let words = StatisticWords(name)
-        let measure = Chart.Axis(unit == "ms" ? "time, s" : unit == "share" ? "% of the cases" : "in each case", low: 0)
+        let measure = Chart.Axis(label, low: 0)
         return Report.Picture(
             title: words.title, description: "With 95 % intervals. \(answer(name))",
             chart: SweepCurves(places.map { ($0.settings, $0.bar) }, name: SweepPage.short, meaning: meaning)?

@@ -1,26 +1,27 @@
+import Results
 import Wording
 
 /// One replication as a story (`rehearse.timeline/v1`) as a report.
 struct TimelinePage {
-    private let root: ResultValue
+    private let result: TimelineResult
     private let room: Report.Room
     /// The longest name of a server.
     private let width: Int
 
-    init(root: ResultValue, room: Report.Room) {
-        self.root = root
+    init(result: TimelineResult, room: Report.Room) {
+        self.result = result
         self.room = room
-        width = root.list("before").map { ($0["who"]?.text ?? "").count }.max() ?? 0
+        width = result.before.map(\.who.count).max() ?? 0
     }
 
     var report: Report {
-        let subject = "\(root["model"]?.text ?? "A model"), \(root["scenario"]?.text ?? "a scenario")"
-        let replication = "replication \(root["replication"]?.scalar ?? "?") of seed \(root["seed"]?.scalar ?? "?")"
+        let subject = "\(result.model), \(result.scenario)"
+        let replication = "replication \(result.replication) of seed \(result.seed)"
         var report = Report(
             title: "\(subject): \(replication)", question: "What happens in one case, and who sees it?",
             answer: [ending, nextLoss, served].compactMap(\.self))
         report.caption = "Times are after the fault."
-        Envelope(root: root).fill(&report)
+        Envelope(result.header, result.provenance, seed: result.seed).fill(&report)
         report.opening = [
             Report.Section("", [.line(lead: subject, ": \(replication). Times are after the fault.")])
         ]
@@ -37,9 +38,13 @@ struct TimelinePage {
 
     /// Nil for older results, which have no picture.
     private var drawing: Report.Drawing? {
-        guard var builder = StoryReelBuilder(root) else { return nil }
+        guard let scene = result.scene else { return nil }
+        var builder = StoryReelBuilder(scene, before: result.before, story: result.story, horizon: result.horizon ?? 0)
         let reel = builder.reel(end: ending)
-        return .story(reel, headline: StoryHeadline(root: root, reel: reel).text)
+        let headline = StoryHeadline(
+            reel: reel, isRecovered: result.recovered, downtime: result.anySlotUnserved ?? 0,
+            promotions: result.promotions ?? 0)
+        return .story(reel, headline: headline.text)
     }
 
     private func column(_ text: String?) -> String {
@@ -47,15 +52,15 @@ struct TimelinePage {
     }
 
     private var before: [String] {
-        root.list("before").map { "\(column($0["who"]?.text))  \($0["line"]?.text ?? "?")" }
+        result.before.map { "\(column($0.who))  \($0.line ?? "?")" }
     }
 
     /// Above this many servers, identical observations are merged into one line.
     private static let mostHeard = 12
 
     private var story: [String] {
-        let told = root.list("story")
-        let areMany = root.list("before").count > Self.mostHeard
+        let told = result.story
+        let areMany = result.before.count > Self.mostHeard
         let lines = areMany ? StoryWords.gathered(told) : told.map(StoryWords.line)
         let times = lines.map { Digits.fixed($0.time / 1e3, 3) }
         let widest = times.map(\.count).max() ?? 0
@@ -63,8 +68,8 @@ struct TimelinePage {
             let clock = String(repeating: " ", count: widest - time.count) + time
             let indent = String(repeating: " ", count: widest + width + 7)
             let changes = line.changes.flatMap { change in
-                [("-", "before"), ("+", "after")].compactMap { sign, name in
-                    change[name]?.text.flatMap { $0.isEmpty ? nil : "\(indent)\(sign) \($0)" }
+                [("-", change.before), ("+", change.after)].compactMap { sign, text in
+                    text.isEmpty ? nil : "\(indent)\(sign) \(text)"
                 }
             }
             return ["\(clock) s  \(column(line.who))  \(line.words)"] + changes
@@ -74,12 +79,12 @@ struct TimelinePage {
     private static let mostMissing = 4
 
     private var ending: String {
-        let end = root["horizon"]?.number.map { "After \(Amounts.setting($0))" } ?? "At the end"
-        guard root["recovered"]?.boolean == true else {
-            return "\(end) the cluster has not recovered\(root["obstacle"]?.text.map { ": \($0)" } ?? "")."
+        let end = result.horizon.map { "After \(Amounts.setting($0))" } ?? "At the end"
+        guard result.recovered else {
+            return "\(end) the cluster has not recovered\(result.obstacle.map { ": \($0)" } ?? "")."
         }
         let state = "every slot takes writes and every running server says cluster_state:ok"
-        let missing = root["missing"]?.texts ?? []
+        let missing = result.missing
         guard missing.count > Self.mostMissing else {
             return missing.isEmpty
                 ? "\(end) the cluster has recovered: \(state)."
@@ -92,13 +97,13 @@ struct TimelinePage {
 
     /// Where one machine has everything there is nothing to tell.
     private var nextLoss: String? {
-        root.list("machines").count > 1 ? AftermathWords.nextLoss(root["fatalMachines"]?.texts ?? []) : nil
+        result.scene?.machines.count ?? 0 > 1 ? AftermathWords.nextLoss(result.fatalMachines ?? []) : nil
     }
 
     private var served: String {
         "Some slot had no master that takes writes for "
-            + "\(root["anySlotUnserved"]?.number.map(Amounts.duration) ?? "an unknown time") in all; "
-            + "\(Phrase.count(root["elections"]?.integer ?? 0, "election")), "
-            + "\(Phrase.count(root["promotions"]?.integer ?? 0, "promotion"))."
+            + "\(result.anySlotUnserved.map(Amounts.duration) ?? "an unknown time") in all; "
+            + "\(Phrase.count(result.elections ?? 0, "election")), "
+            + "\(Phrase.count(result.promotions ?? 0, "promotion"))."
     }
 }

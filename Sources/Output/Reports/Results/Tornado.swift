@@ -1,9 +1,10 @@
+import Results
 import Wording
 
 /// Which assumption moves the answer most: for each the change of the mean outage when it is lower and when it is
 /// higher, the largest on top.
 struct Tornado {
-    let sensitivity: ResultValue
+    let sensitivity: SensitivityTable
 
     /// Further ones move less than these.
     private static let shown = 12
@@ -17,21 +18,20 @@ struct Tornado {
     }
 
     private var settings: [Setting] {
-        sensitivity.list("settings").compactMap { setting in
-            guard let name = setting["setting"]?.text else { return nil }
-            return Setting(
-                name: name, low: bar(setting["low"]), high: bar(setting["high"]),
-                words: [name, setting["value"]?.text ?? "-"] + words(setting["low"]) + words(setting["high"]))
+        sensitivity.settings.map { setting in
+            Setting(
+                name: setting.setting, low: bar(setting.low), high: bar(setting.high),
+                words: [setting.setting, setting.value] + words(setting.low) + words(setting.high))
         }
     }
 
-    private func bar(_ end: ResultValue?) -> Chart.Bar? {
-        Chart.Bar(end?["difference"], end?["interval"], scale: 1e-3)
+    private func bar(_ end: SensitivityTable.Effect?) -> Chart.Bar? {
+        Chart.Bar(EstimateValue(value: end?.difference, interval: end?.interval), scale: 1e-3)
     }
 
-    private func words(_ end: ResultValue?) -> [String] {
-        guard let end, let value = end["difference"]?.number else { return ["-", "-"] }
-        return [end["value"]?.text ?? "-", Amounts.change(value, end["interval"]?.interval)]
+    private func words(_ end: SensitivityTable.Effect?) -> [String] {
+        guard let end, let difference = end.difference else { return ["-", "-"] }
+        return [end.value, Amounts.change(difference, end.interval)]
     }
 
     var figure: Report.Picture? {
@@ -72,14 +72,14 @@ struct Tornado {
     private static let told = 5
 
     private var standIn: [Report.Block] {
-        let rows = sensitivity.list("settings").prefix(Tornado.told).map { setting in
-            [setting["setting"]?.text ?? "?"]
-                + ["low", "high"].flatMap { name -> [String] in
-                    guard let end = setting[name], let change = end["difference"]?.number else { return ["", ""] }
-                    return [end["value"]?.text ?? "", (change < 0 ? "-" : "+") + Amounts.duration(change.magnitude)]
+        let rows = sensitivity.settings.prefix(Tornado.told).map { setting in
+            [setting.setting]
+                + [setting.low, setting.high].flatMap { end -> [String] in
+                    guard let end, let change = end.difference else { return ["", ""] }
+                    return [end.value, (change < 0 ? "-" : "+") + Amounts.duration(change.magnitude)]
                 }
         }
-        let count = Phrase.count(sensitivity["replications"]?.integer ?? 0, "replication")
+        let count = Phrase.count(sensitivity.replications, "replication")
         return [
             .line(
                 lead: "Guesses that move the mean outage most",

@@ -1,8 +1,9 @@
+import Results
 import Wording
 
 /// Outage against false failovers (`rehearse.tradeoff/v1`) as a report.
 struct TradeoffPage {
-    let root: ResultValue
+    let result: TradeoffResult
 
     private struct Point {
         var timeout: Double
@@ -11,17 +12,17 @@ struct TradeoffPage {
     }
 
     private var points: [Point] {
-        root.list("points").compactMap { point in
-            guard let timeout = point["timeout"]?.number,
-                let outage = Amounts.bar(point["outage"], "p50", at: timeout / 1e3),
-                let failovers = point[path: "falseFailoversPerMonth.value"]?.number
+        result.points.compactMap { point in
+            let timeout = Double(point.timeout)
+            guard let outage = Amounts.medianBar(point.outage, at: timeout / 1e3),
+                let failovers = point.falseFailoversPerMonth.value
             else { return nil }
             return Point(timeout: timeout / 1e3, outage: outage, falseFailovers: failovers)
         }
     }
 
     var report: Report {
-        StudyFrame(root: root).report(
+        StudyFrame(result.header, result.study, result.advice, result.provenance).report(
             "cluster-node-timeout", question: "What does a shorter cluster-node-timeout gain, and what does it risk?",
             subject: "cluster-node-timeout of", details: compared,
             sections: [
@@ -34,13 +35,10 @@ struct TradeoffPage {
 
     /// The timeout as it is and the knee's, with their intervals.
     private var compared: [String] {
-        let timeouts = [root["modelTimeout"]?.number, root["knee"]?.number].compactMap(\.self)
-        return root.list("points").filter { point in
-            point["timeout"]?.number.map(timeouts.contains) ?? false
-        }.map { point in
-            "With \(Amounts.setting(point["timeout"]?.number ?? 0)) the median outage is "
-                + "\(Amounts.estimate(point["outage"], "p50")), and false failovers a month are "
-                + "\(Amounts.amount(point["falseFailoversPerMonth"]))."
+        result.points.filter { $0.timeout == result.modelTimeout || $0.timeout == result.knee }.map { point in
+            "With \(TradeoffPage.timeout(point)) the median outage is "
+                + "\(Amounts.estimate(point.outage.estimate(.p50))), and false failovers a month are "
+                + "\(Amounts.amount(point.falseFailoversPerMonth))."
         }
     }
 
@@ -48,7 +46,7 @@ struct TradeoffPage {
     private static let least = 1e-3
 
     private var knee: Point? {
-        root["knee"]?.number.flatMap { knee in points.first { $0.timeout == knee / 1e3 } }
+        result.knee.flatMap { knee in points.first { $0.timeout == Double(knee) / 1e3 } }
     }
 
     private var curve: Report.Picture? {
@@ -85,7 +83,7 @@ struct TradeoffPage {
     }
 
     private func isPresent(_ point: Point) -> Bool {
-        root["modelTimeout"]?.number.map { $0 / 1e3 == point.timeout } ?? false
+        Double(result.modelTimeout) / 1e3 == point.timeout
     }
 
     private var outages: Report.Picture? {
@@ -108,15 +106,15 @@ struct TradeoffPage {
             numbers: nil)
     }
 
-    private static func timeout(_ point: ResultValue) -> String { point["timeout"]?.number.map(Amounts.setting) ?? "?" }
+    private static func timeout(_ point: TradeoffResult.Point) -> String { Amounts.setting(Double(point.timeout)) }
 
     private var numbers: Report.Table {
-        let rows = root.list("points").map { point in
+        let rows = result.points.map { point in
             [
-                TradeoffPage.timeout(point), Amounts.estimate(point["outage"], "p50"),
-                Amounts.estimate(point["outage"], "p99"), Amounts.share(point["promoted"]),
-                Amounts.amount(point["falseFailoversPerMonth"]),
-                root["knee"]?.number == point["timeout"]?.number ? "<- best trade-off" : "",
+                TradeoffPage.timeout(point), Amounts.estimate(point.outage.estimate(.p50)),
+                Amounts.estimate(point.outage.estimate(.p99)), Amounts.share(point.promoted),
+                Amounts.amount(point.falseFailoversPerMonth),
+                result.knee == point.timeout ? "<- best trade-off" : "",
             ]
         }
         return Report.Table(
@@ -125,20 +123,19 @@ struct TradeoffPage {
     }
 
     /// What is too rare for a result's decimals is still not none.
-    private static func rate(_ cause: ResultValue) -> String {
-        let isRounded =
-            (cause["eventsPerMonth"]?.number ?? 0) > 0 && cause[path: "perMonth.interval"]?.interval?.high == 0
-        return isRounded ? Phrase.small(.leastNonzeroMagnitude) : Amounts.amount(cause["perMonth"])
+    private static func rate(_ cause: TradeoffResult.Cause) -> String {
+        let isRounded = cause.eventsPerMonth > 0 && cause.perMonth.interval?.high == 0
+        return isRounded ? Phrase.small(.leastNonzeroMagnitude) : Amounts.amount(cause.perMonth)
     }
 
     private var causes: Report.Section {
-        let points = root.list("points")
-        let names = points.first?.list("causes").map { $0.words("cause") } ?? []
+        let points = result.points
+        let names = points.first?.causes.map { $0.words ?? Amounts.words(for: $0.cause) } ?? []
         let rows =
             names.isEmpty
             ? []
             : points.map { point in
-                [TradeoffPage.timeout(point)] + point.list("causes").map { TradeoffPage.rate($0) }
+                [TradeoffPage.timeout(point)] + point.causes.map { TradeoffPage.rate($0) }
             }
         return Report.Section(
             "False failovers a month, by cause",

@@ -44,14 +44,6 @@ extension Amounts {
         percents(Bounds(low: ends.low, high: ends.high))
     }
 
-    static func durations(_ ends: (low: Double?, high: Double?)) -> String {
-        durations(Bounds(low: ends.low, high: ends.high))
-    }
-
-    static func change(_ value: Double, _ ends: (low: Double?, high: Double?)?) -> String {
-        change(value, ends.map { Bounds(low: $0.low, high: $0.high) })
-    }
-
     static func estimate(_ summary: ResultValue?, _ quantile: String) -> String {
         summary.map { estimate($0.estimate(quantile)) } ?? "-"
     }
@@ -70,11 +62,5 @@ extension Amounts {
 
     static func bar(_ summary: ResultValue?, _ quantile: String, at place: Double = 0) -> Chart.Bar? {
         summary.flatMap { Chart.Bar($0.estimate(quantile), scale: 1e-3, at: place) }
-    }
-}
-
-extension Chart.Bar {
-    init?(_ value: ResultValue?, _ interval: ResultValue?, scale: Double = 1, at place: Double = 0) {
-        self.init(EstimateValue(value: value?.number, interval: interval?.typed()), scale: scale, at: place)
     }
 }

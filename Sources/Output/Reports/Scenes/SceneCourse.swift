@@ -1,24 +1,22 @@
+import Results
+
 /// A result's picture over time, from which single moments can be taken.
 struct SceneCourse {
     private let beginning: SceneReader
     /// In the order of time.
-    private let changes: [ResultValue]
+    private let changes: [SceneChange]
 
-    /// Nil for a result without a picture.
-    init?(_ picture: ResultValue?) {
-        guard let picture, let reader = SceneReader(picture) else { return nil }
-        beginning = reader
-        changes = picture.list("changes")
+    init(_ scene: Scene) {
+        beginning = SceneReader(scene)
+        changes = scene.changes
     }
-
-    private static func time(_ change: ResultValue) -> Double { change["time"]?.number ?? 0 }
 
     var before: ClusterScene { beginning.scene }
 
     /// When all that happens by then has happened, in ms after the fault.
     func scene(at time: Double) -> ClusterScene {
         var reader = beginning
-        for change in changes.prefix(while: { SceneCourse.time($0) <= time }) { _ = reader.apply(change) }
+        for change in changes.prefix(while: { $0.time <= time }) { _ = reader.apply(change) }
         return reader.scene
     }
 
@@ -47,7 +45,7 @@ struct SceneCourse {
             _ = reader.apply(change)
             let now = missing(reader.scene)
             guard now != gone else { continue }
-            let time = SceneCourse.time(change)
+            let time = change.time
             // Before what ends it.
             weigh(until: time.nextDown)
             (gone, since) = (now, time)

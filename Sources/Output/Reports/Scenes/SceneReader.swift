@@ -1,3 +1,5 @@
+import Results
+
 /// A result's picture of the cluster as its story begins, and then from change to change.
 struct SceneReader {
     private(set) var scene = ClusterScene()
@@ -5,87 +7,95 @@ struct SceneReader {
     private var servers: [String: Int] = [:]
     private var slots: [String: Int] = [:]
 
-    /// Nil for older results, which have no picture.
-    init?(_ root: ResultValue) {
-        guard !root.list("servers").isEmpty else { return nil }
-        for machine in root.list("machines") {
-            let name = machine["name"]?.text ?? "?"
-            machines[name] = scene.machines.count
-            scene.machines.append(
-                ClusterScene.Machine(
-                    name: name, zone: machine["zone"]?.text.map { "\(machine["kind"]?.text ?? "zone") \($0)" }))
+    init(_ start: Scene) {
+        for machine in start.machines {
+            machines[machine.name] = scene.machines.count
+            let zone = machine.zone.map { "\(machine.kind ?? "zone") \($0)" }
+            scene.machines.append(ClusterScene.Machine(name: machine.name, zone: zone))
         }
-        for (index, server) in root.list("servers").enumerated() { servers[server["name"]?.text ?? "?"] = index }
-        scene.servers = root.list("servers").map(server)
-        for part in root.list("slots") {
-            let range = part["slots"]?.text ?? "?"
-            slots[range] = scene.slots.count
+        for (index, server) in start.servers.enumerated() { servers[server.name] = index }
+        scene.servers = start.servers.map(server)
+        for part in start.slots {
+            slots[part.slots] = scene.slots.count
             scene.slots.append(
-                ClusterScene.Slots(
-                    range: range, shard: part["shard"]?.integer ?? 1, master: part["master"]?.text,
-                    reply: part["clients"]?.text ?? "?"))
+                ClusterScene.Slots(range: part.slots, shard: part.shard, master: part.master, reply: part.clients))
         }
     }
 
-    private func server(_ value: ResultValue) -> ClusterScene.Server {
-        func observers(_ name: String) -> Set<Int> { Set((value[name]?.texts ?? []).compactMap { servers[$0] }) }
+    private func server(_ server: Scene.Server) -> ClusterScene.Server {
+        func observers(_ names: [String]) -> Set<Int> { Set(names.compactMap { servers[$0] }) }
         return ClusterScene.Server(
-            name: value["name"]?.text ?? "?", shard: value["shard"]?.integer ?? 1,
-            isMaster: value["role"]?.text == "master", machine: value["machine"]?.text.flatMap { machines[$0] },
-            state: ClusterScene.Server.State(rawValue: value["state"]?.text ?? "") ?? .running,
-            saysOk: value["clusterState"]?.text != "fail", suspectedBy: observers("suspectedBy"),
-            failedFor: observers("failedFor"))
+            name: server.name, shard: server.shard, isMaster: server.role == .master,
+            machine: server.machine.flatMap { machines[$0] }, state: .init(server.state),
+            saysOk: server.clusterState == .ok,
+            suspectedBy: observers(server.suspectedBy), failedFor: observers(server.failedFor))
     }
 
     func server(named name: String) -> ScenePart? { servers[name].map(ScenePart.server) }
 
     /// Applies a change, and returns the parts that may look different.
-    mutating func apply(_ change: ResultValue) -> Set<ScenePart> {
-        if let name = change["server"]?.text {
-            return servers[name].map { apply(change, to: $0) } ?? []
-        }
-        if let part = change["slots"]?.text.flatMap({ slots[$0] }) {
-            let masters = [scene.slots[part].master, change["master"]?.text]
-            scene.slots[part].master = masters[1]
-            scene.slots[part].reply = change["clients"]?.text ?? "?"
-            return Set([.slots(part), .summary] + masters.compactMap { $0.flatMap(server(named:)) })
-        }
-        if let machine = change["machine"]?.text.flatMap({ machines[$0] }) {
-            scene.machines[machine].outage = SceneReader.outage(change["state"]?.text)
-            return [.machine(machine)]
-        }
-        return []
-    }
-
-    private static func outage(_ state: String?) -> String? {
-        switch state {
-        case "up", nil: nil
-        case "off": "without power"
-        case let state?: state
-        }
-    }
-
-    private mutating func apply(_ change: ResultValue, to server: Int) -> Set<ScenePart> {
-        if let state = change["state"]?.text {
-            scene.servers[server].state = ClusterScene.Server.State(rawValue: state) ?? .running
+    mutating func apply(_ change: SceneChange) -> Set<ScenePart> {
+        switch change.event {
+        case .state(let name, let state):
             // Its view of the other servers starts or stops counting.
-            return Set(scene.servers.indices.map(ScenePart.server))
+            return update(name) { $0.state = .init(state) }.isEmpty
+                ? [] : Set(scene.servers.indices.map(ScenePart.server))
+        case .opinion(let name, let opinion, let observer):
+            guard let observer = servers[observer] else { return [] }
+            let changed = update(name) { server in
+                server.suspectedBy.remove(observer)
+                server.failedFor.remove(observer)
+                if opinion == .suspected { server.suspectedBy.insert(observer) }
+                if opinion == .failed { server.failedFor.insert(observer) }
+            }
+            return changed.union([.server(observer)])
+        case .role(let name, let role, let shard):
+            return update(name) { server in
+                server.isMaster = role == .master
+                server.shard = shard
+            }
+        case .clusterState(let name, let state):
+            return update(name) { $0.saysOk = state == .ok }
+        case .move(let name, let machine):
+            let index = machine.flatMap { machines[$0] }
+            return update(name) { $0.machine = index }
+        case .machine(let name, let state):
+            guard let name, let machine = machines[name] else { return [] }
+            scene.machines[machine].outage = SceneReader.outage(state)
+            return [.machine(machine)]
+        case .slots(let range, let master, let reply):
+            guard let part = slots[range] else { return [] }
+            let masters = [scene.slots[part].master, master].compactMap { $0.flatMap(server(named:)) }
+            scene.slots[part].master = master
+            scene.slots[part].reply = reply
+            return Set([.slots(part), .summary] + masters)
         }
-        if let opinion = change["seen"]?.text, let observer = change["by"]?.text.flatMap({ servers[$0] }) {
-            scene.servers[server].suspectedBy.remove(observer)
-            scene.servers[server].failedFor.remove(observer)
-            if opinion == "suspected" { scene.servers[server].suspectedBy.insert(observer) }
-            if opinion == "failed" { scene.servers[server].failedFor.insert(observer) }
-            return [.server(server), .server(observer)]
+    }
+
+    /// Changes the server of that name and returns its part; empty if there is no such server.
+    private mutating func update(_ name: String, _ change: (inout ClusterScene.Server) -> Void) -> Set<ScenePart> {
+        guard let index = servers[name] else { return [] }
+        change(&scene.servers[index])
+        return [.server(index)]
+    }
+
+    private static func outage(_ state: SceneChange.MachineState) -> String? {
+        switch state {
+        case .up: nil
+        case .off: "without power"
+        case .cutOff: "cut off"
         }
-        if let role = change["role"]?.text {
-            scene.servers[server].isMaster = role == "master"
-            scene.servers[server].shard = change["shard"]?.integer ?? scene.servers[server].shard
-        } else if let state = change["clusterState"]?.text {
-            scene.servers[server].saysOk = state != "fail"
-        } else {
-            scene.servers[server].machine = change["machine"]?.text.flatMap { machines[$0] }
-        }
-        return [.server(server)]
+    }
+}
+
+extension ClusterScene.Server.State {
+    fileprivate init(_ state: Scene.ServerState) {
+        self =
+            switch state {
+            case .running: .running
+            case .loading: .loading
+            case .frozen: .frozen
+            case .down: .down
+            }
     }
 }

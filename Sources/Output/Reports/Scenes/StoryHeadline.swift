@@ -2,8 +2,11 @@ import Wording
 
 /// What happened, in a sentence: what was done to the cluster, and what that did to the slots.
 struct StoryHeadline {
-    let root: ResultValue
     let reel: StoryReel
+    let isRecovered: Bool
+    /// The time for which some slot took no writes, in ms.
+    let downtime: Double
+    let promotions: Int
 
     var text: String { "\(capitalised(cause)): \(effect)" }
 
@@ -36,18 +39,17 @@ struct StoryHeadline {
     // MARK: What that did
 
     private var effect: String {
-        let time = root["anySlotUnserved"]?.number ?? 0
-        guard root["recovered"]?.boolean == true else { return remains }
-        guard time >= 0.5 else { return "every slot takes writes all the while" }
+        guard isRecovered else { return remains }
+        guard downtime >= 0.5 else { return "every slot takes writes all the while" }
         return
-            "some slots take no writes for \(Amounts.duration(time))"
+            "some slots take no writes for \(Amounts.duration(downtime))"
             + (successor.map { ", until \($0) takes over" } ?? " in all")
     }
 
     /// The new master, if there is exactly one.
     private var successor: String? {
         let new = zip(reel.beginning.servers, reel.ending.servers).filter { !$0.isMaster && $1.isMaster }
-        return new.count == 1 && root["promotions"]?.integer == 1 ? new[0].1.name : nil
+        return new.count == 1 && promotions == 1 ? new[0].1.name : nil
     }
 
     private var remains: String {

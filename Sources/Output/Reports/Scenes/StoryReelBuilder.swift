@@ -1,11 +1,13 @@
+import Results
 import Wording
 
 /// Goes through a result's story and through what changes, side by side.
 struct StoryReelBuilder {
-    private let root: ResultValue
-    private let lines: [Double: [ResultValue]]
+    private let initialLines: [InitialNodeLine]
+    private let horizon: Double
+    private let lines: [Double: [StoryEvent]]
     /// In the order of time.
-    private let changes: [ResultValue]
+    private let changes: [SceneChange]
     private var reader: SceneReader
     private var applied = 0
     private var speakers: Set<ScenePart> = []
@@ -13,16 +15,13 @@ struct StoryReelBuilder {
     private var seen: [ScenePart: [SceneTrait]] = [:]
     private var known: Set<StoryChapter.Kind> = []
 
-    /// Nil for a result without a picture.
-    init?(_ root: ResultValue) {
-        guard let reader = SceneReader(root) else { return nil }
-        self.root = root
-        self.reader = reader
-        lines = Dictionary(grouping: root.list("story"), by: StoryReelBuilder.time)
-        changes = root.list("changes")
+    init(_ scene: Scene, before: [InitialNodeLine], story: [StoryEvent], horizon: Double) {
+        initialLines = before
+        self.horizon = horizon
+        reader = SceneReader(scene)
+        lines = Dictionary(grouping: story, by: \.time)
+        changes = scene.changes
     }
-
-    private static func time(_ value: ResultValue) -> Double { value["time"]?.number ?? 0 }
 
     private static func clock(_ time: Double) -> String { "\(Digits.fixed(time / 1e3, 3)) s" }
 
@@ -37,17 +36,17 @@ struct StoryReelBuilder {
         return StoryReel(beginning: beginning, ending: reader.scene, moments: StoryChapter.chosen(moments))
     }
 
-    private var horizon: Double { root["horizon"]?.number ?? 0 }
-
     /// The times of story lines, of slots losing or gaining a master, and of the horizon.
     private var times: [Double] {
         var times = Set(lines.keys).union([horizon])
         var isServed = Dictionary(
             reader.scene.slots.map { ($0.range, $0.master != nil) }, uniquingKeysWith: { first, _ in first })
         for change in changes {
-            guard let range = change["slots"]?.text, let wasServed = isServed[range] else { continue }
-            isServed[range] = change["master"] != nil
-            if isServed[range] != wasServed { times.insert(StoryReelBuilder.time(change)) }
+            guard case .slots(let range, let master, _) = change.event, let wasServed = isServed[range] else {
+                continue
+            }
+            isServed[range] = master != nil
+            if isServed[range] != wasServed { times.insert(change.time) }
         }
         return times.sorted()
     }
@@ -56,9 +55,8 @@ struct StoryReelBuilder {
 
     private var before: StoryReel.Moment {
         mutating get {
-            let nodes = root.list("before").map { server in
-                StoryReel.Change(
-                    before: "", after: "\(server["who"]?.text ?? "?")  \(server["line"]?.text ?? "does not run")")
+            let nodes = initialLines.map {
+                StoryReel.Change(before: "", after: "\($0.who)  \($0.line ?? "does not run")")
             }
             let line = StoryReel.Line(text: "The cluster before the fault.", nodes: nodes)
             let cues = changed(Set(parts)) + servers.map { cue($0, speaks: false) }
@@ -70,7 +68,7 @@ struct StoryReelBuilder {
         let unserved = reader.scene.unserved
         var touched: Set<ScenePart> = []
         let first = applied
-        while applied < changes.count, StoryReelBuilder.time(changes[applied]) <= time {
+        while applied < changes.count, changes[applied].time <= time {
             touched.formUnion(reader.apply(changes[applied]))
             applied += 1
         }
@@ -81,12 +79,10 @@ struct StoryReelBuilder {
             cues: changed(touched) + speaking(told.compactMap(\.who)), chapter: chapter)
     }
 
-    private static func line(_ line: ResultValue) -> StoryReel.Line {
+    private static func line(_ event: StoryEvent) -> StoryReel.Line {
         StoryReel.Line(
-            who: line["who"]?.text, text: StoryWords.line(line).words,
-            nodes: line.list("clusterNodes").map { change in
-                StoryReel.Change(before: change["before"]?.text ?? "", after: change["after"]?.text ?? "")
-            })
+            who: event.who, text: StoryWords.line(event).words,
+            nodes: event.clusterNodes.map { StoryReel.Change(before: $0.before, after: $0.after) })
     }
 
     /// What clients notice, which no server reports.
@@ -146,18 +142,21 @@ struct StoryReelBuilder {
     // MARK: Chapters
 
     private mutating func chapter(
-        _ told: [StoryReel.Line], _ changes: ArraySlice<ResultValue>, unserved: [Int], at time: Double
+        _ told: [StoryReel.Line], _ changes: ArraySlice<SceneChange>, unserved: [Int], at time: Double
     ) -> StoryChapter? {
         let now = reader.scene.unserved
+        var promoted: String?
+        var opinions: Set<SceneChange.Opinion> = []
+        for change in changes {
+            if case .role(let server, .master, _) = change.event { promoted = promoted ?? server }
+            if case .opinion(_, let opinion, _) = change.event { opinions.insert(opinion) }
+        }
         let candidates: [(kind: StoryChapter.Kind, title: String?)] = [
             (.fault, told.contains(where: \.isFault) ? "the fault" : nil),
-            (
-                .promotion,
-                changes.first { $0["role"]?.text == "master" }.map { "\($0["server"]?.text ?? "?") is master" }
-            ),
+            (.promotion, promoted.map { "\($0) is master" }),
             (.recovery, now.isEmpty && !unserved.isEmpty ? "every slot takes writes" : nil),
-            (.failure, changes.contains { $0["seen"]?.text == "failed" } ? "declared failed" : nil),
-            (.suspicion, changes.contains { $0["seen"]?.text == "suspected" } ? "first suspicion" : nil),
+            (.failure, opinions.contains(.failed) ? "declared failed" : nil),
+            (.suspicion, opinions.contains(.suspected) ? "first suspicion" : nil),
             (.blackout, now.count > 1 && now.count == reader.scene.slots.count ? "no slot takes writes" : nil),
             (.loss, now.count > unserved.count ? "slots without a master" : nil),
         ]

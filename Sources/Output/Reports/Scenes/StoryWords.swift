@@ -1,3 +1,4 @@
+import Results
 import Wording
 
 /// The lines of a story in words (`story` of `rehearse.timeline/v1`).
@@ -6,7 +7,7 @@ enum StoryWords {
         let time: Double
         let who: String?
         let text: String
-        var changes: [ResultValue]
+        var changes: [StoryEvent.NodeChange]
         /// How many other servers report the same, and when the last one does, ms.
         var others = 0
         var until = 0.0
@@ -17,25 +18,24 @@ enum StoryWords {
     }
 
     /// One line as it is. In a large cluster it stands for all servers that say the same.
-    static func line(_ line: ResultValue) -> Line {
+    static func line(_ event: StoryEvent) -> Line {
         Line(
-            time: line["time"]?.number ?? 0, who: line["who"]?.text, text: line["text"]?.text ?? "?",
-            changes: line.list("clusterNodes"), others: line["others"]?.integer ?? 0,
-            until: line["until"]?.number ?? 0)
+            time: event.time, who: event.who, text: event.text, changes: event.clusterNodes, others: event.others ?? 0,
+            until: event.until ?? 0)
     }
 
     /// A repetition after this long counts as a new event, ms.
     private static let episode = 10_000.0
 
     /// All lines, with identical observations of several servers merged into the first.
-    static func gathered(_ story: [ResultValue]) -> [Line] {
+    static func gathered(_ story: [StoryEvent]) -> [Line] {
         var lines: [Line] = []
         var known: [String: (place: Int, latest: Double, speakers: Set<String>)] = [:]
         /// Where each server spoke last.
         var places: [String: Int] = [:]
         for value in story {
             let line = line(value)
-            guard let who = line.who, let news = value["news"]?.text, line.others == 0 else {
+            guard let who = line.who, let news = value.news?.value, line.others == 0 else {
                 if let who = line.who { places[who] = lines.count }
                 lines.append(line)
                 continue

@@ -54,3 +54,24 @@ package struct Inline<Value: Codable & Sendable>: Codable, Sendable, InlineField
     package init(from decoder: any Decoder) throws { wrappedValue = try Value(from: decoder) }
     package func encode(to encoder: any Encoder) throws { try wrappedValue.encode(to: encoder) }
 }
+
+/// A group of fields that a result has either all or none of.
+package protocol FieldGroup: Codable, Sendable {
+    /// A key whose presence shows that the group is there.
+    static var requiredKey: String { get }
+}
+
+/// An inline group of fields that may be missing as a whole.
+@propertyWrapper
+package struct InlineIfPresent<Value: FieldGroup>: Codable, Sendable, InlineField {
+    package var wrappedValue: Value?
+
+    package init(wrappedValue: Value?) { self.wrappedValue = wrappedValue }
+
+    package init(from decoder: any Decoder) throws {
+        let isPresent = try decoder.container(keyedBy: PathKey.self).contains(PathKey(stringValue: Value.requiredKey))
+        wrappedValue = isPresent ? try Value(from: decoder) : nil
+    }
+
+    package func encode(to encoder: any Encoder) throws { try wrappedValue?.encode(to: encoder) }
+}

@@ -1,5 +1,6 @@
 /// The last fields of a result: how to reproduce it, its assumptions, its limits and its validation.
-package struct ResultProvenance: Codable, Sendable {
+package struct ResultProvenance: FieldGroup {
+    package static let requiredKey = "command"
     package struct Inputs: Codable, Sendable {
         package var digest: String
         package var files: [File]

@@ -2,7 +2,8 @@
 package enum ServerRole: String, Codable, Sendable { case master, replica }
 
 /// A cluster before a fault, and its changes over time: the data of a picture.
-package struct Scene: Codable, Sendable {
+package struct Scene: FieldGroup {
+    package static let requiredKey = "servers"
     package enum ServerState: String, Codable, Sendable { case running, loading, frozen, down }
 
     package enum ClusterState: String, Codable, Sendable { case ok, fail }

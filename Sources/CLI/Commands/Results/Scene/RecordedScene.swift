@@ -2,16 +2,12 @@ import Foundation
 import Recording
 import RedisCluster
 import Replay
+import Results
 import SystemModel
 
 /// A recording as a story with its picture, in the fields of `rehearse.timeline/v1`: what servers said of themselves
 /// and each other, which of them answered, and from that which slots took writes.
 struct RecordedScene {
-    private struct Event {
-        /// ns after the fault.
-        let time: Int64
-        let entries: [ResultEnvelope.Entry]
-    }
 
     private let names: [NodeName]
     private let model: SystemModel
@@ -23,9 +19,11 @@ struct RecordedScene {
     private var views: SceneViews
     private var lines: [[NodeName: ClusterView.Node]]
     private var life: RecordedService
-    private var beginning: [ResultEnvelope.Entry] = []
-    private var story: [Event] = []
-    private var changes: [Event] = []
+    private var initialLines: [InitialNodeLine] = []
+    private var initialServers: [Scene.Server] = []
+    private var initialSlots: [ReplayResult.SlotRange] = []
+    private var story: [StoryEvent] = []
+    private var changes: [SceneChange] = []
 
     init(_ recording: Recording, _ replay: RecordingReplay) {
         names = replay.reconstruction.names
@@ -45,7 +43,7 @@ struct RecordedScene {
         life = RecordedService(model)
         for entry in early { _ = take(entry) }
         views = SceneViews(model.shape, views: lines.map { ClusterView(nodes: Array($0.values)) })
-        beginning = before
+        noteBeginning()
         for action in actions { tell(action.time, nil, "FAULT: \(action.text)", []) }
         for entry in recording.entries.dropFirst(early.count) { show(entry) }
     }
@@ -87,23 +85,24 @@ struct RecordedScene {
         }
         if life.states[observer] != state {
             let state = life.states[observer]
-            changes.append(
-                Event(time: time, entries: [server(observer), ("state", .text(RecordedService.name(state)))]))
+            note(.state(server: name(observer), RecordedService.sceneState(state)), at: time)
             tell(time, nil, "\(cast[observer].name) \(RecordedService.words(state))", [])
         }
         if life.isOk[observer] != wasOk {
-            let state = life.isOk[observer] ? "ok" : "fail"
-            changes.append(Event(time: time, entries: [server(observer), ("clusterState", .text(state))]))
-            tell(time, observer, "turns to cluster_state:\(state)", [])
+            let state: Scene.ClusterState = life.isOk[observer] ? .ok : .fail
+            note(.clusterState(server: name(observer), state), at: time)
+            tell(time, observer, "turns to cluster_state:\(state.rawValue)", [])
         }
-        for reply in life.replies(views, at: time) { changes.append(Event(time: time, entries: answer(reply))) }
+        for reply in life.replies(views, at: time) {
+            note(.slots(reply.slots, master: reply.master.map(name), reply: reply.text), at: time)
+        }
     }
 
     private mutating func show(
         _ line: ClusterView.Node, after old: ClusterView.Node?, by observer: Int, at time: Int64
     ) {
         guard let change = views.learn(line, by: observer) else { return }
-        changes.append(Event(time: time, entries: StoryScene.told(change) { cast[$0].name }))
+        note(change.event(naming: name), at: time)
         let words: String
         switch change {
         case .role(let server, let isMaster, let shard):
@@ -122,70 +121,42 @@ struct RecordedScene {
 
     private mutating func tell(_ time: Int64, _ who: Int?, _ text: String, _ nodes: [(old: String, new: String)]) {
         story.append(
-            Event(
-                time: time,
-                entries: [
-                    ("who", who.map { .text(cast[$0].name) } ?? .null), ("text", .text(text)),
-                    (
-                        "clusterNodes",
-                        .list(nodes.map { .object([("before", .text($0.old)), ("after", .text($0.new))]) })
-                    ),
-                ]))
+            StoryEvent(
+                time: time.inMilliseconds, who: who.map(name), text: text,
+                clusterNodes: nodes.map { .init(before: $0.old, after: $0.new) }))
     }
 
     // MARK: Writing
 
-    private func server(_ number: Int) -> ResultEnvelope.Entry { ("server", .text(cast[number].name)) }
+    private func name(_ server: Int) -> String { cast[server].name }
 
-    private func answer(_ reply: RecordedService.Reply) -> [ResultEnvelope.Entry] {
-        [
-            ("slots", .text(reply.slots)), ("master", reply.master.map { .text(cast[$0].name) } ?? .null),
-            ("clients", .text(reply.text)),
-        ]
+    private mutating func note(_ event: SceneChange.Event, at time: Int64) {
+        changes.append(SceneChange(time: time.inMilliseconds, event: event))
     }
 
-    private var before: [ResultEnvelope.Entry] {
-        mutating get {
-            let machines = Set(cast.map(\.machine)).sorted { $0.compare($1, options: .numeric) == .orderedAscending }
-            let servers = cast.indices.map { server in
-                Document.object([
-                    ("name", .text(cast[server].name)), ("shard", .integer(views.shards[server])),
-                    ("role", .text(views.isMaster[server] ? "master" : "replica")),
-                    ("machine", .text(cast[server].machine)),
-                    ("state", .text(RecordedService.name(life.states[server]))),
-                    ("clusterState", .text(life.isOk[server] ? "ok" : "fail")),
-                    ("suspectedBy", .texts(views.observers(of: server, thinking: .suspected).map { cast[$0].name })),
-                    ("failedFor", .texts(views.observers(of: server, thinking: .failed).map { cast[$0].name })),
-                ])
-            }
-            let slots = life.replies(views, at: -1).map { reply in
-                Document.object([("shard", .integer(reply.shard))] + answer(reply))
-            }
-            let own = cast.indices.map { server in
-                Document.object([
-                    ("who", .text(cast[server].name)),
-                    ("line", lines[server][names[server]].map { .text($0.text) } ?? .null),
-                ])
-            }
-            return [
-                ("before", .list(own)),
-                ("machines", .list(machines.map { .object([("name", .text($0)), ("zone", .null), ("kind", .null)]) })),
-                ("servers", .list(servers)), ("slots", .list(slots)),
-            ]
+    private mutating func noteBeginning() {
+        initialLines = cast.indices.map { InitialNodeLine(who: name($0), line: lines[$0][names[$0]]?.text) }
+        initialServers = cast.indices.map { server in
+            views.server(
+                server, on: cast[server].machine, RecordedService.sceneState(life.states[server]),
+                isOk: life.isOk[server],
+                naming: name)
+        }
+        initialSlots = life.replies(views, at: -1).map { reply in
+            ReplayResult.SlotRange(
+                shard: reply.shard, slots: reply.slots, master: reply.master.map(name), clients: reply.text)
         }
     }
 
-    private static func list(_ events: [Event]) -> Document {
-        let sorted = events.enumerated().sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }
-        return .list(sorted.map { .object([("time", .milliseconds($0.element.time))] + $0.element.entries) })
-    }
-
-    var document: Document {
+    var timeline: ReplayResult.Timeline {
         let (unserved, isServed) = life.unserved(until: horizon)
-        return .object(
-            [
-                ("horizon", .milliseconds(horizon)), ("recovered", .boolean(isServed)),
-                ("anySlotUnserved", .milliseconds(unserved)), ("promotions", .integer(life.owners.count)),
-            ] + beginning + [("story", Self.list(story)), ("changes", Self.list(changes))])
+        let machines = Set(cast.map(\.machine)).sorted { $0.compare($1, options: .numeric) == .orderedAscending }
+        // Sorting is stable, so events of one moment keep their order.
+        return ReplayResult.Timeline(
+            horizon: horizon.inMilliseconds, recovered: isServed, anySlotUnserved: unserved.inMilliseconds,
+            promotions: life.owners.count, before: initialLines,
+            machines: machines.map { Scene.Machine(name: $0, zone: nil, kind: nil) }, servers: initialServers,
+            slots: initialSlots, story: story.sorted { $0.time < $1.time },
+            changes: changes.sorted { $0.time < $1.time })
     }
 }

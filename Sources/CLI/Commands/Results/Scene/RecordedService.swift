@@ -2,6 +2,7 @@ import Recording
 import RedisClient
 import RedisCluster
 import Replay
+import Results
 import SystemModel
 
 /// Which slots of a recorded cluster took writes: those whose master answered, and reported cluster_state ok.
@@ -70,12 +71,12 @@ struct RecordedService {
         (unserved + (unservedSince.map { max(0, end - $0) } ?? 0), unservedSince == nil)
     }
 
-    static func name(_ state: ObservedSilence.Kind) -> String {
+    static func sceneState(_ state: ObservedSilence.Kind) -> Scene.ServerState {
         switch state {
-        case .refused: "down"
-        case .timeout: "frozen"
-        case .loading: "loading"
-        case .answers: "running"
+        case .refused: .down
+        case .timeout: .frozen
+        case .loading: .loading
+        case .answers: .running
         }
     }
 

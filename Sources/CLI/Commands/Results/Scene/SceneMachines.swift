@@ -1,4 +1,5 @@
 import Kubernetes
+import Results
 import SystemModel
 
 /// The machines under the servers: their names and zones, and when the scenario takes one away.
@@ -9,8 +10,7 @@ struct SceneMachines {
         let from: Int64
         /// Nil if it is for good.
         let until: Int64?
-        /// `off` or `cut off`.
-        let state: String
+        let state: SceneChange.MachineState
     }
 
     let names: [String]
@@ -43,7 +43,8 @@ struct SceneMachines {
     ) -> [Outage] {
         zip(scenario.timeline, targets).flatMap { step, servers -> [Outage] in
             guard step.action.kind == .machineFault else { return [] }
-            let (state, duration) = (step.action.impact == .poweredOff ? "off" : "cut off", step.action.duration)
+            let state: SceneChange.MachineState = step.action.impact == .poweredOff ? .off : .cutOff
+            let duration = step.action.duration
             return Set(servers.map { machine($0, step.at) }).sorted().map { machine in
                 Outage(machine: machine, from: step.at, until: duration.map { step.at + $0 }, state: state)
             }

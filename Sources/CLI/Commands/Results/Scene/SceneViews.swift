@@ -1,14 +1,25 @@
 import ClusterModel
 import RedisCluster
+import Results
 import SystemModel
 
 /// What servers say of themselves and of each other, as a story's CLUSTER NODES lines tell it.
 struct SceneViews {
-    enum Opinion: String { case well, suspected, failed }
+    typealias Opinion = SceneChange.Opinion
 
     enum Change {
         case role(server: Int, isMaster: Bool, shard: Int)
         case opinion(server: Int, by: Int, Opinion)
+
+        /// The same change with the servers' names.
+        func event(naming name: (Int) -> String) -> SceneChange.Event {
+            switch self {
+            case .role(let server, let isMaster, let shard):
+                .role(server: name(server), isMaster ? .master : .replica, shard: shard)
+            case .opinion(let server, let observer, let opinion):
+                .opinion(server: name(server), opinion, observer: name(observer))
+            }
+        }
     }
 
     /// From 1, by server: that of the master it follows.
@@ -31,6 +42,17 @@ struct SceneViews {
 
     func observers(of server: Int, thinking opinion: Opinion) -> [Int] {
         opinions.indices.filter { opinions[$0][server] == opinion }
+    }
+
+    /// A server as a scene begins, with the role and the flags that these views give it.
+    func server(
+        _ server: Int, on machine: String?, _ state: Scene.ServerState, isOk: Bool, naming name: (Int) -> String
+    ) -> Scene.Server {
+        Scene.Server(
+            name: name(server), shard: shards[server], role: isMaster[server] ? .master : .replica, machine: machine,
+            state: state, clusterState: isOk ? .ok : .fail,
+            suspectedBy: observers(of: server, thinking: .suspected).map(name),
+            failedFor: observers(of: server, thinking: .failed).map(name))
     }
 
     /// What the line brings that was not known.

@@ -1,5 +1,6 @@
 import ClusterModel
 import RedisCluster
+import Results
 import SystemModel
 
 /// What a picture of a story needs beside its words: who is where as it begins, and what changes at which moment.
@@ -70,74 +71,62 @@ struct StoryScene {
 
 /// Described in docs/results.md.
 extension StoryScene {
-    typealias Entry = (key: String, value: Document)
-
     private struct Change {
+        /// ns after the fault.
         let time: Int64
-        let entries: [Entry]
+        let event: SceneChange.Event
     }
 
-    var entries: [Entry] { entries { _ in true } }
-
-    /// Enough for pictures of the beginning and of the end: without what servers thought on the way.
-    var picture: Document {
-        .object(entries { change in !change.entries.contains { $0.key == "seen" || $0.key == "clusterState" } })
-    }
-
-    private func entries(_ isKept: (Change) -> Bool) -> [Entry] {
+    var complete: Scene {
         var views = SceneViews(model.shape, views: watch.beginning)
         let servers = servers(views)
         let slots = slots(views)
         let changes = story.lines.flatMap { line in
-            views.learn(line).map { Change(time: line.time, entries: StoryScene.told($0, name)) }
+            views.learn(line).map { Change(time: line.time, event: $0.event(naming: name)) }
         }
         let all = changes + lives + stateChanges + moves + outageChanges + answers
-        return [
-            ("machines", .list(usedMachines)), ("servers", .list(servers)), ("slots", .list(slots)),
-            (
-                "changes",
-                .list(
-                    StoryScene.inOrder(all.filter(isKept), \.time).map { change in
-                        .object([("time", .milliseconds(change.time))] + change.entries)
-                    })
-            ),
-        ]
+        return Scene(
+            machines: usedMachines, servers: servers, slots: slots,
+            changes: StoryScene.inOrder(all, \.time).map { SceneChange(time: $0.time.inMilliseconds, event: $0.event) })
+    }
+
+    /// Enough for pictures of the beginning and of the end: without the servers' changing views.
+    var picture: Scene {
+        var scene = complete
+        scene.changes.removeAll { change in
+            switch change.event {
+            case .opinion, .clusterState: true
+            case .state, .role, .move, .machine, .slots: false
+            }
+        }
+        return scene
     }
 
     // MARK: Before the fault
 
-    private var usedMachines: [Document] {
+    private var usedMachines: [Scene.Machine] {
         let used = Set(witness.moves.map(\.machine))
         return machines.names.indices.filter(used.contains).map { machine in
             let zone = machines.zone(machine)
-            return .object([
-                ("name", .text(machines.names[machine])), ("zone", text(zone?.name)), ("kind", text(zone?.kind)),
-            ])
+            return Scene.Machine(name: machines.names[machine], zone: zone?.name, kind: zone?.kind)
         }
     }
 
-    private func servers(_ views: SceneViews) -> [Document] {
+    private func servers(_ views: SceneViews) -> [Scene.Server] {
         (0..<model.shape.nodes).map { server in
-            .object([
-                ("name", .text(name(server))), ("shard", .integer(views.shards[server])),
-                ("role", .text(views.isMaster[server] ? "master" : "replica")),
-                ("machine", text(machines.name(StoryScene.machine(of: server, before: 0, witness.moves)))),
-                ("state", .text(watch.beginning[server].nodes.isEmpty ? "down" : "running")),
-                ("clusterState", .text(witness.wasOk[server] ? "ok" : "fail")),
-                ("suspectedBy", .texts(views.observers(of: server, thinking: .suspected).map(name))),
-                ("failedFor", .texts(views.observers(of: server, thinking: .failed).map(name))),
-            ])
+            views.server(
+                server, on: machines.name(StoryScene.machine(of: server, before: 0, witness.moves)),
+                watch.beginning[server].nodes.isEmpty ? .down : .running, isOk: witness.wasOk[server], naming: name)
         }
     }
 
-    private func slots(_ views: SceneViews) -> [Document] {
+    private func slots(_ views: SceneViews) -> [Scene.SlotRange] {
         pieces.indices.sorted { pieces[$0].slots.lowerBound < pieces[$1].slots.lowerBound }.map { piece in
             // The first look found one for each.
             let reply = heard.first { $0.part == piece }?.reply ?? SceneWitness.Reply()
-            return .object([
-                ("slots", .text(range(piece))), ("shard", .integer(views.shards[pieces[piece].master])),
-                ("master", master(of: reply)), ("clients", .text(reply.text)),
-            ])
+            return Scene.SlotRange(
+                slots: range(piece), shard: views.shards[pieces[piece].master], master: master(of: reply),
+                clients: reply.text)
         }
     }
 
@@ -146,70 +135,47 @@ extension StoryScene {
         return slots.count == 1 ? "\(slots.lowerBound)" : "\(slots.lowerBound)-\(slots.upperBound)"
     }
 
-    private func master(of reply: SceneWitness.Reply) -> Document {
-        reply.master < 0 ? .null : .text(name(reply.master))
-    }
-
-    private func text(_ text: String?) -> Document { text.map { .text($0) } ?? .null }
+    private func master(of reply: SceneWitness.Reply) -> String? { reply.master < 0 ? nil : name(reply.master) }
 
     // MARK: From the fault on
 
-    static func told(_ change: SceneViews.Change, _ name: (Int) -> String) -> [Entry] {
-        switch change {
-        case .role(let server, let isMaster, let shard):
-            [
-                ("server", .text(name(server))), ("role", .text(isMaster ? "master" : "replica")),
-                ("shard", .integer(shard)),
-            ]
-        case .opinion(let server, let observer, let opinion):
-            [("server", .text(name(server))), ("seen", .text(opinion.rawValue)), ("by", .text(name(observer)))]
-        }
-    }
-
     private var lives: [Change] {
         watch.answers.filter { $0.time >= 0 }.map { answer in
-            let state =
+            let state: Scene.ServerState =
                 switch answer.kind {
-                case .answers: "running"
-                case .refuses: "down"
-                case .loading: "loading"
-                case .silent: isOff(answer.process, at: answer.time) ? "down" : "frozen"
+                case .answers: .running
+                case .refuses: .down
+                case .loading: .loading
+                case .silent: isOff(answer.process, at: answer.time) ? .down : .frozen
                 }
-            return Change(
-                time: answer.time, entries: [("server", .text(name(answer.process))), ("state", .text(state))])
+            return Change(time: answer.time, event: .state(server: name(answer.process), state))
         }
     }
 
     private func isOff(_ server: Int, at time: Int64) -> Bool {
         let machine = StoryScene.machine(of: server, before: time, witness.moves)
         return outages.contains { outage in
-            outage.machine == machine && outage.state == "off" && outage.from <= time && time < outage.until ?? .max
+            outage.machine == machine && outage.state == .off && outage.from <= time && time < outage.until ?? .max
         }
     }
 
     private var stateChanges: [Change] {
         states.map { change in
-            Change(
-                time: change.time,
-                entries: [
-                    ("server", .text(name(change.process))), ("clusterState", .text(change.isOk ? "ok" : "fail")),
-                ])
+            Change(time: change.time, event: .clusterState(server: name(change.process), change.isOk ? .ok : .fail))
         }
     }
 
     private var moves: [Change] {
         witness.moves.filter { $0.time >= 0 }.map { move in
-            Change(
-                time: move.time,
-                entries: [("server", .text(name(move.process))), ("machine", text(machines.name(move.machine)))])
+            Change(time: move.time, event: .move(server: name(move.process), machine: machines.name(move.machine)))
         }
     }
 
     private var outageChanges: [Change] {
         outages.flatMap { outage -> [Change] in
-            let machine: Entry = ("machine", text(machines.name(outage.machine)))
-            let begin = Change(time: outage.from, entries: [machine, ("state", .text(outage.state))])
-            let end = outage.until.map { Change(time: $0, entries: [machine, ("state", .text("up"))]) }
+            let machine = machines.name(outage.machine)
+            let begin = Change(time: outage.from, event: .machine(machine, outage.state))
+            let end = outage.until.map { Change(time: $0, event: .machine(machine, .up)) }
             return [begin] + [end].compactMap(\.self)
         }
     }
@@ -218,10 +184,7 @@ extension StoryScene {
         heard.filter { $0.time >= 0 }.map { answer in
             Change(
                 time: answer.time,
-                entries: [
-                    ("slots", .text(range(answer.part))), ("master", master(of: answer.reply)),
-                    ("clients", .text(answer.reply.text)),
-                ])
+                event: .slots(range(answer.part), master: master(of: answer.reply), reply: answer.reply.text))
         }
     }
 }

@@ -1,0 +1,87 @@
+import Quantities
+import Results
+import Wording
+
+/// The costs of a fault besides write downtime: lost data, failed reads, frozen servers and elections.
+struct RunCosts {
+    let result: RunResult
+
+    private var figures: FigureSpreads { result.figures }
+
+    var section: Report.Section {
+        let lines = [dataLoss, emptyDataset, minReplicas, stalls, reads, elections, falseFailovers]
+        return Report.Section("What else it costs", lines.compactMap { $0.map { .line($0) } }, isPlain: true)
+    }
+
+    private func amount(_ value: Double?) -> String { value.map(Phrase.amount) ?? "-" }
+    private func duration(_ value: Double?) -> String { value.map(Amounts.duration) ?? "-" }
+    private func occurs(_ figure: Figure) -> Bool { figures[figure]?.mean ?? 0 > 0 }
+
+    private func assumed(_ subject: String) -> String? {
+        result.provenance.assumptions.first { $0.subject == subject }?.value
+    }
+
+    private var dataLoss: String {
+        if let lost = figures[.shardsEmptied]?.mean, lost > 0 { return keysLost(lost) }
+        guard assumed("environment.load").flatMap(Double.init) ?? 0 > 0 || occurs(.writesLost) else {
+            return "Data loss: not counted, because no write load is stated (--set environment.load=\(load))"
+        }
+        return "Data loss: \(amount(figures[.writesLost]?.mean)) acknowledged writes on average, "
+            + "\(amount(figures[.writesLost]?.p99)) at most in 99 cases of 100"
+    }
+
+    /// - Parameter lost: shards that lose all their keys, on average.
+    private func keysLost(_ lost: Double) -> String {
+        guard let keys = result.keys, keys.shards > 0 else {
+            return "Keys lost: all of \(amount(lost)) shards on average"
+        }
+        return "Keys lost: \(amount(keys.count * lost / Double(keys.shards))) of \(amount(keys.count)) on average"
+    }
+
+    /// The writes per second of one master, according to the workload.
+    private var load: String {
+        guard let keys = result.keys, keys.writesPerSecond > 0, keys.shards > 0 else {
+            return "WRITES-PER-SECOND-AND-MASTER"
+        }
+        let writes = (keys.writesPerSecond / Double(keys.shards)).rounded(.up)
+        return "\(Digits.fixed(writes, 0)) is the load in demand.yaml"
+    }
+
+    private var emptyDataset: String? {
+        guard assumed("environment.process.loading") == "0s" else { return nil }
+        return "Dataset: assumed empty, so a server needs no time to load it "
+            + "(--set environment.process.loading=20s, or demand.yaml)"
+    }
+
+    private var minReplicas: String? {
+        guard let wanted = result.minReplicas, result.outage.anySlot.p99 != 0 else { return nil }
+        let lacking = wanted == 1 ? "without a replica" : "with fewer than \(wanted) replicas"
+        return "A master \(lacking) in sync refuses writes too: --set min-replicas-to-write=0 shows what that costs"
+    }
+
+    private var stalls: String? {
+        guard occurs(.stalledServers) else { return nil }
+        let longest = figures[.longestStall]
+        return "Servers frozen by storage: \(amount(figures[.stalledServers]?.mean)) on average, the longest for "
+            + "\(duration(longest?.p50)) in half of the cases (p50), \(duration(longest?.p90)) in 9 of 10 (p90)"
+    }
+
+    private var reads: String? {
+        guard let outage = figures[.readOutage]?.p50, outage > 0 else { return nil }
+        let replicas =
+            occurs(.readOutageWithReplicas)
+            ? "for \(duration(figures[.readOutageWithReplicas]?.p50)) from its replicas either"
+            : "but from its replicas all the time"
+        return "Reads: for \(duration(outage)) some slot can't be read from its master, \(replicas) (p50)"
+    }
+
+    private var elections: String {
+        let most = (figures[.elections]?.p99 ?? 0).rounded(.up)
+        return "Elections: \(amount(figures[.elections]?.mean)) on average, \(amount(most)) at most in 99 cases of 100"
+    }
+
+    private var falseFailovers: String? {
+        guard occurs(.falseFailovers) else { return nil }
+        return "Healthy servers marked as failed: \(amount(figures[.falseFailovers]?.mean)) on average"
+    }
+}

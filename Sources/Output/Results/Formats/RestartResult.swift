@@ -1,0 +1,64 @@
+/// The race between a master's restart and the promotion of its replica.
+package struct RestartResult: CommandResult {
+    package static let format = "rehearse.restart/v1"
+
+    package struct Outcome: Codable, Sendable {
+        package var promoted: ShareValue
+        package var outage: DurationSummary
+
+        package init(promoted: ShareValue, outage: DurationSummary) {
+            self.promoted = promoted
+            self.outage = outage
+        }
+    }
+
+    package struct Point: Codable, Sendable {
+        /// The time for which the master is away, in ms.
+        package var away: Double
+        @Inline package var outcome: Outcome
+
+        package init(away: Double, outcome: Outcome) {
+            self.away = away
+            self.outcome = outcome
+        }
+    }
+
+    package struct Curve: Codable, Sendable {
+        /// `sameAddress` or `newAddress`.
+        package var returns: String
+        package var words: String?
+        /// The time away at which half of the runs have a promotion.
+        package var crossing: EstimateValue?
+        package var points: [Point]
+
+        package init(returns: String, words: String?, crossing: EstimateValue?, points: [Point]) {
+            self.returns = returns
+            self.words = words
+            self.crossing = crossing
+            self.points = points
+        }
+    }
+
+    @Inline package var header: ResultHeader
+    @Inline package var study: StudySummary
+    package var curves: [Curve]
+    /// The outcome of deleting a master's pod, with the environment's own start and stop times.
+    package var asModelled: Outcome?
+    /// The same for a crash of the process alone.
+    package var crashed: Outcome?
+    @Inline package var advice: ChangeAdvice
+    @Inline package var provenance: ResultProvenance
+
+    package init(
+        header: ResultHeader, study: StudySummary, curves: [Curve], asModelled: Outcome?, crashed: Outcome?,
+        advice: ChangeAdvice, provenance: ResultProvenance
+    ) {
+        self.header = header
+        self.study = study
+        self.curves = curves
+        self.asModelled = asModelled
+        self.crashed = crashed
+        self.advice = advice
+        self.provenance = provenance
+    }
+}

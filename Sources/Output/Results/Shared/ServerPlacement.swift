@@ -1,0 +1,37 @@
+/// The servers of each worker.
+package struct ServerPlacement: Codable, Sendable {
+    package struct Server: Codable, Sendable {
+        package var name: String
+        /// From 1.
+        package var shard: Int
+        package var role: ServerRole
+
+        package init(name: String, shard: Int, role: ServerRole) {
+            self.name = name
+            self.shard = shard
+            self.role = role
+        }
+    }
+
+    package struct Worker: Codable, Sendable {
+        package var name: String
+        package var servers: [Server]
+
+        package init(name: String, servers: [Server]) {
+            self.name = name
+            self.servers = servers
+        }
+    }
+
+    /// The probability that the scheduler chooses this placement; 1 if it is known.
+    package var probability: Double
+    package var workers: [Worker]
+    /// The number of servers without a worker.
+    package var unplaced: Int?
+
+    package init(probability: Double, workers: [Worker], unplaced: Int?) {
+        self.probability = probability
+        self.workers = workers
+        self.unplaced = unplaced
+    }
+}

@@ -1,0 +1,65 @@
+/// The unit of a statistic's values.
+package enum StatisticUnit: String, Codable, Sendable { case share, ms, count }
+
+/// A difference between runs with the same random numbers.
+package struct DifferenceValue: IntervalEstimate, Codable, Sendable {
+    package var value: Double?
+    package var interval: Bounds?
+    /// True if it is statistically significant.
+    package var visible: Bool
+    /// False if the value is 0 although some runs differ; otherwise omitted.
+    @OmittedIfNil package var identical: Bool?
+
+    package init(value: Double?, interval: Bounds?, visible: Bool, identical: Bool? = nil) {
+        self.value = value
+        self.interval = interval
+        self.visible = visible
+        self.identical = identical
+    }
+}
+
+/// An expectation with its verdict.
+package struct ExpectationOutcome: IntervalEstimate, Codable, Sendable {
+    package enum Verdict: String, Codable, Sendable { case met, missed, undecided }
+
+    package var expectation: String
+    package var verdict: Verdict
+    package var value: Double?
+    package var interval: Bounds?
+    package var unit: StatisticUnit
+
+    package init(expectation: String, verdict: Verdict, value: Double?, interval: Bounds?, unit: StatisticUnit) {
+        self.expectation = expectation
+        self.verdict = verdict
+        self.value = value
+        self.interval = interval
+        self.unit = unit
+    }
+}
+
+/// The precision that was requested, and the one that was reached.
+package struct PrecisionOutcome: Codable, Sendable {
+    package var goal: String
+    package var reached: Bool
+    package var halfWidth: Double?
+    package var unit: StatisticUnit
+    /// The half-width as a fraction of the estimate.
+    package var relative: Double?
+    package var statistic: String?
+
+    package init(
+        goal: String, reached: Bool, halfWidth: Double?, unit: StatisticUnit, relative: Double?, statistic: String?
+    ) {
+        self.goal = goal
+        self.reached = reached
+        self.halfWidth = halfWidth
+        self.unit = unit
+        self.relative = relative
+        self.statistic = statistic
+    }
+
+    /// The statistic that the goal is about. Older results name it only at the start of the goal.
+    package var statisticName: String {
+        statistic ?? goal.firstRange(of: " within ").map { String(goal[..<$0.lowerBound]) } ?? goal
+    }
+}
