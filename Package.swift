@@ -136,7 +136,10 @@ let package = Package(
         // What a careful engineer remarks about a model as it was read: a small file each, and one list.
         seldom(
             "Findings",
-            ["ModelFile", "SavedText", "SystemModel", "Kubernetes", "DiscreteEvent", "RedisCluster", "Randomness"]),
+            [
+                "ModelFile", "SavedText", "Survival", "Wording", "SystemModel", "Kubernetes", "DiscreteEvent",
+                "RedisCluster", "Randomness",
+            ]),
         // What a model's own demand adds to it: how long servers load the dataset, and copy it.
         seldom("Dataset", ["ModelFile", "Capacity", "SystemModel", "RedisCluster"]),
         // The world: processes, network, storage and control plane joined in simulated time.
@@ -153,13 +156,20 @@ let package = Package(
             ]),
         // What an application's client library makes of a failover, watching the simulated world.
         hot("Clients", ["ClusterModel", "SystemModel", "RedisCluster", "Randomness"]),
+        // The verdict and the durations of each fault, from runs that are simulated once and on demand.
+        busy(
+            "Assessment",
+            [
+                "Experiments", "ClusterModel", "Survival", "SystemModel", "Statistics", "DiscreteEvent", "RedisCluster",
+                "Kubernetes",
+            ]),
         // Questions with one answer: what to change, which timeout, who is back when.
         // It looks at each replication, which is a second of `losses`: the whole build would wait half a minute for it.
         seldom(
             "Advice",
             [
                 "Clients", "Experiments", "ClusterModel", "SystemModel", "Quantities", "Statistics", "DiscreteEvent",
-                "RedisCluster", "Kubernetes", "Randomness", "Wording",
+                "RedisCluster", "Kubernetes", "Randomness", "Wording", "Survival", "Assessment",
             ]),
         // Bytes in, values out: RESP2 and RESP3. No I/O.
         busy("RESP"),
@@ -214,7 +224,7 @@ let package = Package(
         // The results of commands as typed values, to and from JSON. Knows no simulation.
         seldom("Results", ["Quantities", "Wording", "JSON"]),
         // Results in, pages for people out; charts by gnuplot. Knows no simulation.
-        seldom("Reports", ["Results", "CCrypto", "Quantities", "Wording", "JSON"]),
+        seldom("Reports", ["Results", "SystemModel", "CCrypto", "Quantities", "Wording", "JSON"]),
         // How the program looks names up where glibc is linked into it.
         c("CNameLookup"),
         // The command line: options, subcommands and exit statuses.
@@ -222,7 +232,7 @@ let package = Package(
             "Commands",
             [
                 "YAML", "Wording", "JSON", "Reports", "RESP", "RedisClient", "Recording", "FlightRecorder",
-                "StatusServer", "Results",
+                "StatusServer", "Results", "Survival", "Assessment",
                 "LiveCluster", "Lab", "Replay",
                 "Advice", "Clients", "LiveModel", "LiveCapacity", "Dataset", "Findings", "Capacity", "ModelFile",
                 "SavedText", "Experiments",
@@ -260,7 +270,8 @@ let package = Package(
         tests(
             "ModelFileTests",
             [
-                "ModelFile", "ContainerScripts", "SavedText", "Findings", "ScratchModels", "SystemModel", "Quantities",
+                "ModelFile", "ContainerScripts", "SavedText", "Findings", "ScratchModels", "Survival", "SystemModel",
+                "Quantities",
                 "RedisCluster", "Kubernetes", "DiscreteEvent", "Randomness",
             ]),
         tests("FindingsTests", ["Findings", "ModelFile", "SavedText", "ScratchModels", "SystemModel"]),
@@ -296,7 +307,8 @@ let package = Package(
         tests(
             "AdviceTests",
             [
-                "Advice", "Clients", "Experiments", "ClusterModel", "SystemModel", "ModelFile", "Kubernetes",
+                "Advice", "Assessment", "Survival", "Clients", "Experiments", "ClusterModel", "SystemModel",
+                "ModelFile", "Kubernetes",
                 "Statistics", "DiscreteEvent",
                 "RedisCluster", "Randomness",
             ]),

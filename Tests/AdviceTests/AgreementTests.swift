@@ -1,9 +1,11 @@
+import Assessment
 import ClusterModel
 import Experiments
 import Kubernetes
 import ModelFile
 import Randomness
 import Statistics
+import Survival
 import SystemModel
 import Testing
 
@@ -43,23 +45,24 @@ import Testing
     }
 
     private func expectAgreement(_ model: SystemModel, _ name: String) throws {
-        let table = SafetyTable(model)
-        for row in table.machines {
-            let simulated = try #require(FaultSimulation(model, StandardFaults(model).crash(row.name), effort))
+        let state = ClusterState(model)
+        for fault in state.faults(of: .loseWorker) {
+            let simulated = try #require(effort.settledOutcomes(model, StandardFaults(model).crash(fault.placeName)))
+            let harm = state.likeliestHarm(of: fault)
             #expect(
-                simulated.recovered.allSatisfy { $0 == row.verdict.recovers },
-                "\(row.name) of \(name): the rule says \(row.verdict.recovers), \(simulated.recovered)")
+                simulated.allSatisfy { $0.recovered == (harm == nil) },
+                "\(fault.placeName) of \(name): the rule says \(harm as Any), \(simulated.map(\.recovered))")
         }
     }
 
     /// Done one after the other, each step still gains something, and none takes back what an earlier one gave.
     @Test func stepsHoldOneAfterTheOther() throws {
         let model = try Models.load("two-nodes-six-pods")
-        let study = AdviceStudy(AdvicePlan(model), Effort(replications: 8, seed: 1, workers: 2))
-        #expect(study.isComplete && study.steps.all.count > 1)
-        let numbers = study.proposals.compactMap(\.step)
-        #expect(numbers == Array(1...study.steps.all.count))
-        #expect(Set(study.steps.all.map(\.kind)).count == study.steps.all.count)
+        let study = AdviceStudy(Advisor(model, runs: 4))
+        #expect(study.isComplete && study.plan.steps.count > 1)
+        let numbers = study.plan.proposals.compactMap(\.step)
+        #expect(numbers == Array(1...study.plan.steps.count))
+        #expect(Set(study.plan.steps.map(\.proposal.kind)).count == study.plan.steps.count)
     }
 }
 

@@ -1,10 +1,11 @@
-@testable import Advice
+import Assessment
 import ClusterModel
 import DiscreteEvent
 import RedisCluster
 import Statistics
 import SystemModel
 import Testing
+@testable import Advice
 
 @Suite struct CurveTests {
     @Test func findsTheKneeOfAnL() {

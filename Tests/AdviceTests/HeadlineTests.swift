@@ -1,4 +1,4 @@
-@testable import Advice
+import Assessment
 import ClusterModel
 import Experiments
 import Kubernetes
@@ -6,6 +6,7 @@ import ModelFile
 import Statistics
 import SystemModel
 import Testing
+@testable import Advice
 
 /// What stands first in an answer: how long a work takes, what is still wrong at its end, and what helps.
 @Suite struct HeadlineTests {

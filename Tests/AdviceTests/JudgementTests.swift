@@ -1,7 +1,9 @@
+import Assessment
 import ClusterModel
 import Kubernetes
 import ModelFile
 import Statistics
+import Survival
 import SystemModel
 import Testing
 
@@ -51,7 +53,7 @@ struct JudgementTests {
                 }
             }
         }
-        let proposals = AdvicePlan(model).proposals
+        let proposals = Advisor(model).proposals
         let rule = try #require(proposals.first { $0.kind == .requiredAntiAffinity })
         let lines = [
             "matchLabels: {app: redis, release: \"7\"}", "matchExpressions:",
@@ -68,20 +70,20 @@ struct JudgementTests {
 
     @Test("Commands that ask redis-cli say where it has the password from, unless it is there")
     func password() throws {
-        let plain = AdvicePlan(try Self.kubernetes { _ in }).proposals
+        let plain = Advisor(try Self.kubernetes { _ in }).proposals
         for proposal in plain where proposal.apply.contains(where: { $0.contains("redis-cli") }) {
             #expect(proposal.apply.count { $0.contains("REDISCLI_AUTH") } == 1, "\(proposal.title)")
         }
         let model = try Self.kubernetes { deployment in
             deployment.containers[0].variables.append(ContainerVariable(name: "REDISCLI_AUTH", source: .other))
         }
-        #expect(!AdvicePlan(model).proposals.contains { $0.apply.contains { $0.contains("REDISCLI_AUTH") } })
+        #expect(!Advisor(model).proposals.contains { $0.apply.contains { $0.contains("REDISCLI_AUTH") } })
     }
 
     @Test("Volumes are asked for only where they are made by hand")
     func volumes() throws {
         func asks(_ model: SystemModel) throws -> Bool {
-            let grown = try #require(AdvicePlan(model).proposals.first { $0.kind == .anotherReplica })
+            let grown = try #require(Advisor(model).proposals.first { $0.kind == .anotherReplica })
             return grown.apply.contains { $0.contains("more PersistentVolumes") }
         }
         #expect(try asks(Self.kubernetes { _ in }))
@@ -91,7 +93,7 @@ struct JudgementTests {
     @Test("A setting goes where the server gets it from, which may be its command")
     func nextStart() throws {
         let model = try Self.kubernetes { _ in }
-        let timeout = Proposals(model, SafetyTable(model)).nodeTimeout(2000)
+        let timeout = Proposals(ClusterState(model)).nodeTimeout(2000)
         #expect(timeout.title == "cluster-node-timeout 2000 instead of 5000")
         #expect(timeout.files == FileChange([.directive(name: "cluster-node-timeout", value: "2000")]))
         #expect(timeout.apply.last?.contains("(redis.conf or the container's command): cluster-node-timeout") == true)
@@ -102,7 +104,7 @@ struct JudgementTests {
         let model = try Self.kubernetes("../Tests/FixedModels/three-shards") {
             $0.placement = ["a", "b", "c", "a", "b", "c"]
         }
-        let proposals = AdvicePlan(model).proposals
+        let proposals = Advisor(model).proposals
         let grown = try #require(proposals.first { $0.kind == .anotherReplica })
         let scaled = grown.apply.filter { $0.hasPrefix("kubectl scale") }
         #expect(scaled == (0..<3).map { "kubectl scale statefulset/redis-shard-\($0) --replicas=3" })
@@ -118,9 +120,9 @@ struct JudgementTests {
     @Test("A StatefulSet for each shard survives what was promised")
     func setPerShard() throws {
         // A cluster that runs is not made anew.
-        #expect(!AdvicePlan(try Models.load("two-nodes-six-pods")).proposals.contains { $0.kind == .setPerShard })
+        #expect(!Advisor(try Models.load("two-nodes-six-pods")).proposals.contains { $0.kind == .setPerShard })
         let before = try Self.kubernetes { $0.placement = nil }
-        let proposal = try #require(AdvicePlan(before).proposals.first { $0.kind == .setPerShard })
+        let proposal = try #require(Advisor(before).proposals.first { $0.kind == .setPerShard })
         guard case .kubernetes(var deployment) = before.deployment else { return }
         let sets = (0..<3).map { shard in
             var set = deployment.roster.sets[0]
@@ -153,10 +155,9 @@ struct JudgementTests {
             for index in deployment.objects.nodes.indices { deployment.objects.nodes[index].unschedulable = true }
             deployment.placement = nil
         }
-        let effort = Effort(replications: 1, seed: 1, workers: 1)
-        let figures = try #require(CaseFigures(model, effort))
-        #expect(figures.losses?.recovered == nil)
-        let names = Comparison(before: figures, after: figures).measures.map(\.name)
+        let advisor = Advisor(model, runs: 1)
+        let comparison = Comparison(before: advisor.before, after: advisor.before, runs: 1)
+        let names = try comparison.measures(of: [.loseWorker]).map(\.name)
         #expect(!names.contains("recovers from the loss of a machine") && names.contains("any one machine may be lost"))
     }
 
@@ -171,7 +172,7 @@ struct JudgementTests {
             idle.taints.append(Taint(key: "node.kubernetes.io/unschedulable", effect: .noSchedule))
             deployment.objects.nodes.append(idle)
         }
-        let proposal = try #require(AdvicePlan(model).proposals.first { $0.kind == .anotherWorker })
+        let proposal = try #require(Advisor(model).proposals.first { $0.kind == .anotherWorker })
         #expect(
             proposal.title.hasPrefix("Use idle, which is cordoned,") && proposal.apply.contains("kubectl uncordon idle")
         )
@@ -180,7 +181,7 @@ struct JudgementTests {
     /// A rollout would promote others, and a master that has slots refuses CLUSTER REPLICATE.
     @Test("A worker more is filled without a restart of masters, and ids are asked for")
     func worker() throws {
-        let proposals = AdvicePlan(try Models.load("two-nodes-six-pods")).proposals
+        let proposals = Advisor(try Models.load("two-nodes-six-pods")).proposals
         let worker = try #require(proposals.first { $0.kind == .anotherWorker })
         #expect(!worker.apply.contains { $0.contains("rollout restart") })
         #expect(worker.apply.filter { $0.hasPrefix("kubectl delete pod redis-app-") }.count == 2)
@@ -192,7 +193,7 @@ struct JudgementTests {
 
     @Test("Where nothing says where the pods are, the scheduler fills the new worker too")
     func workerForNewPods() throws {
-        let proposals = AdvicePlan(try Self.kubernetes { $0.placement = nil }).proposals
+        let proposals = Advisor(try Self.kubernetes { $0.placement = nil }).proposals
         let worker = try #require(proposals.first { $0.kind == .anotherWorker })
         #expect(worker.title.hasSuffix("before the pods are created") && worker.apply.count == 1)
         #expect(proposals.contains { $0.kind == .anotherWorkerThenReplicas })
@@ -201,15 +202,13 @@ struct JudgementTests {
     @Test("Where the scheduler may put a master beside its replica, pairs are made once the pods are placed")
     func pairsOncePlaced() throws {
         let model = try Self.kubernetes("../Tests/FixedModels/leaders-and-followers") { $0.placement = nil }
-        let proposal = try #require(AdvicePlan(model).proposals.first { $0.kind == .replicasElsewhere })
+        let proposal = try #require(Advisor(model).proposals.first { $0.kind == .replicasElsewhere })
         #expect(proposal.title.hasPrefix("Once the pods are placed"))
         #expect(proposal.apply.contains { $0.contains("CLUSTER REPLICATE") })
         let shards = SafetyTable(proposal.model).machines.map(\.losesShard)
         #expect(shards.allSatisfy { $0 == 0 }, "\(shards)")
         // Held against the same placement without it, not against all that there are.
-        let effort = Effort(replications: 2, seed: 1, workers: 2)
-        let judge = Judge(before: try #require(CaseFigures(model, effort)), effort: effort)
-        #expect(judge.judge(proposal)?.measures.first?.before.value == 0)
+        #expect(try Advisor(model, runs: 2).judge(proposal).measures.first?.before.value == 0)
     }
 
     @Test("Storage that is away is asked of idle servers and of busy ones, and says which")
@@ -219,54 +218,53 @@ struct JudgementTests {
         let (idle, busy) = (StandardFaults(model).storageOutage, StandardFaults(model.underLoad).storageOutage)
         #expect(
             idle.name.hasSuffix("while nobody writes") && busy.name.hasSuffix("with 60 writes a second to each master"))
-        #expect(try #require(FaultSimulation(model, idle, effort)).trial.outage.p50.value == 0)
-        #expect(try #require(FaultSimulation(model.underLoad, busy, effort)).trial.outage.p50.value > 50e9)
+        #expect(try #require(effort.settledOutcomes(model, idle)).allSatisfy { $0.anySlotOutage == 0 })
+        #expect(try #require(effort.settledOutcomes(model.underLoad, busy)).allSatisfy { $0.anySlotOutage > 50e9 })
     }
 
     /// One makes drains cheaper, the other only orders them: each is tried for what it does itself.
     @Test("The hand-over is judged apart from the budget")
     func handOver() throws {
         let model = try Models.load("two-nodes-six-pods")
-        let effort = Effort(replications: 6, seed: 1, workers: 2)
-        let proposals = AdvicePlan(model).proposals
+        let proposals = Advisor(model).proposals
         let budget = try #require(proposals.first { $0.kind == .disruptionBudget })
         #expect(!budget.apply.contains { $0.contains("preStop") })
         // The reference deployment runs Kubernetes 1.17.
         #expect(budget.apply.contains("apiVersion: policy/v1beta1"))
         let hook = try #require(proposals.first { $0.kind == .handOver })
-        let judge = Judge(before: try #require(CaseFigures(model, effort)), effort: effort)
-        let judged = try #require(judge.judge(hook))
+        let judged = try Advisor(model, runs: 6).judge(hook)
         let outage = try #require(judged.measures.first { $0.name == "outage of a deleted master, p50" })
         #expect(judged.isAdvised && outage.before.value > 5e9 && outage.after.value < 0.5e9)
     }
 
     @Test("What takes the recovery harms, whatever else gets better")
     func vital() {
-        func measure(isVital: Bool, _ before: Double, _ after: Double) -> Measure {
+        func measure(affectsSurvival: Bool, _ before: Double, _ after: Double) -> Measure {
             Measure(
-                name: "x", unit: .share, isBetterWhenSmaller: false, isVital: isVital,
+                name: "x", unit: .share, isBetterWhenSmaller: false, affectsSurvival: affectsSurvival,
                 before: Estimate(exactly: before), after: Estimate(exactly: after))
         }
         typealias Verdict = JudgedProposal.Verdict
-        let better = measure(isVital: false, 0, 1)
-        #expect(Verdict([measure(isVital: true, 1, 0), better]) == .harms)
-        #expect(Verdict([measure(isVital: false, 1, 0), better]) == .costs)
-        #expect(Verdict([measure(isVital: true, 1, 0), measure(isVital: true, 0, 1)]) == .costs)
-        #expect(Verdict([measure(isVital: true, 1, 1), better]) == .helps)
+        let better = measure(affectsSurvival: false, 0, 1)
+        #expect(Verdict([measure(affectsSurvival: true, 1, 0), better]) == .harms)
+        #expect(Verdict([measure(affectsSurvival: false, 1, 0), better]) == .costs)
+        #expect(Verdict([measure(affectsSurvival: true, 1, 0), measure(affectsSurvival: true, 0, 1)]) == .costs)
+        #expect(Verdict([measure(affectsSurvival: true, 1, 1), better]) == .helps)
     }
 
     /// As many pods as workers, and no two of them on one.
     @Test("Replicas that would find no node bring their workers, and what leaves a pod without one harms")
     func roomForReplicas() throws {
         let model = try ThreeZones().load("min-replicas-to-write=1").model
-        let proposal = try #require(AdvicePlan(model).proposals.first { $0.kind == .anotherReplica })
+        let proposal = try #require(Advisor(model).proposals.first { $0.kind == .anotherReplica })
         #expect(proposal.title == "2 replicas for each master, on 3 more workers")
         #expect(proposal.apply.count { $0.hasPrefix("kubeadm token create") } == 3)
         let machines = Situations(proposal.model).likeliest.machines.compactMap(\.self)
         #expect(Set(machines).count == 9, "\(machines)")
-        func measure(_ isDue: Bool, _ before: Double, _ after: Double) -> Measure {
+        func measure(_ mustNotRegress: Bool, _ before: Double, _ after: Double) -> Measure {
             Measure(
-                name: "x", unit: .share, isBetterWhenSmaller: false, isVital: true, isDue: isDue,
+                name: "x", unit: .share, isBetterWhenSmaller: false, affectsSurvival: true,
+                mustNotRegress: mustNotRegress,
                 before: Estimate(exactly: before), after: Estimate(exactly: after))
         }
         #expect(JudgedProposal.Verdict([measure(false, 0, 1), measure(true, 1, 0)]) == .harms)
@@ -287,7 +285,7 @@ struct JudgementTests {
             }
             deployment.placement = [1, 2, 3, 6, 4, 5].map { "w\($0)" }
         }
-        let proposals = AdvicePlan(model).proposals.filter { $0.kind == .anotherWorker }
+        let proposals = Advisor(model).proposals.filter { $0.kind == .anotherWorker }
         #expect(proposals.map { $0.title.prefix(50) } == ["Two more workers, node1 and node2, in a third zone"])
         #expect(proposals.first?.apply.contains { $0.hasPrefix("kubectl cordon") && $0.contains("node2") } == true)
     }
@@ -299,22 +297,20 @@ struct JudgementTests {
                 deployment.objects.nodes[index].labels["topology.kubernetes.io/zone"] = "z\(index)"
             }
         }
-        let proposal = try #require(AdvicePlan(model).proposals.first { $0.kind == .anotherWorker })
+        let proposal = try #require(Advisor(model).proposals.first { $0.kind == .anotherWorker })
         #expect(proposal.title.contains(", in a third zone,"))
         #expect(SafetyTable(proposal.model).domains.isEmpty)
     }
 
-    /// The rules count who is left; a master that wants a replica refuses all the same.
-    @Test("Where the simulation refutes the rules, it has the last word")
-    func refutedRules() throws {
+    @Test("A loss after which a master lacks the replicas that it wants is fatal, and the advice removes the setting")
+    func refusedWrites() throws {
         let model = try Models.load("two-hosts", "min-replicas-to-write=1")
-        let effort = Effort(replications: 12, seed: 1, workers: 2)
-        let before = try #require(CaseFigures(model, effort))
-        let survivable = try #require(before.losses?.losses.first { $0.row.verdict.recovers })
-        #expect(survivable.isFatal && survivable.surprise == Outcome.Obstacle.tooFewReplicas.rawValue)
-        let proposal = try #require(AdvicePlan(model).proposals.first { $0.kind == .minReplicas })
+        let advisor = Advisor(model, runs: 12)
+        let refused = try #require(try advisor.before.losses().losses.first { $0.verdict == .fails(.writesRefused) })
+        #expect(refused.isFatal && refused.result?.obstacle == .tooFewReplicas)
+        let proposal = try #require(Advisor(model).proposals.first { $0.kind == .minReplicas })
         #expect(proposal.title == "min-replicas-to-write 0 instead of 1")
-        let judged = try #require(Judge(before: before, effort: effort).judge(proposal))
+        let judged = try advisor.judge(proposal)
         #expect([.helps, .costs].contains(judged.verdict))
         #expect(judged.losses.losses.contains { $0.surprise == nil && !$0.isFatal })
     }

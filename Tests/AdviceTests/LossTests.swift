@@ -1,8 +1,9 @@
-@testable import Advice
+import Assessment
 import ModelFile
 import Statistics
 import SystemModel
 import Testing
+@testable import Advice
 
 @Suite struct LossTests {
     /// Cut off with its clients, a master acknowledges until it notices; WAIT would not have returned for those writes.
@@ -40,17 +41,17 @@ import Testing
 
     @Test func proposalsAreSimulatedAndRanked() throws {
         let model = try Models.load("two-nodes-six-pods")
-        let study = AdviceStudy(AdvicePlan(model), Effort(replications: 4, seed: 1, workers: 2))
+        let study = AdviceStudy(Advisor(model, runs: 4))
         #expect(study.isComplete)
         #expect(study.losses?.fatal.map(\.name) == ["node2", "node1"])
-        let kinds = study.proposals.map(\.proposal.kind)
+        let kinds = study.plan.proposals.map(\.proposal.kind)
         #expect(kinds.contains(.replicasElsewhere))
-        let first = try #require(study.proposals.first)
+        let first = try #require(study.plan.proposals.first)
         #expect(first.proposal.kind == .anotherWorker && first.verdict != .useless)
         #expect(first.losses.fatal.isEmpty)
         // Two workers can't keep six pods apart.
-        #expect(study.proposals.contains { $0.proposal.kind == .requiredAntiAffinity && $0.verdict == .harms })
-        for proposal in study.proposals {
+        #expect(study.plan.proposals.contains { $0.proposal.kind == .requiredAntiAffinity && $0.verdict == .harms })
+        for proposal in study.plan.proposals {
             #expect(!proposal.proposal.apply.isEmpty && proposal.measures.count >= 2)
         }
     }

@@ -1,10 +1,11 @@
-@testable import Advice
+import Assessment
 import ClusterModel
 import Kubernetes
 import ModelFile
 import Statistics
 import SystemModel
 import Testing
+@testable import Advice
 
 @Suite struct MaintenanceTests {
     private let effort = Effort(replications: 8, seed: 1, workers: 2)

@@ -1,5 +1,8 @@
+import Advice
+import Assessment
 import Foundation
 import ModelFile
+import Survival
 import SystemModel
 
 /// The shipped models, by name.
@@ -10,4 +13,25 @@ enum Models {
     static func load(_ name: String, _ overrides: String...) throws -> SystemModel {
         try ModelReader.read(directory: "\(directory)/\(name)", overrides: overrides).model
     }
+}
+
+extension Assessment {
+    convenience init(_ model: SystemModel, runs: Int = 4, isFixed: Bool = true) {
+        self.init(ClusterState(model), Effort(replications: runs, isFixed: isFixed, seed: 1, workers: 2))
+    }
+
+    /// The losses of all workers and zones, as simulated.
+    func losses() throws -> MachineLosses {
+        MachineLosses(state, try results(of: .loseWorker) + results(of: .loseZone))
+    }
+}
+
+extension Advisor {
+    convenience init(_ model: SystemModel, homes: [ServerHome] = [], processor: MoreProcessor? = nil, runs: Int = 4) {
+        self.init(Assessment(model, runs: runs), homes: homes, processor: processor, runs: runs)
+    }
+}
+
+extension SafetyTable {
+    init(_ model: SystemModel) { self.init(ClusterState(model)) }
 }

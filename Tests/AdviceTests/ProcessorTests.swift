@@ -1,3 +1,4 @@
+import Assessment
 import DiscreteEvent
 import Statistics
 import SystemModel
@@ -16,12 +17,11 @@ struct ProcessorTests {
         faster.environment.process.fullCopy = .constant(then)
         let processor = MoreProcessor(model: faster, limit: (200, 1000), request: (0, 500))
         let proposal = try #require(
-            AdvicePlan(model, processor: processor).proposals.first { $0.kind == .moreProcessor })
+            Advisor(model, processor: processor).proposals.first { $0.kind == .moreProcessor })
         #expect(proposal.title == "limits.cpu 1 instead of 200m, and requests.cpu 500m instead of none")
         #expect(proposal.apply.suffix(3) == ["  - name: redis", "    resources:", "      requests: {cpu: 100m}"])
-        let effort = Effort(replications: 8, seed: 1, workers: 2)
-        let figures = try #require(CaseFigures(model, effort))
-        return try #require(Judge(before: figures, effort: effort).judge(proposal))
+        let advisor = Advisor(model, runs: 8)
+        return try advisor.judge(proposal)
     }
 
     @Test("By how much sooner is simulated")

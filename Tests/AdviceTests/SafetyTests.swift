@@ -1,7 +1,9 @@
-@testable import Advice
+import Assessment
 import ClusterModel
+import Survival
 import SystemModel
 import Testing
+@testable import Advice
 
 @Suite struct SafetyTests {
     /// Masters 0, 1, 2 with replicas 3, 4, 5; the reference deployment's placement.
@@ -43,7 +45,7 @@ import Testing
         #expect(["a", "b", "c"].allSatisfy { moved.result.losing(machine: $0).recovers })
     }
 
-    @Test("A move of masters that makes a safe zone fatal is named, but not advised")
+    @Test("A move of masters that makes every host safe is advised though another zone becomes the fatal one")
     func fatalZoneInstead() throws {
         var model = try Models.load("six-processes")
         var deployment = ProcessDeployment(hosts: ["a", "b", "c"], placement: [1, 1, 0, 0, 2, 1], storage: .local)
@@ -52,12 +54,11 @@ import Testing
             FaultDomain(key: "zone", name: "west", machines: ["b"]),
         ]
         model.deployment = .processes(deployment)
-        let effort = Effort(replications: 2, seed: 1, workers: 2)
-        let move = try #require(AdvicePlan(model).proposals.first { $0.kind == .mastersElsewhere })
-        let before = try #require(CaseFigures(model, effort))
-        let judged = try #require(Judge(before: before, effort: effort).judge(move))
-        #expect(judged.problems == ["the loss of zone east becomes fatal, instead of b and zone west"])
-        #expect(!judged.isAdvised)
+        let move = try #require(Advisor(model).proposals.first { $0.kind == .mastersElsewhere })
+        let advisor = Advisor(model, runs: 2)
+        let judged = try advisor.judge(move)
+        #expect(judged.tradeOff == "the loss of zone east becomes fatal, instead of zone west")
+        #expect(judged.problems.isEmpty && judged.verdict == .costs)
     }
 
     /// Two replicas go to the new machine, one of them is promoted there: nothing is fatal any more.
@@ -92,7 +93,7 @@ import Testing
         let table = SafetyTable(model)
         #expect(!table.situations.isKnown && table.situations.all.count == 8)
         // Two workers are never safe: one always holds two of three masters.
-        #expect(table.survivesAnyMachine == 0)
+        #expect(MachineLosses(ClusterState(model), []).anySurvived == 0)
         let (one, other) = (table.machines[0].losesMajority, table.machines[1].losesMajority)
         #expect(abs(one + other - 1) < 1e-9)
     }

@@ -1,3 +1,4 @@
+import Assessment
 import Kubernetes
 import ModelFile
 import Statistics
@@ -83,15 +84,15 @@ struct ZoneTests {
     @Test("No machine is fatal, each zone is, and replicas that follow others cure it: by the rules and as simulated")
     func pairs() throws {
         let model = try Self.shardsInZones()
-        let plan = AdvicePlan(model)
-        #expect(plan.table.machines.allSatisfy { $0.verdict.recovers })
-        #expect(plan.table.domains.map(\.verdict.shardsWithoutCopy) == [[0], [1], [2]])
+        let (plan, table) = (Advisor(model), SafetyTable(model))
+        #expect(table.machines.allSatisfy { $0.verdict.recovers })
+        #expect(table.domains.map(\.verdict.shardsWithoutCopy) == [[0], [1], [2]])
         let proposal = try #require(plan.proposals.first { $0.kind == .replicasElsewhere })
         #expect(proposal.title == "Let replicas follow masters of another zone")
-        let effort = Effort(replications: 4, seed: 1, workers: 2)
-        let before = try #require(CaseFigures(model, effort))
-        #expect(before.losses?.fatal.isEmpty == true && before.losses?.fatalDomains.count == 3)
-        let judged = try #require(Judge(before: before, effort: effort).judge(proposal))
+        let advisor = Advisor(model, runs: 4)
+        let losses = try advisor.before.losses()
+        #expect(losses.fatal.isEmpty && losses.fatalDomains.count == 3)
+        let judged = try advisor.judge(proposal)
         let measure = try #require(judged.measures.first { $0.name == "any one zone may be lost" })
         #expect(measure.before.value == 0 && measure.after.value == 1 && judged.verdict == .helps)
         #expect(judged.losses.fatalDomains.isEmpty)
@@ -103,8 +104,8 @@ struct ZoneTests {
         // Masters in a, a and b; their replicas in c, b and c.
         let replicas = [2, 1, 5]
         let model = try Self.model([0, 3, 4] + (3..<6).map { replicas[shape.master(of: $0) ?? 0] })
-        let plan = AdvicePlan(model)
-        #expect(plan.table.domains.map(\.verdict.hasMajority) == [false, true, true])
+        let plan = Advisor(model)
+        #expect(SafetyTable(model).domains.map(\.verdict.hasMajority) == [false, true, true])
         let moved = try #require(plan.proposals.first { $0.kind == .mastersElsewhere })
         #expect(SafetyTable(moved.model).domains.allSatisfy { $0.verdict.recovers })
     }
@@ -117,7 +118,7 @@ struct ZoneTests {
                 deployment.objects.nodes[index].labels[Self.zone] = index % 2 == 0 ? "a" : "b"
             }
         }
-        let proposal = try #require(AdvicePlan(model).proposals.first { $0.kind == .anotherWorker })
+        let proposal = try #require(Advisor(model).proposals.first { $0.kind == .anotherWorker })
         #expect(proposal.title.contains(", in a third zone, for redis-app-"))
         let table = SafetyTable(proposal.model)
         #expect(table.domains.count == 3 && (table.machines + table.domains).allSatisfy { $0.verdict.recovers })
@@ -132,13 +133,12 @@ struct ZoneTests {
             deployment.changeRoster { $0.changeSets { $0.volumeClaimTemplates = [] } }
         }
         let homes = [ServerHome(directory: "/data", volume: nil)]
-        let proposal = try #require(AdvicePlan(model, homes: homes).proposals.first)
+        let proposal = try #require(Advisor(model, homes: homes).proposals.first)
         #expect(proposal.kind == .ownClaims)
         #expect(proposal.apply.contains("            - {name: data, mountPath: /data}"))
         #expect(proposal.apply.contains { $0.hasPrefix("kubectl delete statefulset redis-app") })
-        let effort = Effort(replications: 4, seed: 1, workers: 2)
-        let before = try #require(CaseFigures(model, effort))
-        let judged = try #require(Judge(before: before, effort: effort).judge(proposal))
+        let advisor = Advisor(model, runs: 4)
+        let judged = try advisor.judge(proposal)
         let measure = try #require(
             judged.measures.first { $0.name == "all is well again after a master's pod is deleted" })
         #expect(measure.before.value == 0 && measure.after.value == 1)
@@ -151,10 +151,10 @@ struct ZoneTests {
         let lost = try Self.model(nil) { deployment in
             deployment.files = [ServerFiles(identity: .pod, dataset: .pod)]
         }
-        let proposal = try #require(AdvicePlan(lost, homes: homes).proposals.first { $0.kind == .ownClaims })
+        let proposal = try #require(Advisor(lost, homes: homes).proposals.first { $0.kind == .ownClaims })
         #expect(proposal.apply.contains("    - metadata: {name: files}"))
         #expect(!proposal.apply.contains { $0.contains("mountPath") })
-        let lasting = AdvicePlan(try Self.model(nil), homes: homes)
+        let lasting = Advisor(try Self.model(nil), homes: homes)
         #expect(!lasting.proposals.contains { $0.kind == .ownClaims })
     }
 }

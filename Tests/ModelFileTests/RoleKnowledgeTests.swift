@@ -1,5 +1,6 @@
 import ModelFile
 import ScratchModels
+import Survival
 import SystemModel
 import Testing
 
@@ -40,7 +41,7 @@ struct RoleKnowledgeTests {
         try model.write(Self.nodes(masters: [0, 3, 2]), to: "nodes.txt")
         let observed = try ModelReader.read([model.path, "\(model.path)/nodes.txt"]).model
         #expect(observed.evidence.roles.source == .observed)
-        #expect(RoleDoubt(observed) == nil)
+        #expect(ClusterState(observed).knowsRoles)
         try model.write(
             """
             apiVersion: rehearse/v1
@@ -53,16 +54,17 @@ struct RoleKnowledgeTests {
 
     /// Each worker has two pods, which may be two masters of three, or a master with its only replica.
     @Test func decideWhetherAMachineMayBeLost() throws {
-        let doubt = try #require(RoleDoubt(try model().read().model))
-        #expect(doubt.maybeMajority == ["w1", "w2", "w3"] && doubt.maybeShard == ["w1", "w2", "w3"])
-        #expect(doubt.mostMasters == 1 && doubt.masters == 3)
+        let state = ClusterState(try model().read().model)
+        #expect(state.faults(of: .loseWorker).map(\.placeName) == ["w1", "w2", "w3"])
+        #expect(state.faults(of: .loseWorker).allSatisfy { state.risk(of: $0) == (true, true) })
+        #expect(state.verdict(of: .loseWorker).needs.contains(.roles))
     }
 
     /// Six pods may be six masters, unless somebody counts them.
     @Test func leaveOpenWhetherThereAreReplicas() throws {
         let model = try model()
-        #expect(try #require(RoleDoubt(try model.read().model)).mayLackReplicas)
+        #expect(ClusterState(try model.read().model).verdict(of: .crash).needs.contains(.replicaCount))
         let counted = try ModelReader.read(directory: model.path, overrides: ["cluster.masters=3"]).model
-        #expect(try #require(RoleDoubt(counted)).mayLackReplicas == false)
+        #expect(!ClusterState(counted).verdict(of: .crash).needs.contains(.replicaCount))
     }
 }

@@ -1,90 +1,82 @@
+package import Assessment
 import ClusterModel
 import Statistics
+package import Survival
 import SystemModel
 
-/// What every single failure does to a model, and what could be changed about it, each change simulated through the
-/// same faults before it is recommended.
-package struct AdviceStudy: Sendable {
-    /// A fault as simulated.
-    package struct Trial: Sendable {
+/// The answer of `advise`: the result of every single failure, and each possible change with its effect.
+package struct AdviceStudy {
+    /// One simulated fault.
+    package struct FaultRow: Sendable {
         package let fault: String
         package let aftermath: Aftermath
-        /// Some slot has no master that takes writes.
+        /// The time in which some slot has no master that takes writes.
         package let outage: Durations
-        /// Why it did not recover, the most frequent reason.
+        /// The most frequent reason why it did not recover.
         package let obstacle: String?
+        /// In most runs, a server came back without its nodes.conf.
+        package let losesIdentity: Bool
     }
 
+    package let state: ClusterState
     package let table: SafetyTable
-    /// Each machine lost for good, each server lost, storage away.
-    package let trials: [Trial]
-    /// Machine losses of the unchanged model; nil if interrupted before they were simulated.
-    package let losses: MachineLosses?
-    /// Helpful proposals first, in the order in which to apply them.
-    package let proposals: [JudgedProposal]
-    /// What to type once the worst machine is lost; nil if no loss is fatal, or if nothing helps.
-    package let rescue: (machine: String, intervention: Intervention)?
-    /// All that is advised, one after the other.
-    package let steps: AdviceSteps
-    package let isComplete: Bool
+    /// Each worker and zone lost for good, each server lost, and the storage away.
+    package private(set) var faults: [FaultRow] = []
+    /// Nil if interrupted before they were simulated.
+    package private(set) var losses: MachineLosses?
+    package private(set) var plan = AdvicePlan()
+    /// The operator's action once the worst worker is lost; nil if no loss is fatal, or if nothing helps.
+    package private(set) var rescue: (machine: String, intervention: Intervention)?
+    package private(set) var isComplete = false
 
-    /// Replications per case: enough to show whether a change helps.
-    static let enough = 40
+    package init(_ advisor: Advisor) {
+        state = advisor.before.state
+        table = SafetyTable(state)
+        isComplete = (try? complete(advisor)) != nil
+    }
 
-    package init(_ plan: AdvicePlan, reader: ChangeReader? = nil, _ effort: Effort) {
-        let model = plan.model
-        table = plan.table
-        let faults = StandardFaults(model)
-        var others = SampleSize(model).lostServers.map {
-            (model, faults.lose(.process($0), named: faults.name(of: $0)))
-        }
-        if faults.hasNFS {
-            let models = model.environment.load > 0 ? [model] : [model, model.underLoad]
-            others += models.map { ($0, StandardFaults($0).storageOutage) }
-        }
-        let places = faults.occupied.map(faults.crash) + faults.domains.map(faults.crash)
-        let lost = effort.untilStopped(places) { FaultSimulation(model, $0, effort) }
-        let servers = effort.untilStopped(others) { FaultSimulation($0.0, $0.1, effort)?.trial }
-        trials = lost.map(\.trial) + servers
-        let losses = lost.count == places.count ? MachineLosses(plan.table, lost) : nil
+    private mutating func complete(_ advisor: Advisor) throws(Interrupted) {
+        let assessment = advisor.before
+        let (model, standard) = (assessment.model, StandardFaults(assessment.model))
+        var results = try assessment.results(of: .loseWorker)
+        if !assessment.state.domains.isEmpty { results += try assessment.results(of: .loseZone) }
+        let losses = MachineLosses(assessment.state, results)
         self.losses = losses
-        let effort = effort.limited(to: AdviceStudy.enough)
-        guard let losses, servers.count == others.count, let before = CaseFigures(model, losses: losses, effort) else {
-            proposals = []
-            steps = AdviceSteps()
-            rescue = nil
-            isComplete = false
-            return
+        faults = (losses.losses + losses.domains).compactMap { loss in
+            loss.result.map { FaultRow("lose \(loss.name)", $0.aftermath, $0.downtime, $0.obstacle) }
         }
-        rescue = losses.fatal.first.flatMap { worst in
-            InterventionSearch(model, faults.crash(worst.name)).best(
-                insteadOf: worst.survived.value, most: ChangeSearch.least, effort
+        try addServersAndStorage(assessment)
+        if let worst = losses.fatal.first {
+            rescue = try InterventionSearch(model, standard.crash(worst.name)).find(
+                insteadOf: worst.survived.value, most: SampleSize(model).comparisons, assessment.effort
             ).map { (worst.name, $0) }
         }
-        let judge = Judge(before: before, effort: effort, reader: reader)
-        var judged = effort.untilStopped(plan.proposals, judge.judge)
-        let timeout = SampleSize(model).triesTimeouts ? TimeoutTradeoff.advice(model, losses, reader, effort) : []
-        isComplete = judged.count == plan.proposals.count && timeout != nil
-        judged += timeout ?? []
-        var ordered = judged.bestFirst.filter(\.isWorthTelling)
-        steps = isComplete ? AdviceSteps(&ordered, plan, effort) : AdviceSteps()
-        proposals = ordered.stepsFirst
+        plan = try advisor.plan(judgingAll: true)
+    }
+
+    private mutating func addServersAndStorage(_ assessment: Assessment) throws(Interrupted) {
+        let (model, standard) = (assessment.model, StandardFaults(assessment.model))
+        var cases = SampleSize(model).lostServers.map { server in
+            (model, standard.lose(.process(server), named: model.name(ofProcess: server)))
+        }
+        if model.isOnNFS {
+            let models = model.environment.load > 0 ? [model] : [model, model.underLoad]
+            cases += models.map { ($0, StandardFaults($0).storageOutage) }
+        }
+        for (model, scenario) in cases {
+            guard let outcomes = assessment.effort.settledOutcomes(model, scenario),
+                let aftermath = Aftermath(outcomes, isWell: outcomes.map(\.recovered)),
+                let outage = Durations(outcomes.map(\.anySlotOutage))
+            else { throw Interrupted() }
+            faults.append(FaultRow(scenario.name, aftermath, outage, Outcome.Obstacle.mostFrequent(in: outcomes)))
+        }
     }
 }
 
-extension AdviceStudy.Trial {
-    /// Nil for no outcomes.
-    init?(_ fault: String, _ outcomes: [Outcome]) {
-        guard let aftermath = Aftermath(outcomes, isWell: outcomes.map(\.recovered)),
-            let outage = Durations(outcomes.map(\.anySlotOutage))
-        else { return nil }
-        self.fault = fault
-        self.aftermath = aftermath
-        self.outage = outage
-        let lost = outcomes.filter { !$0.recovered }
-        let reason = Outcome.Obstacle.allCases.filter { $0 != .none }
-            .map { obstacle in (obstacle, lost.count { $0.obstacle == obstacle }) }
-            .max { $0.1 < $1.1 }
-        obstacle = reason.flatMap { $0.1 > 0 ? $0.0.rawValue : nil }
+extension AdviceStudy.FaultRow {
+    fileprivate init(_ fault: String, _ aftermath: Aftermath, _ outage: Durations, _ obstacle: Outcome.Obstacle?) {
+        self.init(
+            fault: fault, aftermath: aftermath, outage: outage, obstacle: obstacle?.rawValue,
+            losesIdentity: obstacle == .filesLost && aftermath.recovered.value < 0.5)
     }
 }

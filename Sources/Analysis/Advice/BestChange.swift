@@ -1,3 +1,4 @@
+import Assessment
 import Statistics
 package import SystemModel
 

@@ -1,7 +1,9 @@
+package import Assessment
 import ClusterModel
 import Kubernetes
 import RedisCluster
 import Statistics
+import Survival
 package import SystemModel
 
 /// Finds the change that improves a scenario's figure most, using the forecast's random numbers.
@@ -109,14 +111,15 @@ package struct ChangeSearch {
         let candidates = Array(proposals(for: goal).prefix(budget / ChangeSearch.least))
         guard !candidates.isEmpty else { return nil }
         let each = min(ChangeSearch.most, budget / candidates.count)
-        let tried = effort.untilStopped(candidates) { proposal -> TriedChange? in
+        var tried: [(Proposal, BestChange)] = []
+        for proposal in candidates {
             guard let outcomes = effort.outcomes(proposal.model, scenario, count: each) else { return nil }
-            return TriedChange(proposal: proposal, change: change(proposal, goal, outcomes.map(End.init)))
+            if let change = change(proposal, goal, outcomes.map(End.init)) { tried.append((proposal, change)) }
         }
-        // The judge simulates every standard fault twice, which would take a large cluster longer than the question.
-        let judging = effort.with(replications: SampleSize(model).isLarge ? 1 : ChangeSearch.least)
-        return TriedChange.best(
-            of: tried, isAskedByAdvise: goal == .outage && isOneGracefulStop, for: model, reader, judging)
+        // The advisor simulates every standard fault twice, which would take a large cluster longer than the question.
+        let isLarge = SampleSize(model).isLarge
+        let advisor = Advisor(Assessment(ClusterState(model), effort), reader: reader, runs: isLarge ? 1 : nil)
+        return try? advisor.bestHarmless(of: tried, needsGain: goal == .outage && isOneGracefulStop && !isLarge)
     }
 
     /// A deletion, a restart or a drain, whose downtime `advise` measures too.
@@ -164,7 +167,7 @@ package struct ChangeSearch {
         let isRollout = actions.contains { if case .rollingRestart = $0 { true } else { false } }
         let drained = actions.flatMap(\.drainedMachines)
         let usual = StandardFaults(model).deployment?.files.map { ServerHome(directory: $0.directory, volume: nil) }
-        let all = Proposals(model, SafetyTable(model), homes: homes ?? usual ?? [], reader: reader)
+        let all = Proposals(ClusterState(model), homes: homes ?? usual ?? [], reader: reader)
         let first: [Proposal.Kind] = [
             .connection, .lazyFlush, .handOver, .dataBeforeNext, .ownClaims, .spareWorker,
         ]

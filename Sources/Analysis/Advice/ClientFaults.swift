@@ -1,3 +1,4 @@
+import Assessment
 package import SystemModel
 
 /// The default faults for client recovery: a dead master, machine or zone. A gracefully deleted pod may be back, or
@@ -12,6 +13,8 @@ package struct ClientFaults {
     }
 
     package var all: [Scenario] { ([master] + [machine, zone].compactMap(\.self)).map(watchedForClients) }
+
+    package var ofMaster: Scenario { watchedForClients(master) }
 
     var master: Scenario {
         var scenario = faults.silenceOfMaster

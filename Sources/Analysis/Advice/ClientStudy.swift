@@ -1,3 +1,4 @@
+package import Assessment
 package import Clients
 import ClusterModel
 import RedisCluster

@@ -1,3 +1,4 @@
+package import Assessment
 import ClusterModel
 package import DiscreteEvent
 import Quantities
@@ -87,12 +88,16 @@ package struct FalseFailovers: Sendable {
     static let edges = [0.8, 0.95, 1.05, 1.2, 1.4, 1.7, 2.2, 3.0]
     /// Lengths that are simulated in a stratum, evenly apart.
     static let lengths = 4
+    /// About how many lengths are simulated to find the shortest one that ends in a promotion.
+    private static let searchSteps = 4
+    /// Disturbances that occur less often than this in a month are not simulated, and count as promotions.
+    private static let negligibleRate = 1e-5
 
     /// Replications that this takes.
     ///
     /// - Parameter each: replications of a case.
     package static func replications(_ model: SystemModel, each: Int) -> Int {
-        mechanisms(model).count * edges.count * lengths * perLength(each)
+        mechanisms(model).count * searchSteps * perLength(each)
     }
 
     private static func perLength(_ each: Int) -> Int { max(1, (each + lengths - 1) / lengths) }
@@ -109,21 +114,28 @@ package struct FalseFailovers: Sendable {
     package static func estimate(_ model: SystemModel, _ effort: Effort) -> FalseFailovers? {
         var promoted: [(mechanism: Mechanism, strata: [Share])] = []
         for mechanism in mechanisms(model) {
-            var strata: [Share] = []
-            var open = Array(repeating: Array(0..<perLength(effort.replications)), count: lengths)
-            for index in edges.indices {
-                guard let share = promotion(model, mechanism, stratum: index, &open, effort) else { return nil }
-                strata.append(share)
-            }
+            guard let strata = promotions(model, mechanism, effort) else { return nil }
             promoted.append((mechanism, strata))
         }
         let parts = Disturbance.allCases.map { disturbance in
             let strata = promoted.first { $0.mechanism == disturbance.mechanism }?.strata ?? []
             return Part(
                 disturbance: disturbance, perMonth: disturbance.perMonth(model),
-                probability: weighted(strata, disturbance.length(model.environment), model.conf.nodeTimeout))
+                probability: weighted(
+                    strata, disturbance.length(model.environment), model.conf.nodeTimeout,
+                    scale: disturbance == .network ? fractionWithMaster(model) : 1))
         }
         return FalseFailovers(parts: parts)
+    }
+
+    /// The fraction of workers that hold a master. Only these are cut off in the simulation.
+    private static func fractionWithMaster(_ model: SystemModel) -> Double {
+        let occupied = Situations(model).all.reduce(0.0) { sum, weighted in
+            let situation = weighted.situation
+            return sum + weighted.probability
+                * Double(Set(situation.masters.compactMap { situation.machines[$0] }).count)
+        }
+        return min(1, occupied / Double(max(1, StandardFaults(model).machines.count)))
     }
 
     private static func bounds(_ stratum: Int) -> (low: Double, high: Double) {
@@ -132,43 +144,88 @@ package struct FalseFailovers: Sendable {
         return (low, stratum + 1 < edges.count ? edges[stratum + 1] : low + 1)
     }
 
-    /// - Parameter open: for each of the lengths, the replications that are still simulated. One whose replica was
-    ///   promoted while a shorter disturbance lasted takes the same course in every longer one.
-    private static func promotion(
-        _ model: SystemModel, _ mechanism: Mechanism, stratum: Int, _ open: inout [[Int]], _ effort: Effort
-    ) -> Share? {
-        let (low, high) = bounds(stratum)
-        let faults = StandardFaults(model)
-        let perLength = perLength(effort.replications)
-        var promoted = 0
-        for number in 0..<lengths {
-            let multiple = low + (high - low) * (Double(number) + 0.5) / Double(lengths)
-            let length = Int64(multiple * Double(model.conf.nodeTimeout) * 1e6)
-            let action: Action
-            switch mechanism {
-            case .pause: action = .freeze(.masters(count: 1), duration: length)
-            case .stall: action = .nfs(.stall, .all, duration: length)
-            case .cut: action = .cutNode(.node(faults.machines[number % faults.machines.count]), duration: length)
+    /// The lengths that are simulated, ascending, ns.
+    private static func grid(_ model: SystemModel) -> [Int64] {
+        edges.indices.flatMap { stratum in
+            let (low, high) = bounds(stratum)
+            return (0..<lengths).map { number in
+                let multiple = low + (high - low) * (Double(number) + 0.5) / Double(lengths)
+                return Int64(multiple * Double(model.conf.nodeTimeout) * 1e6)
             }
-            let horizon = length + (3 * model.conf.nodeTimeout + 5000) * 1_000_000
-            let scenario = faults.scenario("disturbance", action, horizon: horizon)
-            let outcomes =
-                open[number].isEmpty ? [] : effort.map(model, scenario, numbers: open[number]) { $0.replicate($1) }
-            guard let outcomes else { return nil }
-            promoted += perLength - outcomes.count { !$0.promoted }
-            open[number] = zip(open[number], outcomes).filter { !(0..<length).contains($1[.promoted]) }.map(\.0)
         }
-        return Share(promoted, of: lengths * perLength)
+    }
+
+    /// The probability of a promotion in each stratum; nil if interrupted.
+    ///
+    /// A run whose replica is promoted during one disturbance takes the same course in every longer one, so the
+    /// shortest such length of each run is found by bisection.
+    private static func promotions(_ model: SystemModel, _ mechanism: Mechanism, _ effort: Effort) -> [Share]? {
+        let grid = grid(model)
+        let relevant = edges.count { edge in
+            let rate = Disturbance.allCases.filter { $0.mechanism == mechanism }.reduce(0.0) { rate, disturbance in
+                let shorter = disturbance.length(model.environment)
+                    .probability(below: edge * Double(model.conf.nodeTimeout) * 1e6)
+                return rate + disturbance.perMonth(model) * (1 - shorter)
+            }
+            return rate > negligibleRate
+        }
+        // By run: the grid indices among which its shortest length with a promotion is. The last one means none.
+        var ranges = Array(repeating: 0...(relevant * lengths), count: perLength(effort.replications))
+        while ranges.contains(where: { $0.count > 1 }) {
+            let open = ranges.indices.filter { ranges[$0].count > 1 }
+            // The longest comes first, because some disturbances never end in a promotion.
+            let probes = open.map { run in
+                let range = ranges[run]
+                return range.upperBound == relevant * lengths
+                    ? range.upperBound - 1 : (range.lowerBound + range.upperBound) / 2
+            }
+            guard let promoted = simulate(model, mechanism, lengths: probes.map { grid[$0] }, runs: open, effort) else {
+                return nil
+            }
+            for (run, (probe, isPromoted)) in zip(open, zip(probes, promoted)) {
+                ranges[run] = isPromoted ? ranges[run].lowerBound...probe : (probe + 1)...ranges[run].upperBound
+            }
+        }
+        return edges.indices.compactMap { stratum in
+            let indices = (stratum * lengths)..<((stratum + 1) * lengths)
+            let count = ranges.reduce(0) { count, range in count + indices.count { $0 >= range.lowerBound } }
+            return Share(count, of: lengths * ranges.count)
+        }
+    }
+
+    /// Whether each run ends in a promotion.
+    private static func simulate(
+        _ model: SystemModel, _ mechanism: Mechanism, lengths: [Int64], runs: [Int], _ effort: Effort
+    ) -> [Bool]? {
+        let faults = StandardFaults(model)
+        let patience = (3 * model.conf.nodeTimeout + 5000) * 1_000_000
+        let scenarios = lengths.map { length in
+            let master = Target.masters(count: 1)
+            let action: Action =
+                switch mechanism {
+                case .pause: .freeze(master, duration: length)
+                case .stall: .nfs(.stall, .all, duration: length)
+                case .cut: .cutNode(.workerOf(master), duration: length)
+                }
+            return faults.scenario("disturbance", action, horizon: length + patience)
+        }
+        let jobs = runs.enumerated().map { Effort.Job(scenario: $0.offset, run: $0.element) }
+        return effort.map(model, scenarios, jobs: jobs) { simulation, run in
+            guard let scenario = simulation.scenario else { return false }
+            var watch = SettleWatch(scenario, patience: patience, waitsForKubernetes: false)
+            return simulation.replicate(run, observedBy: &watch, from: 0).promoted
+        }
     }
 
     /// Over the lengths that a disturbance has; the ends of the strata's intervals join as independent errors do.
-    private static func weighted(_ strata: [Share], _ length: Distribution, _ timeout: Int64) -> Estimate {
+    private static func weighted(_ strata: [Share], _ length: Distribution, _ timeout: Int64, scale: Double) -> Estimate
+    {
         var (value, below, above) = (0.0, 0.0, 0.0)
         for (index, share) in strata.enumerated() {
             let (low, high) = bounds(index)
             let isLast = index + 1 == edges.count
             let upper = isLast ? 1 : length.probability(below: high * Double(timeout) * 1e6)
-            let weight = max(0, upper - length.probability(below: low * Double(timeout) * 1e6))
+            let weight = scale * max(0, upper - length.probability(below: low * Double(timeout) * 1e6))
             value += weight * share.value
             below += weight * weight * (share.value - share.interval.low) * (share.value - share.interval.low)
             above += weight * weight * (share.interval.high - share.value) * (share.interval.high - share.value)

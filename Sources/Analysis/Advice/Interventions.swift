@@ -1,3 +1,4 @@
+package import Assessment
 import ClusterModel
 import Kubernetes
 import RedisCluster
@@ -47,25 +48,41 @@ package struct InterventionSearch {
     ///   - recovered: the share of replications that come right by themselves.
     ///   - most: replications of each.
     package func best(insteadOf recovered: Double, most: Int, _ effort: Effort) -> Intervention? {
+        try? find(insteadOf: recovered, most: most, effort)
+    }
+
+    func find(insteadOf recovered: Double, most: Int, _ effort: Effort) throws(Interrupted) -> Intervention? {
         guard recovered < 0.95 else { return nil }
         let count = max(1, min(most, InterventionSearch.most))
-        let at = (scenario.timeline.last?.at ?? 0) + InterventionSearch.delay
-        let tried = effort.untilStopped(candidates) { candidate -> Intervention? in
-            var rescued = scenario
-            rescued.timeline += candidate.actions.map { Scenario.Step(at: at, action: $0) }
-            rescued.horizon = max(scenario.horizon, at + model.usualHorizon)
-            guard let outcomes = effort.outcomes(model, rescued, count: count),
-                let share = Share(outcomes.count(where: \.recovered), of: outcomes.count),
-                let outage = Durations(outcomes.map(\.anySlotOutage))
-            else { return nil }
-            return Intervention(
-                title: candidate.title, commands: candidate.commands, risk: candidate.risk, at: at, recovered: share,
-                outage: outage, setting: candidate.setting)
+        var tried: [Intervention] = []
+        for candidate in candidates {
+            // A few runs show whether it ever helps.
+            let looks = min(count, SampleSize(model).looks)
+            guard let first = try simulate(candidate, count: looks, effort), first.recovered.count > 0 else { continue }
+            tried += [count > looks ? try simulate(candidate, count: count, effort) : first].compactMap(\.self)
         }
         let helpful = tried.filter { $0.recovered.interval.low > recovered }
         return helpful.min { one, other in
             (-one.recovered.value, one.outage.p50.value) < (-other.recovered.value, other.outage.p50.value)
         }
+    }
+
+    private func simulate(_ candidate: Candidate, count: Int, _ effort: Effort) throws(Interrupted) -> Intervention? {
+        let at = (scenario.timeline.last?.at ?? 0) + InterventionSearch.delay
+        var rescued = scenario
+        rescued.timeline += candidate.actions.map { Scenario.Step(at: at, action: $0) }
+        // Bare processes may have restarts pending, which a settled cluster does not show.
+        rescued.horizon = max(scenario.horizon, at + (faults.isKubernetes ? faults.horizon : model.usualHorizon))
+        let outcomes =
+            faults.isKubernetes
+            ? effort.settledOutcomes(model, rescued, count: count) : effort.outcomes(model, rescued, count: count)
+        guard let outcomes else { throw Interrupted() }
+        guard let share = Share(outcomes.count(where: \.recovered), of: outcomes.count),
+            let outage = Durations(outcomes.map(\.anySlotOutage))
+        else { return nil }
+        return Intervention(
+            title: candidate.title, commands: candidate.commands, risk: candidate.risk, at: at, recovered: share,
+            outage: outage, setting: candidate.setting)
     }
 
     private struct Candidate {
@@ -159,7 +176,7 @@ package struct InterventionSearch {
         }
         guard !successors.isEmpty else { return nil }
         return Candidate(
-            title: "Let replicas take over without a vote",
+            title: "Run CLUSTER FAILOVER TAKEOVER on replicas",
             actions: [.failover(.union(successors.map { .process($0) }), .takeover)],
             commands: (model.evidence.roles.source == .assumed
                 ? ["# roles are assumed: see CLUSTER NODES first, each must have followed a master that is lost"] : [])

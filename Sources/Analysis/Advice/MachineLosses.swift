@@ -1,133 +1,89 @@
+package import Assessment
 import ClusterModel
 package import Statistics
+package import Survival
 import SystemModel
 
-/// What the loss of any one machine, or of any one zone, comes to: by the protocol's rules, exactly and over all
-/// placements, unless the simulation refutes them. The rules know which servers are left; only the simulation knows
-/// what else writes need (min-replicas-to-write), how old a replica's data is, and how long everything takes.
+/// The verdict for the loss of each worker and each zone.
 package struct MachineLosses: Sendable {
     package struct Loss: Sendable {
-        /// The machine or the zone, and what the rules say of it.
-        package let row: SafetyTable.Row
+        package let fault: Fault
+        package let verdict: Verdict
+        /// The harm by the protocol's rules, with the roles that the simulation uses.
+        package let harm: Harm?
         /// The probability that all slots take writes again.
         package let survived: Estimate
-        /// Why they mostly don't, where the rules said that they would; else nil.
+        /// Why the simulation found a harm where the rules found none; else nil.
         package let surprise: String?
+        /// Nil if it was not simulated.
+        package let result: FaultResult?
 
-        package var name: String { row.name }
-        /// Recovery of all slots is less likely than not.
+        package var name: String { fault.placeName }
+        /// Writes are likelier to stay down than to resume.
         package var isFatal: Bool { survived.value < 0.5 }
     }
 
+    package let state: ClusterState
     package let losses: [Loss]
-    /// Losses of zones and other fault domains.
+    /// Losses of zones and other fault domains with several workers.
     package let domains: [Loss]
-    /// The probability that all slots take writes again, whichever machine is lost.
-    package let anySurvived: Estimate
-    /// The same, whichever zone is lost; nil if there are none that machines don't say all of.
-    package let anyDomainSurvived: Estimate?
+
+    /// - Parameter results: of the losses that were simulated; the rules alone judge the others.
+    package init(_ state: ClusterState, _ results: [FaultResult]) {
+        self.state = state
+        func loss(_ fault: Fault) -> Loss { Loss(fault, state, results.first { $0.faults.contains(fault) }) }
+        losses = state.workers.map { loss(.loseWorker($0)) }
+        domains = state.domains.map { loss(.loseDomain($0)) }
+    }
+
     /// The files say where every server is.
-    package let isPlaced: Bool
-    /// Each machine lost for good, with the same probability; nil if there is none.
-    let recovered: Share?
-    /// Each zone lost for good, likewise.
-    let recoveredDomains: Share?
-    /// The time in which some slot takes no writes, over the same losses.
-    let outage: Durations?
-    /// The probability that every pod has a node.
-    let placed: Estimate
+    package var isPlaced: Bool { state.situations.isKnown }
 
-    /// Those whose loss is likelier fatal than not, the likeliest to take the majority first.
-    package var fatal: [Loss] { MachineLosses.fatal(losses) }
+    /// The probability that all slots take writes again, whichever worker is lost.
+    package var anySurvived: Double { survival(of: losses) }
 
-    /// The same for zones, except those that contain a machine whose loss alone is fatal.
-    package var fatalDomains: [Loss] { MachineLosses.fatal(domains.filter { !holdsFatalMachine($0) }) }
+    /// The same for zones; nil if there is none with several workers.
+    package var anyDomainSurvived: Double? { domains.isEmpty ? nil : survival(of: domains) }
 
-    private func holdsFatalMachine(_ loss: Loss) -> Bool {
-        let machines = loss.row.domain?.machines ?? []
-        return losses.contains { $0.isFatal && machines.contains($0.name) }
+    private func survival(of losses: [Loss]) -> Double {
+        ([state.survivalProbability(of: losses.map(\.fault))] + losses.map(\.survived.value)).min() ?? 1
+    }
+
+    /// The fatal losses, those that take the quorum first.
+    package var fatal: [Loss] { Self.fatal(losses) }
+
+    /// The same for zones, except those that contain a worker whose loss alone is fatal.
+    package var fatalDomains: [Loss] {
+        let workers = Set(fatal.map(\.name))
+        return Self.fatal(domains.filter { workers.isDisjoint(with: $0.fault.workers ?? []) })
     }
 
     private static func fatal(_ losses: [Loss]) -> [Loss] {
-        losses.enumerated().filter(\.element.isFatal)
-            .sorted { ($1.element.row.losesMajority, $0.offset) < ($0.element.row.losesMajority, $1.offset) }
-            .map(\.element)
-    }
-
-    /// What its domains are called: "zone", or "zone or rack".
-    package var kindsOfDomain: String {
-        var kinds: [String] = []
-        for kind in domains.compactMap(\.row.domain?.kind) where !kinds.contains(kind) { kinds.append(kind) }
-        return kinds.joined(separator: " or ")
-    }
-
-    /// - Parameter all: each of the table's machines lost for good, in their order, and then each of its domains.
-    init(_ table: SafetyTable, _ all: [FaultSimulation]) {
-        let simulations = Array(all.prefix(table.machines.count))
-        let domains = Array(all.dropFirst(table.machines.count))
-        losses = zip(table.machines, simulations).map { Loss($0, $1) }
-        self.domains = zip(table.domains, domains).map { Loss($0, $1) }
-        isPlaced = table.situations.isKnown
-        anySurvived = MachineLosses.estimate(table.survivesAnyMachine, MachineLosses.survivals(simulations))
-        anyDomainSurvived =
-            domains.isEmpty
-            ? nil : MachineLosses.estimate(table.survivesAnyDomain, MachineLosses.survivals(domains))
-        // Losing an empty machine gives no information.
-        let held = table.situations.isKnown ? Set(table.situations.likeliest.machines.compactMap(\.self)) : nil
-        let used = zip(table.machines, simulations).filter { held?.contains($0.0.name) ?? true }.map(\.1)
-        recovered = MachineLosses.recovered(used)
-        recoveredDomains = MachineLosses.recovered(domains)
-        outage = Durations(used.flatMap(\.outages))
-        let share = table.situations.probability { !$0.machines.contains(nil) }
-        let trials = table.situations.trials
-        placed =
-            trials.flatMap { Share(Int((share * Double($0)).rounded()), of: $0)?.estimate } ?? Estimate(exactly: share)
-    }
-
-    /// A replication has the same placement under every fault, so each can be checked for surviving all of them.
-    private static func survivals(_ simulations: [FaultSimulation]) -> [Bool] {
-        let count = simulations.map(\.recovered.count).min() ?? 0
-        return (0..<count).map { replication in simulations.allSatisfy { $0.recovered[replication] } }
-    }
-
-    private static func recovered(_ simulations: [FaultSimulation]) -> Share? {
-        let all = simulations.flatMap(\.recovered)
-        return Share(all.count(where: \.self), of: all.count)
-    }
-
-    /// The exact figure from the rules, or the simulated one if it contradicts the rules. The test uses a 99.9 %
-    /// interval because many figures are tested.
-    fileprivate static func estimate(_ exact: Double, _ simulated: [Bool]) -> Estimate {
-        let count = simulated.count(where: \.self)
-        guard let proportion = Proportion(count, of: simulated.count), let share = Share(count, of: simulated.count),
-            !proportion.wilson(confidence: 0.999).contains(exact)
-        else { return Estimate(exactly: exact) }
-        return share.estimate
+        let all = losses.filter(\.isFatal)
+        return all.filter { $0.harm == .noQuorum } + all.filter { $0.harm != .noQuorum }
     }
 }
 
 extension MachineLosses.Loss {
-    init(_ row: SafetyTable.Row, _ simulation: FaultSimulation) {
-        self.row = row
-        survived = MachineLosses.estimate(row.recovers, simulation.recovered)
-        surprise = survived.value < row.recovers ? simulation.trial.obstacle : nil
+    fileprivate init(_ fault: Fault, _ state: ClusterState, _ result: FaultResult?) {
+        let exact = state.survivalProbability(of: [fault])
+        // Without a placement the runs lose another worker, and say something of this one only if the rules find none
+        // fatal.
+        let isAboutIt = state.situations.isKnown || result.map { state.survivalProbability(of: $0.faults) } == 1
+        let simulated = isAboutIt ? result?.aftermath.recovered : nil
+        // The simulation can only make it worse. Many figures are tested, so the interval is a wide one.
+        let bound = simulated.flatMap { Proportion($0.count, of: $0.trials) }?.wilson(confidence: 0.999).high ?? 1
+        let worse = bound < exact - 1e-9 ? simulated : nil
+        self.init(
+            fault: fault, verdict: isAboutIt ? result?.verdict ?? state.verdict(of: fault) : state.verdict(of: fault),
+            harm: state.likeliestHarm(of: fault), survived: worse?.estimate ?? Estimate(exactly: exact),
+            surprise: worse == nil ? nil : result?.obstacle?.rawValue, result: result)
     }
 }
 
-/// A fault's replications, summed up and one by one.
-struct FaultSimulation {
-    let trial: AdviceStudy.Trial
-    /// By replication.
-    let recovered: [Bool]
-    /// By replication: how long some slot takes no writes, ns.
-    let outages: [Double]
-
-    /// Nil if interrupted.
-    init?(_ model: SystemModel, _ scenario: Scenario, _ effort: Effort) {
-        guard let outcomes = effort.lasting(model, scenario), let trial = AdviceStudy.Trial(scenario.name, outcomes)
-        else { return nil }
-        self.trial = trial
-        recovered = outcomes.map(\.recovered)
-        outages = outcomes.map(\.anySlotOutage)
+extension JudgedProposal {
+    /// The loss of each worker and zone with the change applied.
+    package var losses: MachineLosses {
+        MachineLosses(after.state, after.knownResults(of: .loseWorker) + after.knownResults(of: .loseZone))
     }
 }

@@ -1,28 +1,16 @@
+package import Assessment
 import ClusterModel
 import DiscreteEvent
 import Experiments
 import Kubernetes
 package import Statistics
+import Survival
 package import SystemModel
 
 /// Rolling restarts and drains: how long slots are without a master, in all, in the worst shard and by pod, with and
 /// without a failover before each stop, with and without a disruption budget.
 package struct MaintenanceStudy: Sendable {
-    package enum Work: Sendable, Equatable {
-        /// Restarts all StatefulSets at once.
-        case rollingRestart
-        case restartInTurn
-        /// One worker, or all of a zone at once.
-        case drain(workers: [String])
-
-        package var name: String {
-            switch self {
-            case .rollingRestart: "rolling restart"
-            case .restartInTurn: "rolling restart of one StatefulSet after another"
-            case .drain(let workers): "drain of \(EndStateReader.list(workers))"
-            }
-        }
-    }
+    package typealias Work = Maintenance
 
     package struct Case: Sendable {
         package let work: Work
@@ -71,21 +59,6 @@ package struct MaintenanceStudy: Sendable {
     package let bestChange: BestChange?
     package let isComplete: Bool
 
-    /// The initial horizon: the pods' turns in sequence, at least a minute each, plus time to recover. It is extended
-    /// for replications that are still in progress.
-    package static func horizon(_ model: SystemModel) -> Int64 {
-        let settling = StandardFaults(model).horizon
-        let least = settling + Int64(model.shape.nodes) * 60_000_000_000
-        guard case .kubernetes(let deployment) = model.deployment else { return least }
-        return max(least, settling + Int64(fullCopy(model)) + PodTurn(model, deployment).all)
-    }
-
-    /// What a replica without data needs, at the longest.
-    private static func fullCopy(_ model: SystemModel) -> Double { model.environment.process.fullCopy.quantile(0.99) }
-
-    /// The horizon grows to at most eight times the expected duration.
-    private static let doublings = 3
-
     package static func cases(_ model: SystemModel) -> [Case] {
         let faults = StandardFaults(model)
         let hasSeveralSets = (faults.deployment?.roster.sets.count ?? 0) > 1
@@ -114,24 +87,19 @@ package struct MaintenanceStudy: Sendable {
         let faults = StandardFaults(model)
         pods = (0..<model.shape.nodes).map(faults.name(of:))
         isComplete = rows.count == cases.count
-        let changes = MaintenanceChanges(model: model, rows: rows, effort: effort, reader: reader)
-        bestChange = isComplete ? changes.ofRestart ?? changes.ofDrains : nil
+        let changes = MaintenanceChanges(rows, Advisor(Assessment(ClusterState(model), effort), reader: reader), reader)
+        bestChange = isComplete ? try? changes.ofRestart() ?? changes.ofDrains() : nil
     }
 
     package static func row(_ model: SystemModel, _ work: Case, _ effort: Effort) -> Row? {
         guard let deployment = StandardFaults(model).deployment else { return nil }
         let changed = work.hasBudget ? model.budgeted([deployment.oneAtATime]) : model
         let goal = MaintenanceGoal(work: work.work, deployment: deployment)
-        let action: Action
-        switch work.work {
-        case .rollingRestart: action = .rollingRestart()
-        case .restartInTurn: action = .rollingRestart(inTurn: true)
-        case .drain(let workers): action = .drain(.union(workers.map { .node($0) }))
-        }
-        var steps = [Scenario.Step(at: 0, action: action)]
+        var steps = [Scenario.Step(at: 0, action: work.work.action)]
         if work.failoverFirst { steps.insert(Scenario.Step(at: 0, action: .handOverBeforeStop), at: 0) }
         let scenario = Scenario(
-            name: work.work.name, question: work.work.name, parameters: [], timeline: steps, horizon: horizon(model))
+            name: work.work.name, question: work.work.name, parameters: [], timeline: steps,
+            horizon: Maintenance.longestHorizon(model))
         guard let results = watch(changed, scenario, goal, effort) else { return nil }
         guard let anySlot = Durations(results.map(\.outcome.anySlotOutage)),
             let worst = Durations(results.map(\.outcome.worstSlotOutage)),
@@ -165,33 +133,16 @@ package struct MaintenanceStudy: Sendable {
         var remains: String?
     }
 
-    /// Runs every replication until it is over. A longer horizon does not change its earlier course.
+    /// Runs every replication until it is over.
     private static func watch(
         _ model: SystemModel, _ scenario: Scenario, _ goal: MaintenanceGoal, _ effort: Effort
     ) -> [Course]? {
-        guard var courses = watch(model, scenario, goal, effort, Array(0..<effort.replications)) else { return nil }
-        var longer = scenario
-        for _ in 0..<doublings {
-            let open = courses.indices.filter { !courses[$0].isOver }
-            guard !open.isEmpty else { break }
-            longer.horizon *= 2
-            guard let again = watch(model, longer, goal, effort, open) else { return nil }
-            for (index, course) in zip(open, again) { courses[index] = course }
-        }
-        return courses
-    }
-
-    private static func watch(
-        _ model: SystemModel, _ scenario: Scenario, _ goal: MaintenanceGoal, _ effort: Effort, _ numbers: [Int]
-    ) -> [Course]? {
-        let horizon = scenario.horizon
-        let settling = StandardFaults(model).horizon + Int64(fullCopy(model))
-        let patience = PodTurn(model, goal.deployment).longest
-        let reader = EndStateReader(model, scenario)
-        return effort.map(model, scenario, numbers: numbers) { simulation, index in
+        let (reader, fresh) = (EndStateReader(model, scenario), WorkWatch(goal, settling: model))
+        return effort.map(model, scenario) { simulation, index in
             simulation.recorder.keepsServing = true
-            var watch = WorkWatch(goal, settling: model)
+            var watch = fresh
             let outcome = simulation.replicate(index, observedBy: &watch, from: -1)
+            let horizon = simulation.timeSinceFault
             let changes = simulation.recorder.servingChanges
             var caused = [Double](repeating: 0, count: simulation.processCount)
             for span in UnservedSpan.all(changes, victims: outcome.victims, until: horizon) where span.server >= 0 {
@@ -200,8 +151,7 @@ package struct MaintenanceStudy: Sendable {
             return Course(
                 outcome: outcome, byPod: charges(changes, pods: simulation.processCount, until: horizon),
                 caused: caused, isDone: goal.isReached(outcome, simulation), doneAt: watch.doneAt,
-                isOver: watch.doneAt.map { watch.hasSeenEnough || $0 + settling <= horizon }
-                    ?? (horizon - watch.changedAt >= patience),
+                isOver: watch.hasSeenEnough,
                 remains: index < EndState.looks ? reader.sentence(simulation, outcome) : nil)
         }
     }
@@ -225,6 +175,16 @@ package struct MaintenanceStudy: Sendable {
             if server >= 0, since < end { charged[server] += Double(end - max(since, 0)) }
         }
         return charged
+    }
+}
+
+extension Maintenance {
+    package var name: String {
+        switch self {
+        case .rollingRestart: "rolling restart"
+        case .restartInTurn: "rolling restart of one StatefulSet after another"
+        case .drain(let workers): "drain of \(EndStateReader.list(workers))"
+        }
     }
 }
 

@@ -1,3 +1,4 @@
+package import Survival
 package import SystemModel
 
 /// What every single failure does to the majority and to the shards: now, and after the next failover, whichever it
@@ -12,6 +13,7 @@ package struct SafetyTable: Sendable {
         package let mastersLost: [Int]
         /// In the likeliest placement.
         package let verdict: Situation.Loss
+        package let isSurvived: Bool
         /// Over all placements.
         package let losesMajority: Double
         package let losesShard: Double
@@ -28,56 +30,45 @@ package struct SafetyTable: Sendable {
     package let domains: [Row]
     package let servers: [Row]
 
-    package init(_ model: SystemModel) {
-        let situations = Situations(model)
-        self.situations = situations
-        let faults = StandardFaults(model)
-        machines = faults.occupied.map { machine in
-            SafetyTable.row(machine, situations) { $0.losing(machine: machine) }
+    package init(_ state: ClusterState) {
+        situations = state.situations
+        machines = state.workers.map { worker in
+            SafetyTable.row(worker, state) { situation, server in situation.machines[server] == worker }
         }
-        domains = faults.domains.map { domain in
-            SafetyTable.row(domain.spoken, situations, domain) { $0.losing(domain) }
+        domains = state.domains.map { domain in
+            SafetyTable.row(domain.spoken, state, domain) { situation, server in
+                situation.machines[server].map(domain.machines.contains) ?? false
+            }
         }
-        servers = (0..<model.shape.nodes).map { server in
-            SafetyTable.row(faults.name(of: server), situations) { $0.losing { $0 == server } }
-        }
+        servers = state.servers.indices.map { lost in SafetyTable.row(state.servers[lost].id, state) { $1 == lost } }
     }
 
     private static func row(
-        _ name: String, _ situations: Situations, _ domain: FaultDomain? = nil,
-        _ losing: (Situation) -> Situation.Loss
+        _ name: String, _ state: ClusterState, _ domain: FaultDomain? = nil, _ isLost: (Situation, Int) -> Bool
     ) -> Row {
+        let situations = state.situations
+        func losing(_ situation: Situation) -> Situation.Loss { situation.losing { isLost(situation, $0) } }
+        func recovers(_ situation: Situation) -> Bool { state.harm(in: situation) { isLost(situation, $0) } == nil }
         // Known placements differ only in who has replaced a master that is down: the worst one counts.
-        let fatal = situations.isKnown ? situations.all.map { losing($0.situation) }.first { !$0.recovers } : nil
-        let verdict = fatal ?? losing(situations.likeliest)
+        let fatal = situations.isKnown ? situations.all.map(\.situation).first { !recovers($0) } : nil
+        let verdict = losing(fatal ?? situations.likeliest)
         let replicas = situations.likeliest.successors
         var after = 0.0
         for weighted in situations.all {
             let next = weighted.situation.successors
             guard !next.isEmpty else {
-                if losing(weighted.situation).recovers { after += weighted.probability }
+                if recovers(weighted.situation) { after += weighted.probability }
                 continue
             }
-            let survived = next.count { losing(weighted.situation.promoting($0)).recovers }
+            let survived = next.count { recovers(weighted.situation.promoting($0)) }
             after += weighted.probability * Double(survived) / Double(next.count)
         }
         return Row(
             name: name, domain: domain, mastersLost: verdict.mastersLost, verdict: verdict,
+            isSurvived: recovers(fatal ?? situations.likeliest),
             losesMajority: situations.probability { !losing($0).hasMajority },
             losesShard: situations.probability { !losing($0).shardsWithoutCopy.isEmpty },
-            recovers: situations.probability { losing($0).recovers }, recoversAfterFailover: min(1, after),
-            fatalAfter: replicas.filter { !losing(situations.likeliest.promoting($0)).recovers })
-    }
-
-    /// The probability that the cluster survives the loss of whichever single machine is lost.
-    package var survivesAnyMachine: Double {
-        let names = machines.map(\.name)
-        return situations.probability { situation in names.allSatisfy { situation.losing(machine: $0).recovers } }
-    }
-
-    /// The same for the loss of any single fault domain.
-    var survivesAnyDomain: Double {
-        let all = domains.compactMap(\.domain)
-        return situations.probability { situation in all.allSatisfy { situation.losing($0).recovers } }
+            recovers: situations.probability(recovers), recoversAfterFailover: min(1, after),
+            fatalAfter: replicas.filter { !recovers(situations.likeliest.promoting($0)) })
     }
 }

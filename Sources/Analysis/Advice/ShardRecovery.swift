@@ -1,3 +1,4 @@
+package import Assessment
 import ClusterModel
 package import Experiments
 package import Statistics

@@ -1,4 +1,5 @@
-package import ClusterModel
+package import Assessment
+import ClusterModel
 import Foundation
 import RedisCluster
 package import Statistics
@@ -21,14 +22,14 @@ package struct TimeoutTradeoff: Sendable {
     /// All timeouts that were asked for are there.
     package let isComplete: Bool
     /// Index of the knee; nil if there are fewer than three points.
-    package let knee: Int?
+    package private(set) var knee: Int?
 
     /// Below this, false failovers a month count as none: one in eight years.
     package static let negligible = 0.01
     /// Timeouts that people choose, ms.
     package static let usual: [Int64] = [1, 2, 3, 4, 5, 7, 10, 15, 20, 30].map { $0 * 1000 }
-    /// Replications per case: enough to locate the knee.
-    static let enough = 16
+    /// Runs per timeout behind the recommendation.
+    private static let decisiveRuns = 12
 
     /// Replications that it takes, with `each` of them a case.
     package static func replications(_ model: SystemModel, timeouts: [Int64], each: Int) -> Int {
@@ -37,6 +38,21 @@ package struct TimeoutTradeoff: Sendable {
 
     /// - Parameter timeouts: ms, ascending.
     package init(_ model: SystemModel, timeouts: [Int64], _ effort: Effort) {
+        self.init(curveOf: model, timeouts: timeouts, effort)
+        // The curve is flat around its knee, so by default all commands locate it with the same runs.
+        guard isComplete, !effort.isFixed, timeouts == Self.timeouts(of: model) else { return }
+        knee = (try? Self.decisive(for: model, effort))?.knee ?? knee
+    }
+
+    /// The curve whose knee is recommended.
+    static func decisive(for model: SystemModel, _ effort: Effort) throws(Interrupted) -> TimeoutTradeoff {
+        let curve = TimeoutTradeoff(
+            curveOf: model, timeouts: timeouts(of: model), effort.with(replications: decisiveRuns))
+        guard curve.isComplete else { throw Interrupted() }
+        return curve
+    }
+
+    private init(curveOf model: SystemModel, timeouts: [Int64], _ effort: Effort) {
         var points: [Point] = []
         for timeout in timeouts {
             guard let point = TimeoutTradeoff.point(model, timeout, effort) else { break }
@@ -56,9 +72,9 @@ package struct TimeoutTradeoff: Sendable {
     }
 
     package static func point(_ model: SystemModel, _ timeout: Int64, _ effort: Effort) -> Point? {
-        let changed = model.configured { $0.conf.nodeTimeout = timeout }
+        let changed = model.configured { $0.setEverywhere("cluster-node-timeout", to: "\(timeout)") }
         let faults = StandardFaults(changed)
-        guard let outcomes = effort.lasting(changed, faults.silenceOfMaster),
+        guard let outcomes = effort.settledOutcomes(changed, faults.silenceOfMaster),
             let outage = Durations(outcomes.map(\.anySlotOutage)),
             let promoted = Share(outcomes.count(where: \.promoted), of: outcomes.count),
             let wrong = FalseFailovers.estimate(changed, effort)
@@ -105,36 +121,4 @@ extension TimeoutTradeoff {
                 apply: ["cluster-node-timeout \(point.timeout)    # in redis.conf, or with CONFIG SET on every server"])
         ])
     }
-
-    /// What `advise` says of the timeout: the same curve, by the same rule. Empty if the timeout had better stay, nil
-    /// if interrupted.
-    static func advice(
-        _ model: SystemModel, _ losses: MachineLosses, _ reader: ChangeReader?, _ effort: Effort
-    ) -> [JudgedProposal]? {
-        guard model.shape.isReplicated, model.defect == nil else { return [] }
-        let tradeoff = TimeoutTradeoff(model, timeouts: timeouts(of: model), effort.limited(to: enough))
-        guard tradeoff.isComplete else { return nil }
-        guard let knee = tradeoff.knee,
-            let now = tradeoff.points.first(where: { $0.timeout == model.conf.nodeTimeout }),
-            tradeoff.points[knee].timeout != now.timeout
-        else { return [] }
-        let point = tradeoff.points[knee]
-        let proposal = Proposals(model, SafetyTable(model), reader: reader).nodeTimeout(point.timeout)
-        let measures = [
-            Measure(
-                name: "outage of a master that hangs, p50", unit: .duration, isBetterWhenSmaller: true,
-                before: now.outage.p50, after: point.outage.p50),
-            Measure(
-                name: "false failovers a month", unit: .amount, isBetterWhenSmaller: true, restsOn: "disturbances",
-                before: now.falseFailovers.total, after: point.falseFailovers.total),
-        ]
-        return [JudgedProposal(proposal: proposal, measures: measures, losses: losses)]
-    }
-}
-
-extension Outcome {
-    /// ns in which some slot had no master that takes writes; infinite if that had not ended at the horizon.
-    package var anySlotOutage: Double { unservedAtHorizon ? .infinity : Double(anySlotUnserved) }
-
-    package var worstSlotOutage: Double { unservedAtHorizon ? .infinity : Double(worstSlotUnserved) }
 }

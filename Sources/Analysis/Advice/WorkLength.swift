@@ -1,3 +1,4 @@
+package import Assessment
 import ClusterModel
 import Statistics
 package import SystemModel
@@ -69,7 +70,7 @@ package struct WorkLength: Sendable {
         var scenario = scenario
         let turn = PodTurn(model, goal.deployment)
         let settling = StandardFaults(model).horizon
-        scenario.horizon = max(scenario.horizon, start + MaintenanceStudy.horizon(model))
+        scenario.horizon = max(scenario.horizon, start + Maintenance.horizon(model))
         // A few replications check that the horizon is long enough; the figures come from all of them.
         for _ in 0..<3 {
             let horizon = scenario.horizon

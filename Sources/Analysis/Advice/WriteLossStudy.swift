@@ -1,3 +1,4 @@
+package import Assessment
 import ClusterModel
 import DiscreteEvent
 import Randomness

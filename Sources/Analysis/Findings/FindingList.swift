@@ -1,4 +1,5 @@
 import ModelFile
+import Survival
 
 /// The list of all findings. Each is a property of the subject that it checks, in its own file with its condition,
 /// message and advice. To add one, add a file and list it here. Findings of equal severity are reported in this order.
@@ -19,9 +20,11 @@ enum FindingList {
         ]
     }
 
+    static func ofVerdicts(_ cluster: ClusterState) -> [[Finding]] { [cluster.fatalLoss] }
+
     // MARK: Processes on hosts
 
-    static func ofHosts(_ cluster: HostedCluster) -> [[Finding]] {
+    static func ofHosts(_ cluster: ClusterState) -> [[Finding]] {
         [cluster.everythingOnOneHost, cluster.shardOnOneHost, cluster.majorityOnOneHost]
     }
 

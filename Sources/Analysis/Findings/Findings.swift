@@ -1,5 +1,6 @@
 import Kubernetes
 package import ModelFile
+import Survival
 import SystemModel
 
 /// What a careful engineer remarks about a model from its files alone.
@@ -7,13 +8,11 @@ extension LoadedModel {
     /// The reader's own findings and those of `FindingList`, worst first.
     package var findings: [Finding] {
         let configured = ConfiguredCluster(model: model, given: givenDirectives)
+        let state = ClusterState(model)
         var groups = [readersFindings]
         switch model.deployment {
-        case .processes(let deployment):
-            groups += FindingList.ofHosts(
-                HostedCluster(
-                    shape: model.shape, deployment: deployment, voters: model.standing.masters(model.shape),
-                    unsynced: Set(model.hinderedReplicas.keys)))
+        case .processes:
+            groups += FindingList.ofHosts(state)
             groups += FindingList.ofStorage(configured)
         case .kubernetes(let deployment):
             let sets = deployment.roster.sets.indices.map { ServerSet(model: model, deployment: deployment, index: $0) }
@@ -23,7 +22,7 @@ extension LoadedModel {
             groups += FindingList.ofStorage(configured)
             groups += sets.flatMap(FindingList.ofServers)
         }
-        groups += FindingList.ofCluster(configured)
+        groups += FindingList.ofCluster(configured) + FindingList.ofVerdicts(state)
         return Array(groups.joined()).worstFirst
     }
 

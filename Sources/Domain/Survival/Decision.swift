@@ -21,8 +21,13 @@ extension ClusterState {
         return accepting(needs)
     }
 
+    /// The worst verdict of all faults of a kind, by the protocol's rules alone.
+    package func verdict(of kind: FaultKind) -> Verdict {
+        Verdict.worst(of: faults(of: kind).map { verdict(of: $0) }) ?? verdictWithoutFaults
+    }
+
     /// The verdict for a kind of fault that can't happen to this cluster as the input describes it.
-    package func verdictWithoutFaults(of kind: FaultKind) -> Verdict {
+    private var verdictWithoutFaults: Verdict {
         if isDownAlready { return .fails(.downAlready) }
         let mayBePods = kubernetes == nil && !model.evidence.placement.isKnown
         return mayBePods ? .undecided(needs: [.manifests]) : .survives(Proof(assumptions: []))
@@ -123,6 +128,12 @@ extension ClusterState {
         return !situation.losing(isOn(workers, in: situation)).shardsWithoutCopy.isEmpty
     }
 
+    /// The ways in which the loss of workers may be fatal, with some roles or placement that the evidence allows.
+    package func risk(of fault: Fault) -> (mayLoseQuorum: Bool, mayLoseShard: Bool) {
+        let worst = WorstCase(self, exposures: exposures(to: fault))
+        return (!worst.keepsQuorum, !worst.keepsEveryShard)
+    }
+
     /// The unknown facts that could make the fault worse than the simulation shows.
     private func missingStructure(for fault: Fault, isHarmExpected: Bool) -> [MissingEvidence] {
         var needs: [MissingEvidence] = []
@@ -163,17 +174,6 @@ extension ClusterState {
         let situation = situations.likeliest
         let places = faults(of: fault.kind).compactMap(\.workers)
         return places.map { situation.masters.count(where: isOn($0, in: situation)) }.max() ?? 0
-    }
-}
-
-extension Fault {
-    /// The workers that it is known to hit; nil if it does not hit workers by name.
-    package var workers: [String]? {
-        switch self {
-        case .loseWorker(let worker), .loseUnknownZone(let worker), .drain(let worker): [worker]
-        case .loseDomain(let domain): domain.machines
-        case .loseWorkerOfMaster, .master, .restartAll, .rollingRestart, .storageStall: nil
-        }
     }
 }
 

@@ -37,6 +37,21 @@ package enum Fault: Sendable, Hashable {
         case .storageStall: .storageStall
         }
     }
+
+    /// The workers that it is known to hit; nil if it does not hit workers by name.
+    package var workers: [String]? {
+        switch self {
+        case .loseWorker(let worker), .loseUnknownZone(let worker), .drain(let worker): [worker]
+        case .loseDomain(let domain): domain.machines
+        case .loseWorkerOfMaster, .master, .restartAll, .rollingRestart, .storageStall: nil
+        }
+    }
+
+    /// The worker's name, or a domain's kind and name, such as "zone a"; empty if it does not hit workers by name.
+    package var placeName: String {
+        if case .loseDomain(let domain) = self { return domain.spoken }
+        return workers?.first ?? ""
+    }
 }
 
 /// The kinds of fault. The raw values are the IDs in `--fail-on`, policy files and JSON.

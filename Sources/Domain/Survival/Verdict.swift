@@ -10,6 +10,13 @@ package enum Verdict: Sendable, Equatable {
     package var harm: Harm? { if case .fails(let harm) = self { harm } else { nil } }
     package var needs: [MissingEvidence] { if case .undecided(let needs) = self { needs } else { [] } }
 
+    /// The first failure; else undecided with all that is needed; else survival. Nil for no verdicts.
+    package static func worst(of verdicts: [Verdict]) -> Verdict? {
+        if let failure = verdicts.first(where: { $0.harm != nil }) { return failure }
+        let needs = Set(verdicts.flatMap(\.needs))
+        return needs.isEmpty ? verdicts.first : .undecided(needs: MissingEvidence.allCases.filter(needs.contains))
+    }
+
     /// 0 for survival, 1 for undecided, 2 for failure.
     package var severity: Int {
         switch self {

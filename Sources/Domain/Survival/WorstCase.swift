@@ -36,13 +36,17 @@ struct WorstCase {
         let hasSpecialServers = state.servers.contains {
             $0.writeRefusal.value != nil || !$0.blockingImports.value.isEmpty
         }
+        return !hasSpecialServers && keepsQuorum && keepsEveryShard
+    }
+
+    var keepsQuorum: Bool {
         // A server that is down may be a master that has not been replaced.
         let down = state.knowsRoles ? 0 : state.model.servers.down.count
-        return !hasSpecialServers && Quorum(of: shards.count).isKept(losing: masters + down) && keepsEveryShard
+        return Quorum(of: shards.count).isKept(losing: masters + down)
     }
 
     /// Each shard keeps a server that can be its master, and the replicas that this one needs for writes.
-    private var keepsEveryShard: Bool {
+    var keepsEveryShard: Bool {
         let needed = 1 + (state.servers.indices.map(state.replicasNeeded).max() ?? 0)
         guard knowsShards else {
             let smallest = shards.map(\.count).min() ?? 0

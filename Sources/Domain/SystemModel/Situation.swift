@@ -159,18 +159,6 @@ package struct Situations: Sendable {
 }
 
 extension SystemModel {
-    /// Masters that the files show to be down, and that no replica replaces.
-    package var unreplacedMasters: [Int] {
-        let situation = servers.down.isEmpty ? placedPods : Situations(self).likeliest
-        guard let verdict = situation?.losing({ _ in false }), !verdict.recovers else { return [] }
-        return verdict.mastersLost
-    }
-
-    /// A master is down, and several replicas could replace it.
-    package var hasOpenFailover: Bool {
-        (!servers.down.isEmpty || placedPods != nil) && Situations(self).all.count > 1
-    }
-
     /// The pods' situation, with only the servers that count; nil for bare processes, and if the scheduler places them.
     package var placedPods: Situation? {
         guard case .kubernetes(let deployment) = deployment, deployment.placement != nil else { return nil }

@@ -105,20 +105,6 @@ extension SystemModel {
         }
         return model
     }
-
-    /// Writes per second and master of a model that is asked about writes and has none.
-    package static let usualLoad = 60.0
-
-    /// The model with a write load: an idle server hardly touches its files, and loses nothing.
-    package var underLoad: SystemModel {
-        environment.load > 0 ? self : configured { $0.environment.load = SystemModel.usualLoad }
-    }
-
-    package func configured(_ change: (inout SystemModel) -> Void) -> SystemModel {
-        var model = self
-        change(&model)
-        return model
-    }
 }
 
 extension Situation {

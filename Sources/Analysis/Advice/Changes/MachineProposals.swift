@@ -1,3 +1,4 @@
+import Assessment
 import Kubernetes
 import SystemModel
 import Wording
@@ -16,7 +17,7 @@ extension Proposals {
         let place = zone.map { ", in a third \($0.kind)" } ?? ""
         let join = join(name, place)
         // Pods that run stay where they are: only those that are deleted get there.
-        if table.situations.isKnown {
+        if situations.isKnown {
             let one = relocation(to: name, "One more worker, \(name)\(place),", in: grown, [join])
             guard let one, let zone, one.model.strandsPods else { return [one].compactMap(\.self) }
             // Where pods are to be spread evenly a place of its own needs room for its share of them.
@@ -105,7 +106,7 @@ extension Proposals {
                 volume.nodeAffinity.map { $0.contains { $0.matches(node) } } ?? true
             }),
             let plan = Relocation(
-                of: table.situations.likeliest, to: worker, among: faults.machines + [worker],
+                of: situations.likeliest, to: worker, among: faults.machines + [worker],
                 domains: deployment.faultDomains)
         else { return nil }
         let others = StandardFaults(grown).machines.filter { $0 != worker }.map(Phrase.shellQuoted)

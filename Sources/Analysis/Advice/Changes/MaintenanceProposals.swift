@@ -1,3 +1,4 @@
+import Assessment
 import DiscreteEvent
 import Kubernetes
 import SystemModel

@@ -1,4 +1,6 @@
+import Assessment
 import Kubernetes
+import Survival
 import SystemModel
 
 /// Rules for the scheduler.
@@ -36,9 +38,9 @@ extension Proposals {
     var setPerShard: Proposal? {
         let workers = faults.machines
         // A running cluster is not recreated: its replicas can follow other masters instead.
-        guard let roster, !table.situations.isKnown, roster.sets.count == 1, workers.count > 1,
+        guard let roster, !situations.isKnown, roster.sets.count == 1, workers.count > 1,
             model.shape.isReplicated,
-            (table.machines + table.domains).contains(where: { $0.losesShard > 0 })
+            canLoseShard(to: state.workers.map { [$0] } + state.domains.map(\.machines))
         else { return nil }
         var machines = [String?](repeating: nil, count: model.shape.nodes)
         for master in 0..<model.shape.masters {

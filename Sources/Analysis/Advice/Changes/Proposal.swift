@@ -1,3 +1,4 @@
+import Assessment
 package import SystemModel
 
 /// Something to change, with the model as it would be then and how to bring it about.
@@ -15,7 +16,7 @@ package struct Proposal: Sendable {
     package let kind: Kind
     /// What to do, as a headline.
     package let title: String
-    package let model: SystemModel
+    package internal(set) var model: SystemModel
     /// Commands or YAML, as they are typed.
     package let apply: [String]
     /// The part that changes the user's files.

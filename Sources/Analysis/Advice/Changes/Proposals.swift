@@ -1,11 +1,13 @@
+import Assessment
 import Kubernetes
 import RedisCluster
+import Survival
 import SystemModel
 
 /// What could be changed about a model: everything that applies to it. Whether it helps is not said here.
 struct Proposals {
     let model: SystemModel
-    let table: SafetyTable
+    let state: ClusterState
     let faults: StandardFaults
     let shell: ServerShell
     private let homes: [ServerHome]
@@ -13,11 +15,11 @@ struct Proposals {
     private let reader: ChangeReader?
 
     init(
-        _ model: SystemModel, _ table: SafetyTable, homes: [ServerHome] = [], processor: MoreProcessor? = nil,
+        _ state: ClusterState, homes: [ServerHome] = [], processor: MoreProcessor? = nil,
         reader: ChangeReader? = nil
     ) {
-        self.model = model
-        self.table = table
+        model = state.model
+        self.state = state
         self.homes = homes
         self.processor = processor
         self.reader = reader
@@ -29,16 +31,28 @@ struct Proposals {
         let repair = Repair(model)?.proposal
         // If the servers can't form a cluster, no other change helps.
         if let repair, model.defect?.separatesServers == true { return [repair] }
-        let mends = [runningServers, workingReplicas].compactMap(\.self)
+        let mends = [runningServers, workingReplicas, finishedMigrations, acceptedWrites].compactMap(\.self)
         // Replicas are not rearranged or added while some can't take their roles.
         let placing =
             mends.isEmpty
             ? ofRoles + [zoneSpread, setPerShard, requiredAntiAffinity].compactMap(\.self) + anotherWorker
                 + [lacksPods ? nil : anotherReplica].compactMap(\.self)
-            : mends + ofRoles.filter { $0.kind == .mastersElsewhere }
+            : mends + (finishedMigrations == nil ? ofRoles.filter { $0.kind == .mastersElsewhere } : [])
         return [repair, failoverAllowed, OwnClaims(model, homes)?.proposal(reader)].compactMap(\.self) + placing
             + [handOver, dataBeforeNext, disruptionBudget, spareWorker].compactMap(\.self)
             + [lazyFlush, minReplicas, processor?.proposal].compactMap(\.self)
+    }
+
+    var situations: Situations { state.situations }
+
+    /// Whether the loss of one of these groups of workers can take every copy of a shard.
+    func canLoseShard(to groups: [[String]]) -> Bool {
+        situations.all.contains { weighted in
+            let situation = weighted.situation
+            return groups.contains { lost in
+                !situation.losing { situation.machines[$0].map(lost.contains) ?? false }.shardsWithoutCopy.isEmpty
+            }
+        }
     }
 
     var roster: PodRoster? { faults.deployment?.roster }

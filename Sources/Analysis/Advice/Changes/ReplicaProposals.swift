@@ -1,5 +1,7 @@
+import Assessment
 import Kubernetes
 import RedisCluster
+import Survival
 import SystemModel
 import Wording
 
@@ -8,7 +10,7 @@ extension Proposals {
     var anotherReplica: Proposal? {
         let replicas = model.shape.replicasPerMaster
         let isWanted = replicas > 0 && model.conf.minReplicasToWrite >= replicas
-        guard isWanted || table.machines.contains(where: { $0.losesShard > 0 }) else { return nil }
+        guard isWanted || canLoseShard(to: state.workers.map { [$0] }) else { return nil }
         // A second pod of a Deployment would share the first one's claim.
         guard roster?.sets.contains(where: { $0.controller == .deployment }) != true else { return nil }
         let (larger, workers) = withRoom(model.withAnotherReplica())
@@ -21,7 +23,7 @@ extension Proposals {
         // Each new server follows a master of another machine, as far as that can be had.
         let situation = first?.situation ?? Situations(settled).likeliest
         let apart =
-            first == nil && table.situations.isKnown
+            first == nil && situations.isKnown
             ? Rearrangement(separating: situation, domains: faults.domains) : nil
         let chosen = first?.situation ?? apart?.result
         let changed = chosen.map(settled.placed) ?? settled

@@ -1,3 +1,4 @@
+import Assessment
 import Kubernetes
 import RedisCluster
 import SystemModel
@@ -23,7 +24,7 @@ extension Proposals {
     /// A master that was replaced comes back as a replica. If several could replace it, the worst one is assumed.
     private func running(_ servers: [Int], in mended: SystemModel, commands: [String]) -> Proposal {
         let whole = Situations(mended).likeliest
-        let ways = table.situations.all.map { way in
+        let ways = situations.all.map { way in
             way.situation.masters.filter { !whole.masters.contains($0) }.reduce(whole) { $0.promoting($1) }
         }
         func fatal(_ way: Situation) -> Int { faults.machines.count { !way.losing(machine: $0).recovers } }
@@ -55,7 +56,7 @@ extension Proposals {
         // Those that follow nobody yet were given a master without regard to where they run.
         let (unlisted, empty) = (servers(.notAdded), servers(.emptyMaster))
         let situation = Situations(mended).likeliest
-        let isFree = !(unlisted + empty).isEmpty && table.situations.isKnown
+        let isFree = !(unlisted + empty).isEmpty && situations.isKnown
         let apart = isFree ? Rearrangement(separating: situation, domains: faults.domains) : nil
         func master(_ server: Int) -> Int {
             (apart?.result ?? situation).shards.first { $0.contains(server) }?.first ?? 0
@@ -76,7 +77,7 @@ extension Proposals {
             names: apart.map { names(in: $0.result) })
     }
 
-    private func spoken(_ servers: [Int]) -> String {
+    func spoken(_ servers: [Int]) -> String {
         servers.count > 3 ? "\(servers.count) servers" : Phrase.list(servers.map(faults.name(of:)))
     }
 }

@@ -1,10 +1,11 @@
+import Assessment
 import SystemModel
 
 /// The servers where they are, in other roles.
 extension Proposals {
     var ofRoles: [Proposal] {
-        guard table.situations.isKnown else { return [pairsOncePlaced].compactMap(\.self) }
-        let now = table.situations.likeliest
+        guard situations.isKnown else { return [pairsOncePlaced].compactMap(\.self) }
+        let now = situations.likeliest
         var proposals: [Proposal] = []
         if let apart = Rearrangement(separating: now, domains: faults.domains) {
             proposals.append(
@@ -17,11 +18,15 @@ extension Proposals {
         if let moved = Promotions(spreading: now, machines: faults.occupied, domains: faults.domains) {
             proposals.append(
                 Proposal(
-                    kind: .mastersElsewhere, title: "Move masters to other machines",
+                    kind: .mastersElsewhere, title: title(promoting: moved.replicas),
                     model: model.placed(moved.result), commands: moved.replicas.map(shell.failover),
                     names: names(in: moved.result)))
         }
         return proposals
+    }
+
+    private func title(promoting replicas: [Int]) -> String {
+        "Run CLUSTER FAILOVER on \(spoken(replicas)), to spread the masters"
     }
 
     /// Where there are zones both may be needed: a shard in one, and the majority in another.
@@ -31,7 +36,7 @@ extension Proposals {
         else { return nil }
         return Proposal(
             kind: .replicasElsewhere,
-            title: "Let replicas follow masters of another \(place(table.situations.likeliest)), and then move masters",
+            title: "Let replicas follow masters of another \(place(situations.likeliest)), and then move masters",
             model: model.placed(moved.result),
             commands: shell.replicate(apart.moves) + ["# wait until all replicas are in sync with their masters"]
                 + moved.replicas.map(shell.failover), names: names(in: moved.result))
@@ -46,7 +51,7 @@ extension Proposals {
     /// The scheduler knows no shards, but once it has placed the pods replicas can follow other masters. Shown for the
     /// likeliest placement that needs it.
     private var pairsOncePlaced: Proposal? {
-        for situation in table.situations.all.map(\.situation) where !situation.machines.contains(nil) {
+        for situation in situations.all.map(\.situation) where !situation.machines.contains(nil) {
             guard let apart = Rearrangement(separating: situation, domains: faults.domains) else { continue }
             return Proposal(
                 kind: .replicasElsewhere,

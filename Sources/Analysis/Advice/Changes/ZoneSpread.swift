@@ -1,3 +1,4 @@
+import Assessment
 import Kubernetes
 import SystemModel
 
@@ -34,7 +35,7 @@ extension Proposals {
                 + (apart == nil ? "" : ", and then let replicas follow masters of another \(first.kind)"),
             model: changed.placed(apart?.result ?? settled), files: files,
             commands: apart.map { ["# then, if the pods land as expected:"] + shell.replicate($0.moves) } ?? [],
-            names: table.situations.isKnown ? nil : anyPods)
+            names: situations.isKnown ? nil : anyPods)
     }
 
     private func isSpread(_ roster: PodRoster, over key: String) -> Bool {
@@ -47,7 +48,7 @@ extension Proposals {
 
     /// Some zone's loss is fatal with every pairing of masters and replicas.
     private var needsSpread: Bool {
-        let now = table.situations.likeliest
+        let now = situations.likeliest
         let paired = Rearrangement(separating: now, domains: faults.domains)?.result ?? now
         let best =
             Promotions(spreading: paired, machines: faults.occupied, domains: faults.domains)?.result ?? paired

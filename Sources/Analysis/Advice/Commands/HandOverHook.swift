@@ -1,3 +1,4 @@
+import Assessment
 import Kubernetes
 import RedisCluster
 package import SystemModel

@@ -1,3 +1,4 @@
+import Assessment
 import Kubernetes
 import RedisCluster
 package import SystemModel
@@ -95,11 +96,17 @@ package struct ServerShell: Sendable {
 
     func failover(_ replica: Int) -> String { redis(replica, "CLUSTER FAILOVER") }
 
+    /// Finishes the slot migrations that are open, through one of the servers.
+    func fixCluster(_ server: Int) -> String {
+        let words = "--cluster fix \(address(of: server)) --cluster-yes"
+        return roster == nil ? "redis-cli \(words)" : redis(server, words)
+    }
+
     /// One command for each server.
     func everywhere(_ words: String) -> [String] { (0..<model.shape.nodes).map { redis($0, words) } }
 
     /// With its port; where the model does not know it, a word in its place.
-    func address(of server: Int) -> String {
+    package func address(of server: Int) -> String {
         let name = faults.name(of: server)
         // CLUSTER NODES gives addresses with their ports.
         if name.contains(":") { return name }

@@ -1,99 +1,104 @@
+package import Assessment
 import ClusterModel
 import Statistics
-package import SystemModel
+package import Survival
+import SystemModel
 
 /// An overview of a cluster: the result of every event, the recommended changes, and the results with those changes.
-package struct OverviewStudy: Sendable {
+package struct OverviewStudy {
     /// The worst first.
     package private(set) var events: [OverviewEvent] = []
-    package private(set) var steps: [Proposal] = []
-    /// What is worse with each step, by its place.
-    package private(set) var prices: [Measure?] = []
-    package private(set) var isComplete = false
+    /// The results of each kind that was simulated.
+    package private(set) var results: [FaultKind: [FaultResult]] = [:]
+    package private(set) var plan = AdvicePlan()
+    package let assessment: Assessment
 
-    /// Replications per event with a change applied.
-    private static let few = 24
+    /// Runs per fault behind a WITH FIX figure.
+    private var runsWithFix: Int { 2 * SampleSize(assessment.model).comparisons }
 
-    /// The events alone: what there is to show while the rest is simulated. Nil if interrupted.
-    package init?(of model: SystemModel, _ effort: Effort) {
-        guard find(model, effort) else { return nil }
-        isComplete = true
+    package init(_ assessment: Assessment) { self.assessment = assessment }
+
+    /// The verdict for all faults of a kind, including the simulation if there was one.
+    package func verdict(of kind: FaultKind) -> Verdict {
+        Verdict.worst(of: [assessment.state.verdict(of: kind)] + (results[kind] ?? []).map(\.verdict))
+            ?? assessment.state.verdict(of: kind)
     }
 
-    private mutating func find(_ model: SystemModel, _ effort: Effort) -> Bool {
-        let trials = EventTrials(model)
-        for kind in OverviewEvent.Kind.allCases {
-            guard let found = trials.events(kind, effort) else { return false }
-            events = (events + found).worstFirst
+    /// Simulates these kinds of fault. After an interruption, the study has those that were finished.
+    package mutating func simulate(_ kinds: [FaultKind]) throws(Interrupted) {
+        let grouping = EventGrouping(assessment: assessment)
+        for kind in kinds where grouping.isShown(kind) {
+            let found = try assessment.results(of: kind)
+            results[kind] = found
+            events = (events + grouping.events(found)).worstFirst
         }
-        return true
     }
 
-    package init(_ plan: AdvicePlan, reader: ChangeReader?, _ effort: Effort) {
-        guard find(plan.model, effort) else { return }
-        let brief = effort.limited(to: Self.few)
-        let advice = AdviceStudy(plan, reader: reader, brief)
-        guard advice.isComplete else { return }
-        steps = advice.steps.all
-        prices = advice.steps.prices
-        for (index, step) in steps.enumerated() {
-            let changed = EventTrials(step.model)
-            for place in events.indices where events[place].isOpen || events[place].fix != nil {
-                guard let after = changed.repeated(events[place], brief) else { return }
-                guard let after else { continue }
-                events[place].improve(by: after, step: index + 1)
+    /// Finds the operator's action for each event whose downtime does not end by itself.
+    package mutating func findRescues() throws(Interrupted) {
+        let model = assessment.model
+        for (index, event) in events.enumerated() where event.result.isDown && !event.result.hangs {
+            let faults = StandardFaults(model)
+            let scenario = faults.scenario(
+                event.words, event.result.trials[0].fault.action, horizon: 2 * faults.horizon)
+            events[index].rescue = try InterventionSearch(model, scenario).find(
+                insteadOf: event.result.aftermath.recovered.value, most: SampleSize(model).comparisons,
+                assessment.effort)
+        }
+    }
+
+    /// Adds the advisor's plan, and each event's result with it.
+    package mutating func advise(by advisor: Advisor) throws(Interrupted) {
+        let plan = try advisor.plan()
+        for index in events.indices where events[index].result.hasRoomToImprove {
+            events[index].fix = try fix(events[index], plan.steps)
+        }
+        self.plan = plan
+    }
+
+    /// The figures are those after the last step, because a later step may take back what an earlier one gained.
+    private func fix(_ event: OverviewEvent, _ steps: [JudgedProposal]) throws(Interrupted) -> OverviewEvent.Fix? {
+        // Only a change of the placement or of the settings helps with the rest, and these kinds show that already.
+        guard let last = steps.last, Comparison.kinds.contains(event.kind) || steps.contains(where: \.changesRestarts)
+        else { return nil }
+        let few = SampleSize(assessment.model).comparisons
+        guard let first = try result(of: event, in: last.after, runs: few), first.improves(on: event.result),
+            let final = try result(of: event, in: last.after, runs: runsWithFix), final.improves(on: event.result)
+        else { return nil }
+        var (credited, reached) = (steps.count, event.result)
+        for (index, step) in steps.enumerated() where reached.hasRoomToImprove {
+            guard let now = try result(of: event, in: step.after, runs: few), now.improves(on: reached) else {
+                continue
             }
+            (credited, reached) = (index + 1, now)
         }
-        isComplete = true
+        return OverviewEvent.Fix(step: credited, result: final)
+    }
+
+    /// The worst result, in a changed cluster, of the faults that an event stands for.
+    private func result(of event: OverviewEvent, in changed: Assessment, runs: Int) throws(Interrupted) -> FaultResult?
+    {
+        let all = try changed.results(of: event.kind, runs: runs)
+        let own = all.filter { $0.faults.compactMap(changed.state.subject).contains(where: event.subjects.contains) }
+        // After a change of roles another worker may be the worst.
+        let isWorstOfKind = events.first { $0.kind == event.kind }?.words == event.words
+        return isWorstOfKind || own.isEmpty ? all.worst : own.worst
     }
 }
 
-extension [OverviewEvent] {
-    /// The group's worst case: first by how seldom writes come back, then by how late.
-    var leastSafe: OverviewEvent? {
-        func risk(_ event: OverviewEvent) -> (Int, Int, Double, Double) {
-            let lost = event.hangs ? 100 : Int((100 * (1 - event.recovered.value)).rounded())
-            // A machine that only sometimes has a master must not stand for those that always have one.
-            return (lost, event.downtime.p50.value > 0 ? 1 : 0, event.downtime.p99.value, event.downtime.p50.value)
-        }
-        return dropFirst().reduce(first) { worst, event in
-            guard let worst else { return event }
-            return risk(event) > risk(worst) ? event : worst
-        }
-    }
-
-    var worstFirst: [OverviewEvent] {
-        enumerated().sorted { one, other in
-            if one.element.isWorse(than: other.element) { return true }
-            return !other.element.isWorse(than: one.element) && one.offset < other.offset
-        }.map(\.element)
-    }
+extension JudgedProposal {
+    /// It may change how a server comes back after it has stopped.
+    fileprivate var changesRestarts: Bool { proposal.kind.isFundamental || proposal.kind == .anotherReplica }
 }
 
-extension OverviewEvent {
-    /// A downtime below this is not worth reducing, ns.
-    private static let short = 1e9
+extension FaultResult {
+    /// A downtime below one second is not worth reducing.
+    fileprivate var hasRoomToImprove: Bool { trials.harm != nil || downtime.p50.value > 1e9 }
 
-    /// There is room for improvement.
-    fileprivate var isOpen: Bool {
-        let (share, time) =
-            fix.map { ($0.recovered.value, $0.downtime.p50.value) } ?? (recovered.value, downtime.p50.value)
-        return share < 0.99 || time > OverviewEvent.short
-    }
-
-    fileprivate mutating func improve(by after: OverviewEvent, step: Int) {
-        let (share, time) =
-            fix.map { ($0.recovered.value, $0.downtime.p50.value) } ?? (recovered.value, downtime.p50.value)
-        func isBetter(than share: Double, _ time: Double) -> Bool {
-            after.recovered.value > share + 0.25
-                || after.recovered.value >= share && after.downtime.p50.value < 0.7 * time
-        }
-        // A later step may take back what an earlier one gained: the figures are always those after the last step.
-        let credited = isBetter(than: share, time) && isOpen ? step : fix?.step
-        guard let credited, !after.hangs, isBetter(than: recovered.value, downtime.p50.value) else {
-            fix = nil
-            return
-        }
-        fix = Fix(step: credited, recovered: after.recovered, downtime: after.downtime)
+    /// A change counts as a fix only if the fault is survived with it in every run.
+    fileprivate func improves(on other: FaultResult) -> Bool {
+        guard verdict.harm == nil, trials.harm == nil else { return false }
+        let failed = Double(other.trials.count { $0.harm != nil }) / Double(other.trials.count)
+        return failed > 0.25 || downtime.p50.value < 0.7 * other.downtime.p50.value
     }
 }

@@ -1,17 +1,30 @@
 import ModelFile
+import Survival
 import SystemModel
 
-extension HostedCluster {
+extension ClusterState {
     var majorityOnOneHost: [Finding] {
-        guard deployment.hosts.count != 1 else { return [] }
-        return deployment.hosts.indices.compactMap { host in
-            let held = voters.count { deployment.placement[$0] == host }
-            guard held > 0, voters.count - held <= voters.count / 2 else { return nil }
+        let situation = situations.likeliest
+        return placesOfHosts(with: .noQuorum).map { fault, object in
+            let held = situation.masters.count {
+                situation.machines[$0].map { fault.workers?.contains($0) == true } ?? false
+            }
             return Finding(
-                .problem, "host/\(deployment.hosts[host])",
-                "it holds \(held) of \(voters.count) masters: when it is lost, less than a majority is left and "
+                .problem, object,
+                "it holds \(held) of \(situation.shards.count) masters: when it is lost, less than a majority is left and "
                     + "nothing is promoted",
-                advice: "spread the masters over at least three hosts")
+                advice: "spread the masters over at least three \(fault.kind == .loseZone ? "zones" : "hosts")")
+        }
+    }
+
+    /// The hosts whose loss has this harm; if there is none, the zones and racks. A cluster that is down already, or
+    /// has a single host, has its own finding.
+    func placesOfHosts(with harm: Harm) -> [(fault: Fault, object: String)] {
+        guard workers.count > 1, !isDownAlready else { return [] }
+        let hosts = faults(of: .loseWorker).filter { likeliestHarm(of: $0) == harm }
+        guard hosts.isEmpty else { return hosts.map { ($0, "host/\($0.placeName)") } }
+        return domains.filter { likeliestHarm(of: .loseDomain($0)) == harm }.map {
+            (.loseDomain($0), "\($0.kind)/\($0.name)")
         }
     }
 }

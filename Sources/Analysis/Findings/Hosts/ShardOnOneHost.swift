@@ -1,19 +1,25 @@
 import ModelFile
+import Survival
 import SystemModel
 
-extension HostedCluster {
+extension ClusterState {
     var shardOnOneHost: [Finding] {
-        guard deployment.hosts.count != 1, shape.isReplicated else { return [] }
-        return (0..<shape.masters).compactMap { master in
-            let host = deployment.placement[master]
-            let copies = shape.replicas(of: master).filter { !unsynced.contains($0) }
+        guard workers.count > 1 else { return [] }
+        let situation = situations.likeliest
+        let places =
+            workers.map { (object: "host/\($0)", hosts: [$0]) }
+            + domains.map { (object: "\($0.kind)/\($0.name)", hosts: $0.machines) }
+        return situation.shards.compactMap { shard in
+            let copies = shard.compactMap { situation.machines[$0] }
             // A master without a replica that can take over has its own finding.
-            guard !copies.isEmpty, copies.allSatisfy({ deployment.placement[$0] == host }) else { return nil }
-            let which = copies.count == shape.replicas(of: master).count ? "" : " that can take over"
+            guard copies.count > 1, let place = places.first(where: { copies.allSatisfy($0.hosts.contains) }) else {
+                return nil
+            }
+            let which = copies.count == shard.count ? "" : " that can take over"
             return Finding(
-                .problem, "host/\(deployment.hosts[host])",
-                "it holds master \(master) and all its replicas\(which): their slots are lost with it",
-                advice: "move a replica to another host")
+                .problem, place.object,
+                "it holds master \(shard[0]) and all its replicas\(which): their slots are lost with it",
+                advice: "move a replica to another \(place.hosts.count > 1 ? "zone" : "host")")
         }
     }
 }

@@ -4,10 +4,10 @@ import SystemModel
 extension PlacementOdds {
     /// Whether the loss of a single worker can leave less than a majority of the masters.
     var majorityOnOneWorker: [Finding] {
-        let (masters, quorum, workers) = (shape.masters, shape.quorum, usableWorkers.count)
+        let (masters, workers) = (shape.masters, usableWorkers.count)
         guard !(present?.holdsMajority ?? false), masters > 1, workers > 0 else { return [] }
         let largest = (masters + workers - 1) / workers
-        if masters - largest < quorum {
+        if !Quorum(of: masters).isKept(losing: largest) {
             let whole =
                 workers == 1
                 ? "the only worker holds all \(masters) masters"

@@ -87,10 +87,10 @@ struct PlacementOdds {
 
     /// The probability that one place holds so many masters that its loss leaves no majority.
     func holdsMajority(_ place: (String) -> String?) -> Double {
-        let (masters, quorum) = (model.shape.masters, model.shape.quorum)
+        let (masters, quorum) = (model.shape.masters, Quorum(of: model.shape.masters))
         return distribution.probability { assignment in
             let places = assignment.prefix(masters).compactMap { $0.node.flatMap(place) }
-            return Set(places).contains { here in masters - places.count { $0 == here } < quorum }
+            return Set(places).contains { here in !quorum.isKept(losing: places.count { $0 == here }) }
         }
     }
 }

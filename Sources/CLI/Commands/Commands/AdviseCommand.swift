@@ -1,8 +1,10 @@
 import Advice
 import ArgumentParser
+import Assessment
 import Capacity
 import Dataset
 import ModelFile
+import Survival
 
 /// Which single failure is fatal, and what to change.
 struct AdviseCommand: ParsableCommand {
@@ -31,11 +33,13 @@ struct AdviseCommand: ParsableCommand {
             MoreProcessor(model: changed.model, limit: changed.rise.limit, request: changed.rise.request)
         }
         let reader = loaded.changeReader(options.system.paths, options.system.overrides)
-        let plan = AdvicePlan(loaded.model, homes: loaded.homes, processor: processor, reader: reader)
-        let study = options.study(total: plan.replications(each: options.replications)) {
-            AdviceStudy(plan, reader: reader, $0)
+        let size = SampleSize(loaded.model)
+        let total = (6 + size.lostServers.count) * options.replications + 150 * size.comparisons
+        let study = options.study(total: total) { effort in
+            let assessment = Assessment(ClusterState(loaded.model), effort)
+            return AdviceStudy(Advisor(assessment, homes: loaded.homes, processor: processor, reader: reader))
         }
-        try patch.write(study.steps.all, of: loaded)
+        try patch.write(study.plan.steps.map(\.proposal), of: loaded)
         try options.finish(
             AdviceReport(model: loaded.model, study: study, options: options, loaded: loaded).document,
             StudyEnd(isComplete: study.isComplete))

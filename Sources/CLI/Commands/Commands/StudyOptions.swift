@@ -1,5 +1,6 @@
 import Advice
 import ArgumentParser
+import Assessment
 import Foundation
 import ModelFile
 import Reports
@@ -17,13 +18,16 @@ struct StudyOptions: ParsableArguments {
     @Option(
         name: .customLong("replications"),
         help: ArgumentHelp(
-            "Independent repetitions of each case, 1 to 1000000; 100 if not given, and fewer for more than 24 "
-                + "servers in overview, advise and maintenance.",
+            "Runs of each case, 1 to 1000000. The default is 100; overview, advise and maintenance take fewer for "
+                + "more than 24 servers, or once a result is known well enough.",
             valueName: "replications"))
     private var wantedReplications: Int?
 
+    /// The default for the cluster's size.
+    private var suitedReplications: Int?
+
     var replications: Int {
-        get { wantedReplications ?? SampleSize.usual }
+        get { wantedReplications ?? suitedReplications ?? SampleSize.usual }
         set { wantedReplications = newValue }
     }
 
@@ -45,14 +49,7 @@ struct StudyOptions: ParsableArguments {
     /// The same options, with the default number of replications for a cluster of this size.
     func suited(to model: SystemModel) -> StudyOptions {
         var options = self
-        options.wantedReplications = wantedReplications ?? SampleSize(model).replications
-        return options
-    }
-
-    /// The same, with the usual number of replications however large the cluster is.
-    var thorough: StudyOptions {
-        var options = self
-        options.wantedReplications = replications
+        options.suitedReplications = SampleSize(model).replications
         return options
     }
 
@@ -66,7 +63,8 @@ struct StudyOptions: ParsableArguments {
         defer { bar.clear() }
         return try study(
             Effort(
-                replications: replications, seed: UInt64(random.seed), workers: workers.count,
+                replications: replications, isFixed: wantedReplications != nil, seed: UInt64(random.seed),
+                workers: workers.count,
                 shouldStop: { Interruption.isRequested }, onProgress: { bar.show($0) }))
     }
 

@@ -1,5 +1,6 @@
 import Advice
 import ArgumentParser
+import Assessment
 import Experiments
 import Foundation
 import ModelFile

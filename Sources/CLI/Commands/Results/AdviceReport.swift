@@ -1,8 +1,10 @@
 import Advice
-import ClusterModel
+import Assessment
 import ModelFile
 import RedisCluster
+import Results
 import Statistics
+import Survival
 import SystemModel
 import Wording
 
@@ -15,12 +17,13 @@ struct AdviceReport {
 
     private var faults: StandardFaults { StandardFaults(model) }
     private var table: SafetyTable { study.table }
+    private var state: ClusterState { study.state }
 
     /// What is advised first.
-    private var best: JudgedProposal? { study.proposals.first(where: \.isAdvised) }
+    private var best: JudgedProposal? { study.plan.proposals.first(where: \.isAdvised) }
 
     /// What has to be true besides for the advice to hold.
-    private var onlyIf: String? { RoleDoubtWords.adviceHoldsOnlyIf(model) }
+    private var onlyIf: String? { RoleCondition(state).forAdvice }
 
     // MARK: The answer
 
@@ -28,19 +31,17 @@ struct AdviceReport {
         let first = onlyIf.map { "If \($0), first" } ?? "First"
         let advice = best.map { " \(first): \(lowered($0.proposal.title))\(price($0))." } ?? ""
         guard let losses = study.losses else { return "Interrupted before every machine was lost once." }
-        let text = MachineLossesText(losses: losses, table: table, faults: faults)
-        return strangers + (PresentOutage(loaded)?.sentence ?? text.verdict) + advice
+        let text = MachineLossesText(losses: losses, table: table)
+        return strangers + (PresentOutage(state)?.sentence ?? text.verdict) + advice
     }
 
     private func price(_ judged: JudgedProposal) -> String {
-        judged.prices.first.map { ", at the price of \($0.asPrice)" } ?? ""
+        judged.tradeOff.map { ", though \($0)" } ?? judged.prices.first.map { ", at the price of \($0.asPrice)" } ?? ""
     }
 
     /// Describes servers that come back with a new identity: the other results hold only until one of them restarts.
     private var strangers: String {
-        let lost = study.trials.filter { trial in
-            trial.obstacle == Outcome.Obstacle.filesLost.rawValue && trial.aftermath.recovered.value < 0.5
-        }
+        let lost = study.faults.filter(\.losesIdentity)
         guard !lost.isEmpty, faults.isKubernetes else { return "" }
         let whose =
             lost.count < SampleSize(model).lostServers.count
@@ -63,16 +64,16 @@ extension AdviceReport {
             "advise", loaded, answer: answer, isComplete: study.isComplete,
             [
                 ("dangerous", .texts(study.losses?.fatal.map(\.name) ?? [])),
-                ("survivesAnyMachine", study.losses.map { .number($0.anySurvived.value, decimals: 6) } ?? .null),
+                ("survivesAnyMachine", study.losses.map { .number($0.anySurvived, decimals: 6) } ?? .null),
                 ("dangerousZones", .texts(study.losses?.fatalDomains.map(\.name) ?? [])),
                 (
                     "survivesAnyZone",
-                    study.losses?.anyDomainSurvived.map { .number($0.value, decimals: 6) } ?? .null
+                    study.losses?.anyDomainSurvived.map { .number($0, decimals: 6) } ?? .null
                 ),
                 ("placement", placement), ("machines", .list(table.machines.map(safety))),
                 ("zones", .list(table.domains.map(zone))),
-                ("servers", .list(table.servers.map(safety))), ("faults", .list(study.trials.map(trial))),
-                ("proposals", .list(study.proposals.map(proposal))), ("proposed", proposed), ("rescue", rescue),
+                ("servers", .list(table.servers.map(safety))), ("faults", .list(study.faults.map(trial))),
+                ("proposals", .list(study.plan.proposals.map(proposal))), ("proposed", proposed), ("rescue", rescue),
             ])
     }
 
@@ -139,12 +140,14 @@ extension AdviceReport {
     private func safety(_ row: SafetyTable.Row) -> Document {
         let shards = table.situations.likeliest.shards
         let losses = study.losses.map { $0.losses + $0.domains } ?? []
-        let surprise = losses.first { $0.name == row.name && $0.surprise != nil }
+        let loss = losses.first { $0.name == row.name }
+        let surprise = loss?.surprise == nil ? nil : loss
+        let verdict = loss.map { Document.entries(of: VerdictValue($0.verdict)) } ?? []
         let entries: [Entry] = [
             ("name", .text(row.name)), ("mastersLost", texts(row.mastersLost)),
             ("votersLeft", .integer(row.verdict.votersLeft)), ("quorum", .integer(row.verdict.quorum)),
             ("shardsWithoutCopy", texts(row.verdict.shardsWithoutCopy.map { shards[$0][0] })),
-            ("recovers", .boolean(row.verdict.recovers)),
+            ("recovers", .boolean(row.isSurvived)),
             (
                 "probabilities",
                 .object([
@@ -157,7 +160,8 @@ extension AdviceReport {
             ("fatalAfterPromotionOf", texts(row.fatalAfter)),
         ]
         // Only if the simulation contradicts the rules.
-        return .object(entries + (surprise.map { [("simulated", .number($0.survived.value, decimals: 6))] } ?? []))
+        return .object(
+            entries + verdict + (surprise.map { [("simulated", .number($0.survived.value, decimals: 6))] } ?? []))
     }
 
     /// A place whose machines are lost together, beside what is said of a machine.
@@ -170,7 +174,7 @@ extension AdviceReport {
             ])
     }
 
-    private func trial(_ trial: AdviceStudy.Trial) -> Document {
+    private func trial(_ trial: AdviceStudy.FaultRow) -> Document {
         .object(
             [("fault", .text(trial.fault))] + trial.aftermath.document
                 + [("outage", .durations(trial.outage)), ("why", trial.obstacle.map { .text($0) } ?? .null)])
@@ -178,7 +182,7 @@ extension AdviceReport {
 
     /// As it was tried alone; a later step also as it is once the steps before it are done.
     private func proposal(_ judged: JudgedProposal) -> Document {
-        let later = judged.step.flatMap { $0 > 1 ? study.steps.inTurn[$0 - 1] : nil }
+        let later = judged.step.flatMap { $0 > 1 ? study.plan.steps[$0 - 1] : nil }
         return .object(entries(judged) + (later.map { [("afterEarlierSteps", .object(entries($0)))] } ?? []))
     }
 
@@ -187,10 +191,12 @@ extension AdviceReport {
             ("kind", .text(judged.proposal.kind.rawValue)), ("title", .text(judged.proposal.title)),
             ("verdict", .text(verdict(judged))), ("dangerous", .texts(judged.losses.fatal.map(\.name))),
             ("step", judged.step.map { .integer($0) } ?? .null), ("problems", .texts(judged.problems)),
+            ("tradeOff", judged.tradeOff.map { .text($0) } ?? .null),
             (
                 "outlook",
                 .text(
-                    ([outlook(judged)] + [judged.proposal.condition].compactMap(\.self))
+                    ([outlook(judged)]
+                        + [judged.tradeOff.map { "Trade-off: \($0)." }, judged.proposal.condition].compactMap(\.self))
                         .joined(separator: " "))
             ),
             ("reservation", reservation(judged).map { .text($0) } ?? .null),
@@ -200,7 +206,7 @@ extension AdviceReport {
 
     private func outlook(_ judged: JudgedProposal) -> String {
         let text = MachineLossesText.outlook(judged.losses)
-        return RoleDoubtWords(model) == nil ? text : "With the assumed roles: \(lowered(text))"
+        return RoleCondition(state).sentence == nil ? text : "With the assumed roles: \(lowered(text))"
     }
 
     private func verdict(_ judged: JudgedProposal) -> String {

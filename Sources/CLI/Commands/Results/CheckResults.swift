@@ -8,7 +8,7 @@ extension CheckResult {
             lines.map { Line(subject: $0.subject, text: $0.text, place: $0.place?.description) }
         }
         self.init(
-            header: ResultHeader(format: Self.format, version: Rehearse.version, roles: RoleSource(roles)),
+            header: ResultHeader(format: Self.format, version: Rehearse.version, roles: roles.source),
             model: report.model, findings: report.findings.map(\.inResults), understood: lines(report.understood),
             assumed: lines(report.assumed), guessed: lines(report.guessed),
             ignored: report.ignored.map { .init(field: $0.path, count: $0.count, first: $0.first.description) },

@@ -1,4 +1,5 @@
 import Advice
+import Assessment
 import Clients
 import ModelFile
 import Results

@@ -1,5 +1,7 @@
 import Advice
+import Results
 import Statistics
+import Survival
 import SystemModel
 import Wording
 
@@ -7,13 +9,13 @@ import Wording
 struct MachineLossesText {
     let losses: MachineLosses
     let table: SafetyTable
-    let faults: StandardFaults
 
     /// The answer of `advise`: what a zone takes with it beside any machine.
     var verdict: String {
         let fatal = losses.fatalDomains
-        guard let survived = losses.anyDomainSurvived?.value else { return ofMachines }
-        let kind = losses.kindsOfDomain
+        let isProven = (losses.losses + losses.domains).allSatisfy(\.verdict.isSurvival)
+        guard let survived = losses.anyDomainSurvived else { return ofMachines }
+        let kind = losses.state.kindsOfDomain
         guard fatal.isEmpty else {
             let told = fatal.prefix(Self.mostTold).map { "if \($0.name) dies \(fate($0))" }
             let rest = fatal.count - told.count
@@ -24,10 +26,10 @@ struct MachineLossesText {
         }
         // If a machine's loss is fatal, its zone's loss adds nothing.
         guard losses.fatal.isEmpty else { return ofMachines }
-        if survived >= 1, losses.anySurvived.value >= 1 {
+        if isProven {
             return ofMachines.replacing("any one machine", with: "any one machine, or of a whole \(kind),")
         }
-        return survived >= losses.anySurvived.value
+        return survived >= losses.anySurvived
             ? ofMachines
             : "\(ofMachines) The loss of any one \(kind) is survived in \(Phrase.percent(survived)) of the \(cases)."
     }
@@ -54,9 +56,10 @@ struct MachineLossesText {
 
     /// No machine's loss alone is likelier fatal than not.
     private var whatever: String {
-        let risk = 1 - losses.anySurvived.value
+        let risk = 1 - losses.anySurvived
         // While the roles are assumed, any server may be a master.
-        if let doubt = RoleDoubtWords(faults.model) { return doubt.sentence }
+        if let condition = RoleCondition(losses.state).sentence { return condition }
+        if risk <= Self.nothing, let undecided { return undecided }
         guard risk > Self.nothing else {
             return "The loss of any one machine is survived"
                 + (losses.isPlaced ? "." : ", wherever the scheduler places the pods.")
@@ -67,14 +70,23 @@ struct MachineLossesText {
                 + "the others, one machine is a single point of failure."
     }
 
+    /// The simulation found no fatal worker, but the input does not show enough to rule one out.
+    private var undecided: String? {
+        guard let verdict = Verdict.worst(of: losses.losses.map(\.verdict)), !verdict.isSurvival else { return nil }
+        if let harm = verdict.harm { return "The loss of some machine is not survived: \(harm.words)." }
+        let words = EvidenceWords(state: losses.state, rolesCommand: nil)
+        let unknown = verdict.needs.map { words.gap($0).text }.joined(separator: "; ")
+        return "It is undecided whether the loss of any one machine is survived. Unknown: \(unknown)."
+    }
+
     private var cases: String { losses.isPlaced ? "cases simulated" : "placements that the scheduler may choose" }
 
     /// The same for a proposal's model.
     static func outlook(_ losses: MachineLosses) -> String {
         let fatal = (losses.fatal + losses.fatalDomains).map(\.name)
         guard fatal.isEmpty else { return "Single points of failure afterwards: \(fatal.joined(separator: ", "))." }
-        let (zones, kind) = (losses.anyDomainSurvived?.value ?? 1, losses.kindsOfDomain)
-        let risk = 1 - min(losses.anySurvived.value, zones)
+        let (zones, kind) = (losses.anyDomainSurvived ?? 1, losses.state.kindsOfDomain)
+        let risk = 1 - min(losses.anySurvived, zones)
         let noun = kind.isEmpty ? "machine" : "machine or \(kind)"
         guard risk > Self.nothing else { return "No \(noun) is a single point of failure afterwards." }
         return "Afterwards some \(noun) is a single point of failure in \(Phrase.percent(risk)) of the "
@@ -84,10 +96,13 @@ struct MachineLossesText {
     private func fate(_ loss: MachineLosses.Loss) -> String {
         if let surprise = loss.surprise { return "\(surprise) (simulated)" }
         guard losses.isPlaced else {
-            let what = loss.row.losesMajority > 0.5 ? "you lose the quorum, and nobody is promoted," : "slots are lost"
+            let what = loss.harm == .noQuorum ? "you lose the quorum, and nobody is promoted," : "slots are lost"
             return "\(what) in \(Phrase.percent(1 - loss.survived.value)) of the \(cases)"
         }
-        let verdict = loss.row.verdict
+        guard loss.harm == .noQuorum || loss.harm == .shardLost,
+            let verdict = (table.machines + table.domains).first(where: { $0.name == loss.name })?.verdict,
+            !verdict.recovers
+        else { return loss.harm?.words ?? "writes stop" }
         let lost = verdict.shardsWithoutCopy.isEmpty ? nil : shards(verdict)
         guard !verdict.hasMajority else { return "you keep the quorum but lose \(lost ?? "nothing")" }
         return "you lose the quorum (nobody is promoted)" + (lost.map { " and \($0)" } ?? "")
@@ -95,7 +110,7 @@ struct MachineLossesText {
 
     private func shards(_ verdict: Situation.Loss) -> String {
         let shards = table.situations.likeliest.shards
-        let names = verdict.shardsWithoutCopy.map { faults.name(of: shards[$0][0]) }
+        let names = verdict.shardsWithoutCopy.map { losses.state.servers[shards[$0][0]].id }
         return names.count > 3
             ? "the slots of \(names.count) shards" : "the slots of \(Phrase.list(names))"
     }

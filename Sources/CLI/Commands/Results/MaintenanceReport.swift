@@ -1,4 +1,5 @@
 import Advice
+import Assessment
 import Kubernetes
 import ModelFile
 import Reports

@@ -1,7 +1,9 @@
 import Kubernetes
 import ModelFile
 import Quantities
+import Results
 import Statistics
+import Survival
 import SystemModel
 import Wording
 
@@ -28,15 +30,17 @@ struct PlacementReport {
     private var claims: [Claim] {
         var claims = [
             claim("masterBesideOwnReplica", "a master shares a node with its own replica", masterBesideOwnReplica),
-            claim("majorityOnOneNode", "one node holds a majority of the masters") {
-                split($0).contains { $0 > shape.masters / 2 }
+            claim("majorityOnOneNode", "one node holds so many masters that its loss leaves no quorum") {
+                split($0).contains { !Quorum(of: shape.masters).isKept(losing: $0) }
             },
             claim("somePodPending", "a pod stays Pending") { $0.contains { $0.node == nil } },
         ]
         if let zones {
             claims += [
                 claim("shardInOneZone", "a \(zones.kind) holds a master and all its replicas", zones.holdsShard),
-                claim("majorityInOneZone", "one \(zones.kind) holds a majority of the masters", zones.holdsMajority),
+                claim(
+                    "majorityInOneZone", "one \(zones.kind) holds so many masters that its loss leaves no quorum",
+                    zones.holdsMajority),
             ]
         }
         let splits = Set(distribution.outcomes.map { split($0.assignment) }).sorted { $1.lexicographicallyPrecedes($0) }
@@ -75,15 +79,30 @@ struct PlacementReport {
     var answer: String {
         let claims = claims
         let anew = claims.first { $0.name == "masterBesideOwnReplica" }?.probability ?? 0
+        let quorum = claims.first { $0.name == "majorityOnOneNode" }?.probability ?? 0
         let ofZones = claims.first { $0.name == "shardInOneZone" }.map { claim in
             ", and \(claim.text) in \(Phrase.percent(claim.probability))"
         }
         let future =
             "a master shares a node with its own replica in \(Phrase.percent(anew)) of the cases" + (ofZones ?? "")
+            + (quorum > 0 ? ", and the loss of one node leaves no quorum in \(Phrase.percent(quorum))" : "")
             + (isPairingAssumed ? ", if replicas follow masters as assumed" : "")
         guard let situation = model.placedPods else { return "When the pods are created, \(future)." }
-        let today = [PlacementReport.spoken(situation, name), zones?.present].compactMap(\.self)
+        let today = [PlacementReport.spoken(situation, name), zones?.present, otherHarms(situation)].compactMap(\.self)
         return "\(today.joined(separator: " ")) If the pods are recreated, \(future)."
+    }
+
+    /// The verdict for workers that hold neither a whole shard nor too many masters, unless it is a survival.
+    private func otherHarms(_ situation: Situation) -> String? {
+        let state = ClusterState(model)
+        let others = state.faults(of: .loseWorker).filter { situation.losing(machine: $0.placeName).recovers }
+        let verdicts = others.map { (name: $0.placeName, verdict: state.verdict(of: $0)) }
+        if let failed = verdicts.first(where: { $0.verdict.harm != nil }), let harm = failed.verdict.harm {
+            return "But if \(failed.name) is lost, \(harm.words)."
+        }
+        guard let needs = Verdict.worst(of: verdicts.map(\.verdict))?.needs, !needs.isEmpty else { return nil }
+        let words = EvidenceWords(state: state, rolesCommand: nil)
+        return "That is no proof, because this is unknown: \(needs.map { words.gap($0).text }.joined(separator: "; "))."
     }
 
     /// Where the files say that the pods are.

@@ -1,38 +1,54 @@
-import Advice
-import ModelFile
 import RedisCluster
+import Survival
 import SystemModel
 import Wording
 
-/// An outage that the files show before any fault. It leads every answer: a headline about faults would hide it, or
-/// blame a machine for it.
+/// Downtime that the files show before any fault. It leads every answer: a headline about faults would hide it, or
+/// blame a worker for it.
 struct PresentOutage {
     /// In lower case, for a headline.
     let clause: String
-    /// It does not rest on assumed roles.
-    let isCertain: Bool
 
     /// Nil if there is none.
-    init?(_ loaded: LoadedModel) {
-        let model = loaded.model
-        let unreplaced = model.unreplacedMasters.map(StandardFaults(model).name(of:))
-        isCertain = model.evidence.roles.source != .assumed || !loaded.silentMasters.isEmpty
-        if !unreplaced.isEmpty {
-            let what = model.conf.requireFullCoverage ? "all writes are refused now" : "some slots refuse writes now"
-            // A node that is cut off sees the majority as failing.
-            let mayBeCutOff = 2 * loaded.silentMasters.count >= model.shape.masters
+    init?(_ state: ClusterState) {
+        let condition = state.isDownAlready ? "" : "if the roles and settings are as assumed, "
+        let silent = state.silentMasters.map { state.servers[$0].id }
+        switch state.presentHarm {
+        case .noQuorum, .shardLost:
             clause =
-                (isCertain ? "" : "if the roles are as assumed, ")
-                + "\(what): \(Self.masters(unreplaced)) down, and no replica takes over"
-                + (mayBeCutOff ? " (as one node sees it: ask another too)" : "")
-        } else if !loaded.silentMasters.isEmpty {
-            clause = "some slots refuse writes now: \(Self.masters(loaded.silentMasters)) not answering"
-        } else {
-            return nil
+                condition + Self.unreplacedMasters(state, mayBeCutOff: 2 * silent.count >= state.model.shape.masters)
+        case .writesRefused: clause = condition + Self.refusal(state)
+        case _ where !silent.isEmpty: clause = "some slots refuse writes now: \(Self.masters(silent)) not answering"
+        default: return nil
         }
     }
 
     var sentence: String { "\(clause.prefix(1).uppercased())\(clause.dropFirst())." }
+
+    /// - Parameter mayBeCutOff: a server that is cut off sees the majority as failing.
+    private static func unreplacedMasters(_ state: ClusterState, mayBeCutOff: Bool) -> String {
+        let down = state.situations.likeliest.losing { _ in false }.mastersLost.map { state.servers[$0].id }
+        let isAll = state.model.conf.requireFullCoverage || state.presentHarm == .noQuorum
+        return "\(isAll ? "all writes are refused" : "some slots refuse writes") now: \(masters(down)) down, "
+            + "and no replica takes over" + (mayBeCutOff ? " (as one node sees it: ask another too)" : "")
+    }
+
+    private static func refusal(_ state: ClusterState) -> String {
+        let refusing = state.situations.likeliest.masters.map { state.servers[$0] }.filter {
+            $0.writeRefusal.value != nil
+        }
+        let subject = masters(refusing.map(\.id))
+        switch refusing.first?.writeRefusal.value {
+        case .uncoveredSlots:
+            return
+                "all writes are refused now: \(Phrase.count(state.model.standing.unownedSlots, "slot")) without a master"
+        case .outOfMemory: return "some slots refuse writes now: \(subject) over maxmemory (OOM)"
+        case .cannotSave: return "some slots refuse writes now: \(subject) unable to save (MISCONF)"
+        case nil:
+            return "some slots refuse writes now: a master has fewer replicas than min-replicas-to-write, or is "
+                + "importing a slot from a failed master"
+        }
+    }
 
     private static func masters(_ names: [String]) -> String {
         if names.count == 1 { return "master \(names[0]) is" }

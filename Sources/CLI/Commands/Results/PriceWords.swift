@@ -2,6 +2,11 @@ import Advice
 import Statistics
 import Wording
 
+extension JudgedProposal {
+    /// The most serious thing that gets worse, as a phrase; nil if nothing does.
+    var mainTradeOff: String? { tradeOff ?? prices.first?.asPrice }
+}
+
 extension Measure {
     /// What a change costs by this figure, behind "at the price of".
     var asPrice: String {
@@ -11,7 +16,10 @@ extension Measure {
         case .duration:
             return "more \(what.hasPrefix("downtime") ? what : "time until \(what)") (\(then) instead of \(now))"
         case .amount: return "\(isBetterWhenSmaller ? "more" : "fewer") \(what) (\(then) instead of \(now))"
-        case .share where name.hasSuffix(" is ever done"): return name.replacing(" is ever done", with: " that hangs")
+        case .share where !drainedWorkers.isEmpty:
+            let workers =
+                drainedWorkers.count > 4 ? "any of \(drainedWorkers.count) workers" : Phrase.list(drainedWorkers, "or")
+            return "a drain of \(workers) that hangs"
         case .share: return "a worse chance (\(what): \(then) instead of \(now))"
         }
     }

@@ -68,8 +68,8 @@ struct ResultEnvelope {
     mutating func tell(of loaded: LoadedModel, _ arguments: [String]) {
         let isKubernetes = if case .kubernetes = loaded.model.deployment { true } else { false }
         platform = isKubernetes ? .kubernetes : .processes
-        roles = RoleSource(RoleNotice(name, loaded, arguments: arguments, settings: settings))
-        advisedOnlyIf = RoleDoubtWords.adviceHoldsOnlyIf(loaded.model)
+        let notice = RoleNotice(name, loaded, arguments: arguments, settings: settings)
+        (roles, advisedOnlyIf) = (notice.source, notice.condition.forAdvice)
     }
 
     var header: ResultHeader {
@@ -110,12 +110,5 @@ extension ResultProvenance.Assumption {
             case .stated: .stated
             }
         self.init(subject: assumption.subject, value: assumption.value, source: assumption.source, kind: kind)
-    }
-}
-
-extension RoleSource {
-    init?(_ notice: RoleNotice) {
-        guard let roles = try? notice.entry.value.result.decoded(as: RoleSource.self) else { return nil }
-        self = roles
     }
 }

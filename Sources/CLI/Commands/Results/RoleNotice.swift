@@ -1,11 +1,15 @@
 import Advice
+import Assessment
 import ModelFile
+import Results
+import Survival
 import SystemModel
 import Wording
 
 /// The roles and their source, shown before every answer that depends on them.
 struct RoleNotice {
     private let loaded: LoadedModel
+    private let state: ClusterState
     private let name: String
     /// The model's, and then options.
     private let arguments: [String]
@@ -17,6 +21,7 @@ struct RoleNotice {
     init(_ name: String, _ loaded: LoadedModel, arguments: [String], settings: [String]) {
         self.name = name
         self.loaded = loaded
+        state = ClusterState(loaded.model)
         self.arguments = arguments
         self.settings = settings
     }
@@ -24,27 +29,27 @@ struct RoleNotice {
     /// Without replicas each server is the master of its slots.
     private var areAssumed: Bool { loaded.model.evidence.roles.source == .assumed && loaded.model.shape.isReplicated }
 
-    var entry: ResultEnvelope.Entry {
-        let model = loaded.model
-        var source: [ResultEnvelope.Entry] = [("source", .text(model.evidence.roles.source.rawValue))]
-        if let outage = PresentOutage(loaded) { source.append(("outage", .text(outage.sentence))) }
-        guard areAssumed else { return ("roles", .object(source)) }
-        return (
-            "roles",
-            .object(
-                source + [
-                    ("notice", .text(notice)),
-                    ("survivedOnlyIf", RoleDoubtWords(model).map { .text($0.sentence) } ?? .null),
-                    ("command", .text(command)),
-                ] + (model.evidence.roles.knowsReplicas ? [] : [("replicas", .text("assumed"))]))
-        )
+    var source: RoleSource {
+        var source = RoleSource(
+            source: loaded.model.evidence.roles.source.rawValue, outage: PresentOutage(state)?.sentence)
+        guard areAssumed else { return source }
+        (source.notice, source.survivedOnlyIf) = (notice, Nullable(condition.sentence))
+        (source.command, source.query) = (command, query)
+        source.replicas = loaded.model.evidence.roles.knowsReplicas ? nil : "assumed"
+        return source
     }
+
+    var entry: ResultEnvelope.Entry { ("roles", .object(Document.entries(of: source))) }
+
+    var condition: RoleCondition { RoleCondition(state) }
+
+    private var query: String { ServerShell(loaded.model).redis(0, "CLUSTER NODES") }
 
     /// In one line; nil if the roles are known.
     var text: String? {
         guard areAssumed else { return nil }
         return
-            ([notice] + [RoleDoubtWords(loaded.model)?.sentence].compactMap(\.self) + [
+            ([notice] + [condition.sentence].compactMap(\.self) + [
                 "To use the real roles: \(command)"
             ])
             .joined(separator: " ")
@@ -52,7 +57,7 @@ struct RoleNotice {
 
     /// No pod runs, and the files don't count replicas. Where pods run, the condition of survival says so.
     private var assumesReplicasOfManifests: Bool {
-        !loaded.model.evidence.roles.knowsReplicas && RoleDoubt(loaded.model) == nil
+        !loaded.model.evidence.roles.knowsReplicas && !state.knowsPlacement
     }
 
     private var notice: String {
@@ -68,10 +73,9 @@ struct RoleNotice {
 
     /// Asks any server, and then the same question again.
     private var command: String {
-        let asked = ServerShell(loaded.model).redis(0, "CLUSTER NODES")
         let paths = Array(arguments.prefix { !$0.hasPrefix("--") })
         guard !paths.contains("-") else {
-            return "\(asked) > nodes.txt    # and name nodes.txt beside the model"
+            return "\(query) > nodes.txt    # and name nodes.txt beside the model"
         }
         // Leave the replication count and the seed out of the suggested command.
         var options: [String] = []
@@ -79,41 +83,47 @@ struct RoleNotice {
         while let option = rest.popFirst() {
             if ["--replications", "--seed"].contains(option) { _ = rest.popFirst() } else { options.append(option) }
         }
-        return "\(asked) | \(ResultEnvelope.command(name, paths + ["-"] + options, settings))"
+        return "\(query) | \(ResultEnvelope.command(name, paths + ["-"] + options, settings))"
     }
 }
 
-/// The condition for surviving a machine's loss while the roles are assumed, in a sentence that is true for any roles.
-struct RoleDoubtWords {
-    let sentence: String
+/// The condition for surviving a worker's loss while the roles are unknown and the placement is known.
+struct RoleCondition {
+    private let state: ClusterState
 
-    /// Nil if the roles are known, or change nothing.
-    init?(_ model: SystemModel) {
-        guard let doubt = RoleDoubt(model), !doubt.isNone || doubt.mayLackReplicas else { return nil }
-        let machines = doubt.machines
-        let which = machines.count > 4 ? "any of \(machines.count) workers" : Phrase.list(machines, "or")
-        let most = doubt.mostMasters == 0 ? "none" : "at most \(doubt.mostMasters)"
-        let majority = "it holds \(most) of the \(doubt.masters) masters"
-        let certain =
-            doubt.isOneFatal ? " With so few workers, one always holds too many masters: its loss is fatal." : ""
-        guard !doubt.mayLackReplicas else {
-            // Without replicas any machine with a master on it is fatal.
-            let first = "Losing any one machine is survived only if every master has a replica on another one"
-            let largest = Phrase.list(doubt.maybeMajority, "or")
-            sentence =
-                (doubt.maybeMajority.isEmpty
-                    ? "\(first)." : "\(first), and losing \(largest) only if \(majority), too.")
-                + certain
-            return
-        }
-        var conditions: [String] = []
-        if !doubt.maybeMajority.isEmpty { conditions.append(majority) }
-        if !doubt.maybeShard.isEmpty { conditions.append("no master is on it together with all its replicas") }
-        sentence = "Losing \(which) is survived only if \(conditions.joined(separator: ", and ")).\(certain)"
-    }
+    init(_ state: ClusterState) { self.state = state }
+
+    private var applies: Bool { !state.knowsRoles && state.knowsPlacement }
+    private var mayLackReplicas: Bool { applies && !state.model.evidence.roles.knowsReplicas }
 
     /// Changes are tried on a cluster whose masters have replicas. Nil if that is known.
-    static func adviceHoldsOnlyIf(_ model: SystemModel) -> String? {
-        RoleDoubt(model)?.mayLackReplicas == true ? "every master has a replica" : nil
+    var forAdvice: String? { mayLackReplicas ? "every master has a replica" : nil }
+
+    /// A sentence that is true for any roles; nil if the roles change nothing.
+    var sentence: String? {
+        guard applies else { return nil }
+        let risks = state.occupiedWorkers.sorted().map { (worker: $0, risk: state.risk(of: .loseWorker($0))) }
+        let quorum = Quorum(of: state.situations.likeliest.shards.count)
+        let majority =
+            "it holds \(quorum.tolerated == 0 ? "none" : "at most \(quorum.tolerated)") of the \(quorum.voters) masters"
+        let isOneFatal = risks.contains { state.verdict(of: .loseWorker($0.worker)).harm == .noQuorum }
+        let certain = isOneFatal ? " With so few workers, one always holds too many masters: its loss is fatal." : ""
+        let crowded = risks.filter(\.risk.mayLoseQuorum).map(\.worker)
+        guard !mayLackReplicas else {
+            // Without replicas any worker with a master on it is fatal.
+            let first = "Losing any one machine is survived only if every master has a replica on another one"
+            return (crowded.isEmpty ? "\(first)." : "\(first), and losing \(names(crowded)) only if \(majority), too.")
+                + certain
+        }
+        let doubtful = risks.filter { $0.risk.mayLoseQuorum || $0.risk.mayLoseShard }.map(\.worker)
+        let conditions =
+            (crowded.isEmpty ? [] : [majority])
+            + (risks.contains(where: \.risk.mayLoseShard) ? ["no master is on it together with all its replicas"] : [])
+        guard !doubtful.isEmpty else { return nil }
+        return "Losing \(names(doubtful)) is survived only if \(conditions.joined(separator: ", and ")).\(certain)"
+    }
+
+    private func names(_ workers: [String]) -> String {
+        workers.count > 4 ? "any of \(workers.count) workers" : Phrase.list(workers, "or")
     }
 }

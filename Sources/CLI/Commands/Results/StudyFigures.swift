@@ -1,4 +1,5 @@
 import Advice
+import Assessment
 import Results
 import Statistics
 import Wording

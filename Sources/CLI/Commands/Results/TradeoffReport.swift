@@ -1,4 +1,5 @@
 import Advice
+import Assessment
 import ModelFile
 import RedisCluster
 import Results

@@ -40,7 +40,9 @@ struct ZonePlacement {
 
     func holdsMajority(_ assignment: [Placement]) -> Bool {
         let places = assignment.prefix(model.shape.masters).compactMap(place)
-        return domains.indices.contains { here in places.count { $0 == here } > model.shape.masters / 2 }
+        return domains.indices.contains { here in
+            !Quorum(of: model.shape.masters).isKept(losing: places.count { $0 == here })
+        }
     }
 
     /// For a known placement: what the loss of a zone takes, and which replicas should follow other masters; nil if it

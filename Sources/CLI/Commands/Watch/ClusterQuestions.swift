@@ -20,7 +20,7 @@ final class ClusterQuestions: Sendable {
     }
 
     private let folder: String
-    private let answers: FatalNowAnswers
+    private let answers: ForecastFolder
     /// How `import` reaches the cluster.
     private let access: [String]
     private let log: WatchLog
@@ -35,7 +35,7 @@ final class ClusterQuestions: Sendable {
     ) {
         job = ProductJob(niceness: niceness)
         self.folder = folder
-        answers = FatalNowAnswers(folder: folder + "/forecast")
+        answers = ForecastFolder(folder: folder + "/forecast")
         self.access = access
         self.log = log
         self.origin = origin
@@ -138,9 +138,6 @@ final class ClusterQuestions: Sendable {
         unlink(words)
         growKeys()
         try run(["overview", model] + Self.asked, to: answers.overview, &spent)
-        try run(["advise", model] + Self.asked, to: answers.advice, &spent)
-        try run(
-            ["run", model, "kill-master", "--replications", "400"] + Self.asked, to: answers.failover, &spent)
         guard let found = answers.read() else { throw Refusal(description: "the overview can't be read") }
         answers.cluster = cluster
         log.say(.info, "what would be fatal now", ("answer", found.headline))

@@ -1,147 +1,149 @@
+package import Results
 import Wording
 
-/// What a change of files does to a cluster's page (`rehearse.overview/v1`): only the differences.
+/// The differences between two overviews.
 package struct OverviewDifference {
-    package struct Change: Equatable {
-        /// As `--fail-on` takes it; `now` for an outage that the files show.
-        package let id: String
-        package let words: String
-        package let isWorse: Bool
-        package let before: String
-        package let after: String
-    }
+    private typealias Event = ClusterOverview.Event
+    private typealias Change = DiffResult.Change
 
-    package struct Cluster: Equatable {
-        package let name: String
-        /// What gets worse first.
-        package let changes: [Change]
-        package let unchanged: Int
-        /// Unchanged events after which writes don't come back by themselves.
-        package let stillDown: Int
-    }
-
-    package let clusters: [Cluster]
-    /// Clusters that only one of the two has.
+    package let clusters: [DiffResult.Cluster]
+    /// Clusters that only one side has.
     package let gone: [String]
     package let new: [String]
-    /// The command that reads the roles, where one side assumes them; else nil.
-    package let rolesCommand: String?
 
-    package init(from old: ResultValue, to new: ResultValue) {
-        let (old, new) = (old.list("clusters"), new.list("clusters"))
-        func name(_ cluster: ResultValue) -> String { cluster["name"]?.text ?? "?" }
-        // It ends with the question that is asked again, which is another one here.
-        rolesCommand = (new + old).lazy.compactMap { $0[path: "roles.command"]?.text }.first.map { command in
-            String(command[..<(command.firstRange(of: "CLUSTER NODES")?.upperBound ?? command.endIndex)])
-        }
+    package init(from old: [ClusterOverview], to new: [ClusterOverview]) {
         // One on each side is the same cluster, whatever its folder is called.
         let isOne = old.count == 1 && new.count == 1
         clusters = new.compactMap { after in
-            old.first { isOne || name($0) == name(after) }.map { Self.cluster(from: $0, to: after) }
+            old.first { isOne || $0.name == after.name }.map { Self.cluster(from: $0, to: after) }
         }
-        gone = isOne ? [] : old.map(name).filter { name in !new.contains { $0["name"]?.text == name } }
-        self.new = isOne ? [] : new.map(name).filter { name in !old.contains { $0["name"]?.text == name } }
+        gone = isOne ? [] : old.map(\.name).filter { !new.map(\.name).contains($0) }
+        self.new = isOne ? [] : new.map(\.name).filter { !old.map(\.name).contains($0) }
     }
 
-    private static func cluster(from old: ResultValue, to new: ResultValue) -> Cluster {
-        let (before, after) = (worst(old), worst(new))
-        var (changes, unchanged, down): ([Change], Int, Int) = ([], 0, 0)
-        let isAssumed = new[path: "roles.notice"] != nil
-        if let change = presentOutage(from: old, to: new) { changes.append(change) }
-        for event in before where !after.contains(where: { $0["id"]?.text == event["id"]?.text }) {
-            if let change = single(event, isNew: false, isAssumed) { changes.append(change) }
-        }
-        for event in after {
-            guard let other = before.first(where: { $0["id"]?.text == event["id"]?.text }) else {
-                if let change = single(event, isNew: true, isAssumed) { changes.append(change) }
-                continue
-            }
-            if let change = change(from: other, to: event, isAssumed) {
+    private static func cluster(from old: ClusterOverview, to new: ClusterOverview) -> DiffResult.Cluster {
+        var changes = [presentOutage(from: old, to: new)].compactMap(\.self)
+        var unchanged: [Event] = []
+        var ids: [String] = []
+        for id in (new.events + old.events).map(\.id) where !ids.contains(id) { ids.append(id) }
+        for id in ids {
+            // If workers fare differently, the worst counts; events are sorted worst first.
+            let (before, after) = (old.events.first { $0.id == id }, new.events.first { $0.id == id })
+            if let before, let after {
+                if let change = change(from: before, to: after) {
+                    changes.append(change)
+                } else {
+                    unchanged.append(after)
+                }
+            } else if verdictChange(id, from: old, to: new) == nil, let change = single(before, after, old, new) {
                 changes.append(change)
-            } else {
-                unchanged += 1
-                down += event["status"]?.text == "down" ? 1 : 0
             }
         }
-        return Cluster(
-            name: new["name"]?.text ?? "?", changes: changes.filter(\.isWorse) + changes.filter { !$0.isWorse },
-            unchanged: unchanged, stillDown: down)
+        for id in (new.verdicts ?? []).map(\.id) where ![old, new].allSatisfy({ $0.events.contains { $0.id == id } }) {
+            changes += [verdictChange(id, from: old, to: new)].compactMap(\.self)
+        }
+        let down = unchanged.count { $0.status == .down }
+        let rest = "\(unchanged.count) \(unchanged.count == 1 ? "is" : "are") unchanged"
+        return DiffResult.Cluster(
+            name: new.name, headline: "\(new.name): \(summary(changes)).",
+            rest: unchanged.isEmpty ? "" : rest + (down > 0 ? ", \(down) of them DOWN." : "."),
+            changes: changes.filter { $0.verdict == .worse } + changes.filter { $0.verdict == .better },
+            unchanged: unchanged.count, stillDown: down)
+    }
+
+    private static func summary(_ changes: [Change]) -> String {
+        let parts = [(Change.Direction.better, "better"), (.worse, "WORSE")].compactMap { direction, word -> String? in
+            let count = changes.count { $0.verdict == direction }
+            return count == 0 ? nil : "\(Phrase.count(count, "event")) \(count == 1 ? "gets" : "get") \(word)"
+        }
+        return parts.isEmpty ? "nothing changes" : parts.joined(separator: ", ")
     }
 
     /// Slots are down before any fault, on one side only.
-    private static func presentOutage(from old: ResultValue, to new: ResultValue) -> Change? {
-        let (before, after) = (old[path: "roles.outage"]?.text, new[path: "roles.outage"]?.text)
+    private static func presentOutage(from old: ClusterOverview, to new: ClusterOverview) -> Change? {
+        let (before, after) = (old.roles.outage, new.roles.outage)
         guard (before == nil) != (after == nil) else { return nil }
         return Change(
-            id: "now", words: "no fault at all", isWorse: after != nil, before: before ?? "0", after: after ?? "0")
+            id: "now", words: "no fault at all", verdict: after == nil ? .better : .worse, before: before ?? "0",
+            after: after ?? "0")
     }
 
-    /// If workers fare differently, take the worst; events are sorted worst first.
-    private static func worst(_ cluster: ResultValue) -> [ResultValue] {
-        cluster.list("events").reduce(into: []) { events, event in
-            if !events.contains(where: { $0["id"]?.text == event["id"]?.text }) { events.append(event) }
-        }
-    }
-
-    /// An event that exists on one side only; nil if its downtime is negligible.
-    private static func single(_ event: ResultValue, isNew: Bool, _ isAssumed: Bool) -> Change? {
-        guard event["status"]?.text != "ok" else { return nil }
-        let none = "can't happen"
+    /// The change of a verdict that is not simulated on both sides, such as that of the only zone.
+    private static func verdictChange(_ id: String, from old: ClusterOverview, to new: ClusterOverview) -> Change? {
+        func kind(_ cluster: ClusterOverview) -> ClusterOverview.Kind? { cluster.verdicts?.first { $0.id == id } }
+        guard let before = kind(old), let after = kind(new), before.remark != nil || after.remark != nil,
+            let (from, to) = before.verdict.verdict.flatMap({ from in after.verdict.verdict.map { (from, $0) } }),
+            from != to
+        else { return nil }
         return Change(
-            id: event["id"]?.text ?? "?", words: subject(event, isAssumed), isWorse: isNew,
-            before: isNew ? none : words(event), after: isNew ? words(event) : none)
+            id: id, words: id, verdict: to.severity > from.severity ? .worse : .better,
+            before: before.remark ?? from.rawValue, after: after.remark ?? to.rawValue)
     }
 
-    /// With a star where other roles than those that are assumed could turn it round.
-    private static func subject(_ event: ResultValue, _ isAssumed: Bool) -> String {
-        (event["words"]?.text ?? "?") + (isAssumed && event["dependsOnRoles"]?.boolean == true ? " *" : "")
-    }
-
-    private static let ranks = ["ok", "close", "warn", "down"]
-
-    /// Nil if the change is negligible: less than a second, or a tenth.
-    private static func change(from old: ResultValue, to new: ResultValue, _ isAssumed: Bool) -> Change? {
-        func rank(_ event: ResultValue) -> Int { ranks.firstIndex(of: event["status"]?.text ?? "") ?? 0 }
-        func isShort(_ event: ResultValue) -> Bool { event[path: "withoutReplica.value"]?.number ?? 0 > 0.5 }
-        func make(_ isWorse: Bool) -> Change {
-            Change(
-                id: new["id"]?.text ?? "?", words: subject(new, isAssumed), isWorse: isWorse, before: words(old),
-                after: words(new))
+    /// An event that can happen on one side only; nil if its downtime is negligible.
+    private static func single(_ before: Event?, _ after: Event?, _ old: ClusterOverview, _ new: ClusterOverview)
+        -> Change?
+    {
+        guard let event = before ?? after, event.status != .ok else { return nil }
+        // The other side has it too, but did not simulate it.
+        guard (before == nil ? old : new).verdicts?.first(where: { $0.id == event.id })?.simulated != false else {
+            return nil
         }
-        let (from, to) = (old[path: "downtime.p50"]?.number ?? 0, new[path: "downtime.p50"]?.number ?? 0)
-        let haveEnds = [old, new].allSatisfy { $0["ends"]?.text == "alone" }
-        if haveEnds, abs(to - from) > max(1000, 0.1 * max(from, to)) { return make(to > from) }
-        if rank(old) != rank(new) { return make(rank(new) > rank(old)) }
-        if !haveEnds, old["ends"]?.text != new["ends"]?.text { return make(old["ends"]?.text == "alone") }
-        return isShort(old) == isShort(new) ? nil : make(isShort(new))
+        return Change(
+            id: event.id, words: subject(event), verdict: before == nil ? .worse : .better,
+            before: before.map(words) ?? "can't happen", after: after.map(words) ?? "can't happen",
+            undecided: event.isUndecided)
     }
 
-    private static func words(_ event: ResultValue) -> String {
-        // Writes go on where only kubectl waits.
-        if event["ends"]?.text == "never" { return "it never ends" }
-        let (p50, p99) = OverviewScreen.downtime(event)
-        let time = event["ends"]?.text == "alone" && p99 != p50 ? "\(p50) (p99 \(p99))" : p50
-        let share = event[path: "withoutReplica.value"]?.number ?? 0
-        let cases = share > 0.95 ? "" : "in \(Int((10 * share).rounded())) of 10 cases "
-        return share > 0.05 ? "\(time); \(cases)a shard has no replica then" : time
+    private static func subject(_ event: Event) -> String { event.words + (event.isUndecided ? " *" : "") }
+
+    private static func change(from old: Event, to new: Event) -> Change? {
+        isWorse(new, than: old).map { isWorse in
+            Change(
+                id: new.id, words: subject(new), verdict: isWorse ? .worse : .better, before: words(old),
+                after: words(new), undecided: new.isUndecided)
+        }
+    }
+
+    /// Nil if the verdict is the same and the downtime differs by less than 1 s or less than 10 %.
+    private static func isWorse(_ new: Event, than old: Event) -> Bool? {
+        func rank(_ event: Event) -> Int {
+            // Results of earlier releases count an undecided event as OK.
+            let status = event.status == .unknown && old.verdict.verdict == nil ? .ok : event.status
+            return ClusterOverview.Status.allCases.firstIndex(of: status) ?? 0
+        }
+        func lacksReplica(_ event: Event) -> Bool { event.withoutReplica.value ?? 0 > 0.5 }
+        if (old.status == .down) != (new.status == .down) { return new.status == .down }
+        if let before = old.verdict.verdict, let after = new.verdict.verdict, before != after {
+            return after.severity > before.severity
+        }
+        let (from, to) = (old.downtime.p50 ?? 0, new.downtime.p50 ?? 0)
+        let haveEnds = old.ends == .alone && new.ends == .alone
+        if haveEnds, abs(to - from) > max(1000, 0.1 * max(from, to)) { return to > from }
+        if rank(old) != rank(new) { return rank(new) > rank(old) }
+        if (old.ends == .alone) != (new.ends == .alone) { return old.ends == .alone }
+        return lacksReplica(old) == lacksReplica(new) ? nil : lacksReplica(new)
+    }
+
+    private static func words(_ event: Event) -> String {
+        // Writes go on while kubectl waits.
+        if event.ends == .never { return "it never ends" }
+        let (p50, p99) = event.downtimeColumns
+        let time = event.ends == .alone && p99 != p50 ? "\(p50) (p99 \(p99))" : p50
+        if event.ends == .alone, event.verdict.verdict == .fails { return "\(time); \(event.thenColumn)" }
+        let fraction = event.withoutReplica.value ?? 0
+        let runs = fraction > 0.95 ? "" : "in \(Int((10 * fraction).rounded())) of 10 runs "
+        let text = fraction > 0.05 ? "\(time); \(runs)a shard has no replica then" : time
+        return event.verdict.verdict == .undecided ? "\(text); undecided" : text
     }
 }
 
-extension OverviewDifference.Cluster {
-    /// For the title of a comment.
-    package var headline: String {
-        let (worse, better) = (changes.count(where: \.isWorse), changes.count { !$0.isWorse })
-        let parts = [
-            better > 0 ? "\(Phrase.count(better, "event")) \(better == 1 ? "gets" : "get") better" : "",
-            worse > 0 ? "\(Phrase.count(worse, "event")) \(worse == 1 ? "gets" : "get") WORSE" : "",
-        ]
-        let text = parts.filter { !$0.isEmpty }.joined(separator: ", ")
-        return "\(name): \(text.isEmpty ? "nothing changes" : text)."
-    }
-
-    package var rest: String {
-        guard unchanged > 0 else { return "" }
-        return "\(unchanged) \(unchanged == 1 ? "is" : "are") unchanged"
-            + (stillDown > 0 ? ", \(stillDown) of them DOWN." : ".")
+extension VerdictValue.Outcome {
+    fileprivate var severity: Int {
+        switch self {
+        case .survives: 0
+        case .undecided: 1
+        case .fails: 2
+        }
     }
 }

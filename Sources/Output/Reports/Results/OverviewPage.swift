@@ -1,59 +1,58 @@
-import Foundation
+package import Results
 import Wording
 
-/// Clusters on one page (`rehearse.overview/v1`) as a report: the screen's lines as a table.
-struct OverviewPage {
-    let root: ResultValue
-
-    private var clusters: [ResultValue] { root.list("clusters") }
-
-    var report: Report {
-        let names = clusters.compactMap { $0["name"]?.text }
+/// `rehearse.overview/v1` as a report: the screen's lines as a table.
+extension OverviewResult: Reportable {
+    package func report(in room: Report.Room) -> Report {
         var report = Report(
-            title: names.count == 1 ? names[0] : "\(names.count) clusters",
+            title: clusters.count == 1 ? clusters[0].name : "\(clusters.count) clusters",
             question: "Which failures stop writes, for how long, and what helps?",
-            answer: clusters.map { "\($0["name"]?.text ?? "?"): \($0["headline"]?.text ?? "")." })
-        Envelope(root: root).fill(&report)
-        report.notice = clusters.flatMap { cluster -> [Report.Block] in
-            guard let notice = cluster[path: "roles.notice"]?.text, let command = cluster[path: "roles.command"]?.text
-            else { return [] }
-            let condition = cluster[path: "roles.survivedOnlyIf"]?.text.map { " \($0)" } ?? ""
-            return [.paragraph("\(notice)\(condition) To use the real roles:"), .code([command])]
-        }
-        report.sections = clusters.flatMap(sections).filter { !$0.isEmpty }
+            answer: clusters.map { "\($0.name): \($0.headline)." })
+        var envelope = Envelope(header, basis.provenance(command: command), seed: seed, replications: replications)
+        envelope.command = command
+        envelope.fill(&report)
+        report.notice = clusters.flatMap(notice)
+        report.sections = (clusters.flatMap(sections) + [gateSection]).filter { !$0.isEmpty }
         return report
     }
 
-    private func sections(_ cluster: ResultValue) -> [Report.Section] {
-        let name = clusters.count > 1 ? "\(cluster["name"]?.text ?? "?"): " : ""
-        let screen = OverviewScreen(cluster, replications: 0, width: 110)
-        let events = cluster.list("events")
-        let rows = (events.filter { $0["status"]?.text != "ok" } + events.filter { $0["status"]?.text == "ok" }).map {
-            event -> [String] in
-            let isAlone = event["ends"]?.text == "alone"
-            let isOpen = !screen.star(event).isEmpty
-            return [
-                (event["status"]?.text?.uppercased() ?? "") + (isOpen ? " *" : ""), event["words"]?.text ?? "?",
-                isAlone ? OverviewScreen.time(event[path: "downtime.p50"]?.number) : "does not end by itself",
-                isAlone ? OverviewScreen.time(event[path: "downtime.p99"]?.number) : "",
-                OverviewScreen.fix(event) ?? "",
-                screen.consequence(event),
-            ]
+    private func notice(_ cluster: ClusterOverview) -> [Report.Block] {
+        let roles = cluster.roles.command.map { command -> [Report.Block] in
+            let sentences = [cluster.roles.notice, cluster.roles.survivedOnlyIf?.value].compactMap(\.self)
+            return [.paragraph("\(sentences.joined(separator: " ")) To use the real roles:"), .code([command])]
         }
-        let fixes = cluster.list("fixes").flatMap { fix -> [Report.Block] in
-            return [
-                .paragraph("[\(fix["id"]?.scalar ?? "?")] \(OverviewScreen.words(ofFix: fix))"),
-                .code(fix["apply"]?.texts ?? []),
-            ]
+        let others = (cluster.missing ?? []).filter { $0.command != cluster.roles.command }.flatMap { gap in
+            [Report.Block.paragraph("Unknown: \(gap.text).")] + (gap.command.map { [.code([$0])] } ?? [])
         }
-        let others = [screen.growth, screen.applications].filter { !$0.isEmpty }.map { lines in
-            Report.Block.paragraph(lines.map { $0.trimmingCharacters(in: .whitespaces) }.joined(separator: " "))
+        return (roles ?? []) + others
+    }
+
+    private func sections(_ cluster: ClusterOverview) -> [Report.Section] {
+        let name = clusters.count > 1 ? "\(cluster.name): " : ""
+        let events = cluster.events.filter { $0.status != .ok } + cluster.events.filter { $0.status == .ok }
+        let rows = events.map { event -> [String] in
+            let downtime = event.ends == .alone ? event.downtimeColumns : (p50: "does not end by itself", p99: "")
+            let status = event.status.rawValue.uppercased() + (event.isUndecided ? " *" : "")
+            return [status, event.words, downtime.p50, downtime.p99, event.fixColumn ?? "", event.thenColumn]
         }
+        let notes =
+            (cluster.verdictNotes + [cluster.growthNote]).map(\.text)
+            + [cluster.applicationNote].compactMap(\.self)
+        let method = [cluster.assumptionNote?.text, cluster.methodNote].compactMap(\.self)
+        let table = Report.Block.table(
+            ["", "event", "downtime, p50", "p99", "with fix", "then"], rows, left: [0, 1, 5])
+        let fixes = cluster.fixes.flatMap { [Report.Block.paragraph("[\($0.id)] \($0.sentences)"), .code($0.apply)] }
         return [
             Report.Section(
                 "\(name)If this happens",
-                [.table(["", "event", "downtime, p50", "p99", "with fix", "then"], rows, left: [0, 1, 5])] + others),
+                [table] + (notes.map { "\($0.capitalizedFirst)." } + method).map(Report.Block.paragraph)),
             Report.Section("\(name)What to do", fixes),
         ]
+    }
+
+    private var gateSection: Report.Section {
+        let rows = (gate?.conditions ?? []).map { [$0.verdict.rawValue, $0.cluster, $0.id, $0.found, $0.allowed] }
+        let table = Report.Block.table(["", "cluster", "event", "found", "allowed"], rows, left: [0, 1, 2, 3])
+        return Report.Section("Gate", rows.isEmpty ? [] : [table])
     }
 }

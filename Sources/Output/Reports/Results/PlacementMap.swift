@@ -1,3 +1,4 @@
+import SystemModel
 import Wording
 
 /// Which server is on which worker: a column for each worker, a colour and a number for each shard, masters framed by
@@ -93,7 +94,7 @@ struct PlacementMap {
         var remarks: [String] = []
         for worker in workers {
             let here = worker.servers.filter(\.isMaster)
-            if masters > 0, here.count > masters / 2 {
+            if !here.isEmpty, !Quorum(of: masters).isKept(losing: here.count) {
                 remarks.append(
                     "\(worker.name) holds \(here.count) of \(masters) masters: without it nobody is elected.")
             }

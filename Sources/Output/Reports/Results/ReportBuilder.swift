@@ -7,6 +7,7 @@ package enum ReportBuilder {
         RunResult.self, SweepTable.self, ModelComparisonResult.self, RareResult.self, TimelineResult.self,
         TradeoffResult.self, RestartResult.self, MaintenanceResult.self, LossesResult.self, ClientsResult.self,
         CapacityResult.self, ReplayResult.self, CheckResult.self, ScenariosResult.self, PodPlacementResult.self,
+        OverviewResult.self, DiffResult.self,
     ]
 
     /// One report for each result, in their order. What recordings say of the simulation (`replay`) is the validation
@@ -24,8 +25,6 @@ package enum ReportBuilder {
     /// The page of a result whose format has no type.
     package static func report(of root: ResultValue, in room: Report.Room = .file) -> Report {
         switch root["format"]?.text {
-        case "rehearse.overview/v1": OverviewPage(root: root).report
-        case "rehearse.diff/v1": OverviewDifferencePage(root).report
         case "rehearse.advise/v1": AdvicePage(root: root).report
         case "rehearse.place/v1": PlacementPage(root: root, room: room).report
         default: stranger(root)

@@ -1,3 +1,4 @@
+import SystemModel
 import Wording
 
 /// Where the servers are, and what the protocol's rules make of the loss of some machines: which replicas are elected,
@@ -62,7 +63,7 @@ struct PlacedCluster {
     private var masters: [ClusterScene.Server] { scene.servers.filter(\.isMaster) }
     private var votersLeft: Int { masters.count { $0.state == .running } }
     /// The majority of the original masters; `settle` does not change their count.
-    private var quorum: Int { scene.slots.count / 2 + 1 }
+    private var quorum: Int { Quorum(of: scene.slots.count).size }
 
     /// Gives each range its master, where it can have one.
     private mutating func settle() {

@@ -28,10 +28,12 @@ package struct RoleSource: Codable, Sendable {
     @OmittedIfNil package var command: String?
     /// `assumed` if even the number of replicas is unknown.
     @OmittedIfNil package var replicas: String?
+    /// The command that prints CLUSTER NODES; `command` pipes it into the same question.
+    @OmittedIfNil package var query: String?
 
     package init(
         source: String, outage: String? = nil, notice: String? = nil, survivedOnlyIf: Nullable<String>? = nil,
-        command: String? = nil, replicas: String? = nil
+        command: String? = nil, replicas: String? = nil, query: String? = nil
     ) {
         self.source = source
         self.outage = outage
@@ -39,5 +41,6 @@ package struct RoleSource: Codable, Sendable {
         self.survivedOnlyIf = survivedOnlyIf
         self.command = command
         self.replicas = replicas
+        self.query = query
     }
 }

@@ -19,6 +19,17 @@ extension ClusterSimulation {
         }
     }
 
+    /// Some container has started within this many ns.
+    package func hasRestartedServer(within time: Int64) -> Bool {
+        pods?.pods.contains { $0.containerSince > now - time } ?? false
+    }
+
+    /// Some slot has no master that takes writes.
+    package var refusesWrites: Bool { availability.any.isDown }
+
+    /// The length of the run that has just ended, from the fault on, ns.
+    package var timeSinceFault: Int64 { horizon - faultTime }
+
     /// The time since the fault in which some slot had no master that takes writes, ns.
     package var downtimeSoFar: Int64 { availability.any.total(at: now) }
 

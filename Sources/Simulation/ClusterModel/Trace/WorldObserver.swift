@@ -136,9 +136,9 @@ extension ClusterSimulation {
     }
 
     /// Servers behind the Service: Ready pods, or the running ones of bare processes.
-    package var endpoints: [Int] {
-        (0..<count).filter { pods?.isReady($0) ?? processes[$0].isAlive }
-    }
+    package var endpoints: [Int] { (0..<count).filter(isEndpoint) }
+
+    package func isEndpoint(_ p: Int) -> Bool { pods?.isReady(p) ?? processes[p].isAlive }
 
     /// A replica in sync that would confirm a write of master `p` follows it.
     package func hasReplicaInSync(_ p: Int, at time: Int64) -> Bool {

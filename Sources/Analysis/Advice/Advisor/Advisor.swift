@@ -1,0 +1,233 @@
+package import Assessment
+import RedisCluster
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+/// Decides which changes help a cluster. Every command that recommends a change asks it.
+///
+/// A proposal is first compared on the faults that it targets. Only one that is about to be advised is compared on all
+/// the others too.
+package final class Advisor {
+    package let before: Assessment
+    private let homes: [ServerHome]
+    private let processor: MoreProcessor?
+    private let reader: ChangeReader?
+    /// Runs per fault in a comparison, and in one whose result is promising but not yet proven.
+    private let runs: (usual: Int, most: Int)
+
+    /// - Parameters:
+    ///   - homes: where the servers keep nodes.conf, by set of the roster; without them no claim is proposed.
+    ///   - processor: a CPU limit that lets servers load faster, if there is one.
+    ///   - reader: reads the model's files again with a change in them.
+    ///   - runs: per fault in a comparison. By default it does not depend on the effort, so that all commands agree.
+    package init(
+        _ before: Assessment, homes: [ServerHome] = [], processor: MoreProcessor? = nil, reader: ChangeReader? = nil,
+        runs: Int? = nil
+    ) {
+        (self.before, self.homes, self.processor, self.reader) = (before, homes, processor, reader)
+        let size = SampleSize(before.model)
+        self.runs = (runs ?? size.comparisons, runs ?? (size.isLarge ? 1 : 4) * size.comparisons)
+    }
+
+    private var model: SystemModel { before.model }
+
+    /// Everything that could be changed, whether or not it helps.
+    package var proposals: [Proposal] {
+        Proposals(before.state, homes: homes, processor: processor, reader: reader).all
+    }
+
+    // MARK: One proposal
+
+    /// Compares a proposal on the faults that it targets and, if it helps with these, on all others.
+    package func judge(_ proposal: Proposal) throws(Interrupted) -> JudgedProposal {
+        try complete(try judgeOnTargets(proposal))
+    }
+
+    /// Compares a proposal on all faults, even if it helps with none of them.
+    func judgeOnAll(_ proposal: Proposal) throws(Interrupted) -> JudgedProposal {
+        let judged = JudgedProposal(proposal: proposal, measures: [], after: before.assessing(proposal.model))
+        return try compare(judged, on: Comparison.kinds)
+    }
+
+    private func judgeOnTargets(_ proposal: Proposal) throws(Interrupted) -> JudgedProposal {
+        let (before, after) = (baseline(of: proposal), before.assessing(proposal.model))
+        var judged = JudgedProposal(proposal: proposal, measures: [], after: after)
+        let (kinds, comparison) = (proposal.kind.targets, Comparison(before: before, after: after, runs: runs.usual))
+        if proposal.kind.onlyMovesServers, !after.state.hasFewerFatalLosses(than: before.state) {
+            judged.measures = comparison.exactMeasures(of: kinds)
+            return judged
+        }
+        let extra = try ExtraMeasures(model: model, effort: before.effort.with(replications: runs.usual)).of(proposal)
+        judged.measures = try comparison.measures(of: kinds) + extra
+        if judged.verdict == .useless, runs.most > runs.usual, judged.measures.contains(where: \.isPromising) {
+            judged.measures = try Comparison(before: before, after: after, runs: runs.most).measures(of: kinds) + extra
+        }
+        noteNewlyFatal(&judged, before.state)
+        return judged
+    }
+
+    private func baseline(of proposal: Proposal) -> Assessment { proposal.insteadOf.map(before.assessing) ?? before }
+
+    private func complete(_ judged: JudgedProposal) throws(Interrupted) -> JudgedProposal {
+        guard judged.isAdvised, !judged.isComplete, judged.proposal.insteadOf == nil else { return judged }
+        return try compare(judged, on: Comparison.kinds.filter { !judged.proposal.kind.targets.contains($0) })
+    }
+
+    private func compare(_ judged: JudgedProposal, on kinds: [FaultKind]) throws(Interrupted) -> JudgedProposal {
+        var judged = judged
+        judged.measures += try Comparison(before: before, after: judged.after, runs: runs.usual).measures(of: kinds)
+        noteNewlyFatal(&judged, before.state)
+        if !judged.proposal.files.isEmpty { judged.problems += reader?(judged.proposal.files)?.problems() ?? [] }
+        judged.isComplete = true
+        return judged
+    }
+
+    /// A change must not make a safe worker or zone fatal. The exception is a change of roles that makes every worker
+    /// safe, and only moves the fatal zone.
+    private func noteNewlyFatal(_ judged: inout JudgedProposal, _ now: ClusterState) {
+        let then = judged.after.state
+        // A repair does not cause what the missing server was hiding.
+        guard judged.proposal.kind != .connection, now.situations.isKnown, then.situations.isKnown else { return }
+        let (old, new) = (now.fatalLosses, then.fatalLosses)
+        let existing = Set(now.losses.map(\.placeName)).subtracting(old.map(\.placeName))
+        let added = new.filter { existing.contains($0.placeName) }
+        let spared = old.filter { fault in !new.contains { $0.placeName == fault.placeName } }
+        let sparedZones = spared.filter { $0.kind == .loseZone }
+        func clause(_ added: [Fault], _ spared: [Fault]) -> String {
+            "the loss of \(Phrase.list(added.map(\.placeName), "or")) becomes fatal"
+                + (spared.isEmpty ? "" : ", instead of \(Phrase.list(spared.map(\.placeName)))")
+        }
+        let makesWorkersSafe = spared.contains { $0.kind == .loseWorker } && new.allSatisfy { $0.kind == .loseZone }
+        if !added.isEmpty, judged.proposal.kind.isFree, makesWorkersSafe, added.count <= sparedZones.count {
+            judged.tradeOff = clause(added, sparedZones)
+        } else {
+            judged.problems = added.map { clause([$0], spared) }
+        }
+    }
+
+    // MARK: A plan
+
+    /// The changes to make, in order. Each later one is judged again on top of the earlier ones, and dropped if it
+    /// gains nothing there.
+    ///
+    /// - Parameter judgingAll: the alternatives are compared on all faults too, so that they can be shown.
+    package func plan(judgingAll: Bool = false) throws(Interrupted) -> AdvicePlan {
+        var candidates: [JudgedProposal] = []
+        for proposal in proposals { candidates.append(try judgeOnTargets(proposal)) }
+        if let timeout = try TimeoutAdvice(before, reader: reader).judged() { candidates.append(timeout) }
+        candidates = candidates.bestFirst.filter(\.isWorthTelling)
+        var steps: [JudgedProposal] = []
+        for index in candidates.indices where candidates[index].isAdvised {
+            guard steps.count < SampleSize(model).steps, steps.first?.proposal.insteadOf == nil else { break }
+            if steps.isEmpty { candidates[index] = try complete(candidates[index]) }
+            guard var step = steps.isEmpty ? candidates[index] : try next(candidates[index], after: steps),
+                step.isAdvised
+            else { continue }
+            (step.step, candidates[index].step) = (steps.count + 1, steps.count + 1)
+            steps.append(step)
+        }
+        for index in candidates.indices where judgingAll { candidates[index] = try complete(candidates[index]) }
+        return AdvicePlan(steps: steps, candidates: candidates)
+    }
+
+    private func next(_ wanted: JudgedProposal, after steps: [JudgedProposal]) throws(Interrupted) -> JudgedProposal? {
+        guard let last = steps.last else { return nil }
+        let advisor = Advisor(last.after, homes: homes)
+        guard wanted.proposal.kind != .nodeTimeout else {
+            var proposal = wanted.proposal
+            proposal.model = last.after.model.configured {
+                $0.setEverywhere("cluster-node-timeout", to: "\(wanted.proposal.model.conf.nodeTimeout)")
+            }
+            let measured = JudgedProposal(
+                proposal: proposal, measures: wanted.measures, after: last.after.assessing(proposal.model))
+            return try advisor.complete(measured)
+        }
+        // The commands must match the roles after the earlier steps.
+        guard let again = advisor.proposals.first(where: { $0.kind == wanted.proposal.kind }), again.insteadOf == nil
+        else { return nil }
+        return try advisor.judge(again)
+    }
+
+    /// The best of some changes that harms nothing else; nil if there is none.
+    ///
+    /// - Parameters:
+    ///   - tried: each proposal with its effect on the caller's own question.
+    ///   - needsGain: the advisor must find the change helpful too, because it measures the same figure.
+    func bestHarmless(of tried: [(Proposal, BestChange)], needsGain: Bool) throws(Interrupted) -> BestChange? {
+        var left = tried
+        while var best = BestChange.best(of: left.map(\.1)),
+            let index = left.firstIndex(where: { $0.1.title == best.title })
+        {
+            let proposal = left.remove(at: index).0
+            let judged = needsGain ? try judge(proposal) : try judgeOnAll(proposal)
+            guard needsGain ? judged.isAdvised : judged.verdict != .harms else { continue }
+            (best.price, best.proposal) = (judged.prices.first, proposal)
+            return best
+        }
+        return nil
+    }
+}
+
+/// The advisor's recommendation.
+package struct AdvicePlan {
+    /// Each step, judged with the earlier steps applied.
+    package private(set) var steps: [JudgedProposal] = []
+    /// Every proposal, judged alone: the steps in order, then the alternatives, then those that don't help.
+    package private(set) var proposals: [JudgedProposal] = []
+
+    package init() {}
+
+    init(steps: [JudgedProposal], candidates: [JudgedProposal]) {
+        self.steps = steps
+        let others = candidates.filter { $0.step == nil }
+        proposals = candidates.filter { $0.step != nil } + others.filter(\.isAdvised) + others.filter { !$0.isAdvised }
+    }
+}
+
+extension ClusterState {
+    /// The loss of each worker, and of each zone or rack with several workers.
+    fileprivate var losses: [Fault] { faults(of: .loseWorker) + domains.map(Fault.loseDomain) }
+
+    /// The losses that are fatal with the roles that the simulation uses.
+    fileprivate var fatalLosses: [Fault] { losses.filter { likeliestHarm(of: $0) != nil } }
+
+    fileprivate func hasFewerFatalLosses(than other: ClusterState) -> Bool {
+        func risks(_ state: ClusterState) -> [Double] {
+            let all = [state.faults(of: .loseWorker), state.domains.map(Fault.loseDomain)]
+            return all.map { 1 - state.survivalProbability(of: $0) }
+                + all.map { $0.reduce(0) { $0 + 1 - state.survivalProbability(of: [$1]) } }
+        }
+        return zip(risks(self), risks(other)).contains { $0 < $1 - 1e-9 }
+    }
+}
+
+extension Proposal.Kind {
+    /// The faults that this kind of change is meant to help with.
+    var targets: [FaultKind] {
+        switch self {
+        case .replicasElsewhere, .mastersElsewhere, .anotherWorker, .anotherWorkerThenReplicas, .requiredAntiAffinity,
+            .setPerShard, .zoneSpread:
+            [.loseWorker, .loseZone]
+        case .anotherReplica, .minReplicas: [.loseWorker, .loseZone, .freeze]
+        case .connection, .ownClaims: [.loseWorker, .loseZone, .deletePod]
+        case .nodeTimeout: [.freeze]
+        case .moreProcessor: [.deletePod]
+        case .handOver: [.deletePod, .rollingRestart, .drain]
+        case .dataBeforeNext: [.rollingRestart]
+        case .lazyFlush: [.deletePod, .rollingRestart]
+        case .disruptionBudget: [.drain]
+        case .spareWorker: [.loseWorker, .loseZone, .drain]
+        }
+    }
+
+    /// These come first: no other fix lasts while servers can't connect or lose their identity.
+    var isFundamental: Bool { self == .connection || self == .ownClaims }
+
+    /// It only needs commands to the servers.
+    fileprivate var isFree: Bool { self == .mastersElsewhere || self == .replicasElsewhere }
+
+    /// It can only help by making fewer losses fatal, which the protocol's rules decide without a simulation.
+    fileprivate var onlyMovesServers: Bool { targets == [.loseWorker, .loseZone] }
+}

@@ -1,0 +1,139 @@
+import ClusterModel
+import RedisCluster
+import Statistics
+package import Survival
+package import SystemModel
+
+/// The verdict and the durations of each fault of one cluster, computed when they are first asked for. The overview,
+/// gates, `advise`, `diff` and `watch` are all views of it.
+package final class Assessment {
+    package let state: ClusterState
+    package let effort: Effort
+    private let store: TrialStore
+    private var knownClasses: [FaultKind: [FaultClass]] = [:]
+
+    package init(_ state: ClusterState, _ effort: Effort) {
+        self.state = state
+        self.effort = effort
+        store = TrialStore(state.model, effort)
+    }
+
+    package var model: SystemModel { state.model }
+
+    /// The assessment of a changed model, with the same random numbers.
+    package func assessing(_ changed: SystemModel) -> Assessment {
+        Assessment(ClusterState(changed, isStrict: state.isStrict), effort)
+    }
+
+    /// The downtime that an event may take unless a gate sets another limit, ns.
+    package func usualLimit(of kind: FaultKind) -> Double {
+        kind.isPlanned ? 1e9 : 3 * Double(model.conf.nodeTimeout) * 1e6
+    }
+
+    func classes(of kind: FaultKind) -> [FaultClass] {
+        let classes = knownClasses[kind] ?? state.classes(of: kind)
+        knownClasses[kind] = classes
+        return classes
+    }
+
+    func trials(of faults: FaultClass, count: Int) throws(Interrupted) -> [Trial] {
+        try store.trials(of: faults.simulated, count: count)
+    }
+
+    /// The results of a kind of fault, each sampled until it is known well enough to show. Empty if the cluster has no
+    /// such fault.
+    package func results(of kind: FaultKind) throws(Interrupted) -> [FaultResult] {
+        var results: [FaultResult] = []
+        for faults in classes(of: kind) { results += separate(faults, try sample(faults)) }
+        return results
+    }
+
+    /// The same from a fixed number of runs, to compare with those of another model.
+    package func results(of kind: FaultKind, runs: Int) throws(Interrupted) -> [FaultResult] {
+        var results: [FaultResult] = []
+        for faults in classes(of: kind) {
+            let count = min(max(runs, coverage(of: faults)), mostRuns(of: faults, wanted: runs))
+            results += separate(faults, try trials(of: faults, count: count))
+        }
+        return results
+    }
+
+    /// The results from the runs that exist already.
+    package func knownResults(of kind: FaultKind) -> [FaultResult] {
+        classes(of: kind).flatMap { separate($0, store.known($0.simulated)) }
+    }
+
+    // MARK: Sampling
+
+    /// Runs that simulate each member once, except in huge clusters.
+    private func coverage(of faults: FaultClass) -> Int { SampleSize(model).isHuge ? 1 : faults.simulated.count }
+
+    private func mostRuns(of faults: FaultClass, wanted: Int) -> Int {
+        guard faults.members[0] == .rollingRestart, !effort.isFixed else { return max(wanted, coverage(of: faults)) }
+        return min(wanted, SampleSize(model).rollingRestarts)
+    }
+
+    private func sample(_ faults: FaultClass) throws(Interrupted) -> [Trial] {
+        let size = SampleSize(model)
+        let most = mostRuns(of: faults, wanted: effort.replications)
+        // A gate may have made more runs, and the screen should not contradict it.
+        let least = max(store.known(faults.simulated).count, effort.isFixed ? most : coverage(of: faults))
+        var found = try trials(of: faults, count: max(least, min(most, 2 * size.looks)))
+        if isSettledFailure(faults, found) { return found }
+        found = try trials(of: faults, count: max(least, min(most, size.leastRuns)))
+        return isKnownWell(found, faults.members[0].kind) ? found : try trials(of: faults, count: max(least, most))
+    }
+
+    /// The rules say that writes stop, whatever the random numbers are, and the runs agree.
+    private func isSettledFailure(_ faults: FaultClass, _ trials: [Trial]) -> Bool {
+        state.situations.isKnown && state.situations.all.count == 1 && trials.allSatisfy { !$0.downtime.isFinite }
+            && faults.members.allSatisfy { state.likeliestHarm(of: $0) != nil }
+    }
+
+    /// The runs agree on the verdict and on the side of the limit, and the median is known to 0.5 s or 5 %.
+    private func isKnownWell(_ trials: [Trial], _ kind: FaultKind) -> Bool {
+        guard Set(trials.map(\.harm)).count == 1, let downtime = Durations(trials.map(\.downtime)) else { return false }
+        let median = downtime.p50
+        guard median.value.isFinite else { return true }
+        let limit = usualLimit(of: kind)
+        let isNearLimit = downtime.p99.value > 0.8 * limit && median.value < 1.1 * limit
+        return !isNearLimit && median.interval.high - median.interval.low <= 2 * max(0.5e9, 0.05 * median.value)
+    }
+
+    // MARK: Verdicts
+
+    /// The worst verdict of some faults, given their runs.
+    func verdict(of faults: [Fault], _ simulated: SimulatedResult) -> Verdict {
+        Verdict.worst(of: faults.map { state.verdict(of: $0, simulated: simulated) })
+            ?? .undecided(needs: [.moreRuns])
+    }
+
+    /// One result for a class, or several if its members turn out to differ, such as workers whose pods fit nowhere
+    /// else and workers whose pods do.
+    func separate(_ faults: FaultClass, _ trials: [Trial]) -> [FaultResult] {
+        var groups: [(traits: [Bool], members: [Fault], trials: [Trial])] = []
+        if faults.simulated.count == faults.members.count, trials.count >= faults.members.count {
+            let byFault = Dictionary(grouping: trials, by: \.fault)
+            for (member, simulated) in zip(faults.members, faults.simulated) {
+                let own = byFault[simulated] ?? []
+                let traits =
+                    [own.allSatisfy { !$0.isDone }, own.allSatisfy { !$0.downtime.isFinite }]
+                    + [member.kind == .drain && own.allSatisfy { $0.outcome.missing.contains(.pod) }]
+                let index = groups.firstIndex { $0.traits == traits } ?? groups.count
+                if index == groups.count { groups.append((traits, [], [])) }
+                groups[index].members.append(member)
+                groups[index].trials += own
+            }
+        }
+        if groups.count < 2 { groups = [([], faults.members, trials)] }
+        return groups.compactMap { group in
+            let simulated = group.trials.harm.map(SimulatedResult.failed) ?? .passed
+            return FaultResult(group.members, verdict(of: group.members, simulated), group.trials)
+        }
+    }
+}
+
+/// Thrown when the user stops a simulation.
+package struct Interrupted: Error {
+    package init() {}
+}

@@ -1,0 +1,160 @@
+package import ClusterModel
+import Experiments
+import Synchronization
+package import SystemModel
+
+/// How much is simulated, and on how many threads.
+///
+/// A run depends only on the model, the scenario, the seed and its number, and results come in the order of the
+/// numbers, so any number of threads gives the same answer.
+package struct Effort: Sendable {
+    /// Runs per case.
+    package private(set) var replications: Int
+    /// The user asked for this number of runs, so sampling does not stop earlier.
+    package let isFixed: Bool
+    package let seed: UInt64
+    private let workers: Int
+    private let shouldStop: @Sendable () -> Bool
+    private let onProgress: @Sendable (Int) -> Void
+    /// Shared by all copies, so that progress never runs backwards.
+    private let finished = Counter()
+
+    private final class Counter: Sendable { let value = Atomic<Int>(0) }
+
+    /// - Parameters:
+    ///   - replications: of each case, at least 1.
+    ///   - workers: threads, at least 1.
+    ///   - shouldStop: asked before each run.
+    ///   - onProgress: called with the number of runs finished so far, on the thread that started them.
+    package init(
+        replications: Int, isFixed: Bool = true, seed: UInt64, workers: Int,
+        shouldStop: @escaping @Sendable () -> Bool = { false }, onProgress: @escaping @Sendable (Int) -> Void = { _ in }
+    ) {
+        self.replications = max(1, replications)
+        self.isFixed = isFixed
+        self.seed = seed
+        self.workers = max(1, workers)
+        self.shouldStop = shouldStop
+        self.onProgress = onProgress
+    }
+
+    /// Maps the elements until `body` returns nil, which means that it was interrupted.
+    package func untilStopped<Element, Result>(_ elements: [Element], _ body: (Element) -> Result?) -> [Result] {
+        var results: [Result] = []
+        for element in elements {
+            guard let result = body(element) else { break }
+            results.append(result)
+        }
+        return results
+    }
+
+    /// The outcomes of a case's replications; nil if interrupted.
+    package func outcomes(_ model: SystemModel, _ scenario: Scenario, count: Int? = nil) -> [Outcome]? {
+        map(model, scenario, count: count) { simulation, index in simulation.replicate(index) }
+    }
+
+    /// Like `outcomes`, but each run ends when the cluster has settled. It goes on past the scenario's horizon while
+    /// Kubernetes may still restart a server. The scenario must not restart bare processes.
+    package func settledOutcomes(_ model: SystemModel, _ scenario: Scenario, count: Int? = nil) -> [Outcome]? {
+        let lastStep = scenario.timeline.last?.at ?? 0
+        let watch = SettleWatch(scenario, patience: scenario.horizon - lastStep, waitsForKubernetes: true)
+        var longer = scenario
+        longer.horizon = max(scenario.horizon, lastStep + model.usualHorizon)
+        return map(model, longer, count: count) { simulation, run in
+            var watch = watch
+            return simulation.replicate(run, observedBy: &watch, from: 0)
+        }
+    }
+
+    /// Like `outcomes`, but if some replications recover just after the horizon, all unfinished ones are run again with
+    /// a scenario's usual horizon. A longer horizon does not change the earlier course of a replication.
+    package func lasting(_ model: SystemModel, _ scenario: Scenario) -> [Outcome]? {
+        guard var outcomes = outcomes(model, scenario) else { return nil }
+        var longer = scenario
+        longer.horizon = model.usualHorizon + (scenario.timeline.last?.at ?? 0)
+        let open = outcomes.indices.filter { !outcomes[$0].recovered }
+        guard !open.isEmpty, longer.horizon > scenario.horizon else { return outcomes }
+        func again(_ numbers: [Int]) -> [Outcome]? {
+            map(model, longer, numbers: numbers) { simulation, index in simulation.replicate(index) }
+        }
+        // A few replications show whether waiting changes anything: most permanent losses stay permanent.
+        let looks = SampleSize(model).looks
+        guard let first = again(Array(open.prefix(looks))) else { return nil }
+        guard first.contains(where: \.recovered) else { return outcomes }
+        guard let rest = again(Array(open.dropFirst(looks))) else { return nil }
+        for (index, outcome) in zip(open, first + rest) { outcomes[index] = outcome }
+        return outcomes
+    }
+
+    /// As thorough as this one, up to a number of replications of each case.
+    package func limited(to most: Int) -> Effort { with(replications: min(replications, most)) }
+
+    package func with(replications: Int) -> Effort {
+        var effort = self
+        effort.replications = max(1, replications)
+        return effort
+    }
+
+    /// The result of `body` for each replication, in order; nil if interrupted.
+    ///
+    /// - Parameter body: runs the replication of that number on the simulation, and nothing else.
+    package func map<Result: Sendable>(
+        _ model: SystemModel, _ scenario: Scenario, count: Int? = nil,
+        _ body: @escaping @Sendable (ClusterSimulation, Int) -> Result
+    ) -> [Result]? {
+        map(model, scenario, numbers: Array(0..<max(1, count ?? replications)), body)
+    }
+
+    /// The same for the given replication numbers.
+    package func map<Result: Sendable>(
+        _ model: SystemModel, _ scenario: Scenario, numbers: [Int],
+        _ body: @escaping @Sendable (ClusterSimulation, Int) -> Result
+    ) -> [Result]? {
+        map(model, [scenario], jobs: numbers.map { Job(scenario: 0, run: $0) }, body)
+    }
+
+    package struct Job: Sendable {
+        /// An index into the scenarios.
+        package let scenario: Int
+        package let run: Int
+
+        package init(scenario: Int, run: Int) { (self.scenario, self.run) = (scenario, run) }
+    }
+
+    /// The same for runs of several scenarios, in the order of the jobs.
+    package func map<Result: Sendable>(
+        _ model: SystemModel, _ scenarios: [Scenario], jobs: [Job],
+        _ body: @escaping @Sendable (ClusterSimulation, Int) -> Result
+    ) -> [Result]? {
+        // Jobs of one scenario run together, so that a thread reuses its simulation.
+        let order = jobs.indices.sorted { (jobs[$0].scenario, $0) < (jobs[$1].scenario, $1) }
+        let before = finished.value.load(ordering: .relaxed)
+        let results = Replications.map(
+            0..<jobs.count, workers: workers, shouldStop: shouldStop, onProgress: { onProgress(before + $0) },
+            means: { LastSimulation() },
+            body: { [seed] last, index in
+                let job = jobs[order[index]]
+                let simulation = last.simulation(of: job.scenario) {
+                    ClusterSimulation(model: model, scenario: scenarios[job.scenario], seed: seed)
+                }
+                return body(simulation, job.run)
+            })
+        onProgress(finished.value.wrappingAdd(results.count, ordering: .relaxed).newValue)
+        guard results.count == jobs.count else { return nil }
+        return zip(order, results).sorted { $0.0 < $1.0 }.map(\.1)
+    }
+}
+
+/// The simulation that a thread used last.
+private final class LastSimulation {
+    private var last: (scenario: Int, simulation: ClusterSimulation)?
+
+    func simulation(of scenario: Int, make: () -> ClusterSimulation) -> ClusterSimulation {
+        if let last, last.scenario == scenario { return last.simulation }
+        // A large cluster's simulation takes much memory, so the old one is freed first.
+        last = nil
+        let simulation = make()
+        last = (scenario, simulation)
+        return simulation
+    }
+}

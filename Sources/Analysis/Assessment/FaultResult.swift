@@ -1,0 +1,73 @@
+package import ClusterModel
+import Statistics
+package import Survival
+
+/// The verdict and the simulated durations of faults that have the same result.
+package struct FaultResult: Sendable {
+    /// Never empty.
+    package let faults: [Fault]
+    package let verdict: Verdict
+    /// Never empty.
+    package let trials: [Trial]
+    /// The time in which some slot takes no writes; for maintenance, summed over all its steps.
+    package let downtime: Durations
+    package let aftermath: Aftermath
+
+    /// Nil without trials.
+    init?(_ faults: [Fault], _ verdict: Verdict, _ trials: [Trial]) {
+        guard let downtime = Durations(trials.map(\.downtime)),
+            let aftermath = Aftermath(
+                trials.map(\.outcome), isWell: trials.map(\.isRecovered), isFinal: trials.map(\.isFinal))
+        else { return nil }
+        (self.faults, self.verdict, self.trials) = (faults, verdict, trials)
+        (self.downtime, self.aftermath) = (downtime, aftermath)
+    }
+
+    package var kind: FaultKind { faults[0].kind }
+
+    /// In most runs, writes don't resume by themselves.
+    package var isDown: Bool { !downtime.p50.value.isFinite }
+
+    /// The fraction of runs in which writes don't resume by themselves.
+    package var endless: Double { Double(downtime.unended) / Double(downtime.count) }
+
+    /// No run of a drain or a rolling restart finished.
+    package var hangs: Bool { trials.allSatisfy { !$0.isDone } }
+
+    /// The most frequent reason why a run did not recover.
+    package var obstacle: Outcome.Obstacle? { Outcome.Obstacle.mostFrequent(in: trials.map(\.outcome)) }
+
+    /// The median time until every server is back in sync, ns; nil unless that happens in most runs that show it.
+    package var restoredAfter: Double? {
+        let times = trials.filter(\.isFinal).map { $0.restoredAt.map(Double.init) ?? .infinity }
+        return Durations(times).flatMap { $0.p50.value.isFinite ? $0.p50.value : nil }
+    }
+}
+
+extension Outcome.Obstacle {
+    /// Nil if every run recovered.
+    package static func mostFrequent(in outcomes: [Outcome]) -> Outcome.Obstacle? {
+        let counts = allCases.filter { $0 != .none }.map { obstacle in
+            (obstacle: obstacle, count: outcomes.count { !$0.recovered && $0.obstacle == obstacle })
+        }
+        return counts.filter { $0.count > 0 }.max { $0.count < $1.count }?.obstacle
+    }
+}
+
+extension [Trial] {
+    /// The most serious harm in any run.
+    package var harm: Harm? {
+        let found = Set(compactMap(\.harm))
+        return Harm.allCases.first(where: found.contains)
+    }
+}
+
+extension [FaultResult] {
+    /// The result with the worst verdict, then the longest downtime.
+    package var worst: FaultResult? {
+        func rank(_ result: FaultResult) -> (Int, Double, Double, Double) {
+            (result.verdict.severity, result.endless, result.downtime.p99.value, result.downtime.p50.value)
+        }
+        return self.max { rank($0) < rank($1) }
+    }
+}

@@ -1,0 +1,82 @@
+package import ClusterModel
+import DiscreteEvent
+import Kubernetes
+package import SystemModel
+
+/// Planned work on the pods.
+package enum Maintenance: Sendable, Equatable {
+    /// Restarts all StatefulSets at once.
+    case rollingRestart
+    case restartInTurn
+    /// One worker, or all of a zone at once.
+    case drain(workers: [String])
+
+    package var action: Action {
+        switch self {
+        case .rollingRestart: .rollingRestart()
+        case .restartInTurn: .rollingRestart(inTurn: true)
+        case .drain(let workers): .drain(.union(workers.map { .node($0) }))
+        }
+    }
+
+    /// The expected duration, ns: the pods' turns in sequence, at least a minute each, plus time to recover.
+    package static func horizon(_ model: SystemModel) -> Int64 {
+        let settling = StandardFaults(model).horizon
+        let least = settling + Int64(model.shape.nodes) * 60_000_000_000
+        guard case .kubernetes(let deployment) = model.deployment else { return least }
+        let fullCopy = model.environment.process.fullCopy.quantile(0.99)
+        return max(least, settling + Int64(fullCopy) + PodTurn(model, deployment).all)
+    }
+
+    /// Pods that keep restarting are watched for this long, ns.
+    package static func longestHorizon(_ model: SystemModel) -> Int64 { 8 * horizon(model) }
+}
+
+/// The pods that maintenance has to replace, and whether it has replaced them.
+package struct MaintenanceGoal: Sendable {
+    package let work: Maintenance
+    package let deployment: KubernetesDeployment
+
+    package init(work: Maintenance, deployment: KubernetesDeployment) {
+        (self.work, self.deployment) = (work, deployment)
+    }
+
+    package var isDrain: Bool { if case .drain = work { true } else { false } }
+
+    /// Each set's strategy spares all of its pods.
+    package var isNobodyReplaced: Bool { !isDrain && podsToRestart.isEmpty }
+
+    /// What rolling updates replace: nothing under OnDelete, and nothing below a partition.
+    private var podsToRestart: [Int] {
+        deployment.roster.seats.indices.filter { pod in
+            switch deployment.roster.set(of: pod).updateStrategy {
+            case .onDelete: false
+            case .recreate: true
+            case .rollingUpdate(let partition): deployment.roster.seats[pod].ordinal >= partition
+            }
+        }
+    }
+
+    /// The pods to be replaced or evicted, in the cluster's initial state.
+    func pods(_ simulation: ClusterSimulation) -> [Int] {
+        guard case .drain(let names) = work else { return podsToRestart }
+        return deployment.roster.seats.indices.filter { isOn(names, $0, simulation) }
+    }
+
+    /// At the horizon a restart waits for no pod, or no pod is left on the drained worker.
+    package func isReached(_ outcome: Outcome, _ simulation: ClusterSimulation) -> Bool {
+        guard case .drain(let names) = work else {
+            return !isNobodyReplaced && !outcome.missing.contains(.pod)
+                && podsToRestart.allSatisfy(outcome.victims.contains)
+        }
+        return !deployment.roster.seats.indices.contains { pod in
+            isOn(names, pod, simulation) && !outcome.victims.contains(pod)
+        }
+    }
+
+    private func isOn(_ workers: [String], _ pod: Int, _ simulation: ClusterSimulation) -> Bool {
+        let machine = simulation.machine(of: pod)
+        let nodes = deployment.objects.nodes
+        return nodes.indices.contains(machine) && workers.contains(nodes[machine].name)
+    }
+}

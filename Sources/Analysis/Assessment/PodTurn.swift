@@ -1,0 +1,53 @@
+import DiscreteEvent
+import Kubernetes
+package import SystemModel
+
+/// How long the turn of a pod takes in a rolling restart or a drain: its end, its successor's start, what that loads,
+/// and until the next one may go. It says how long to watch a work, not how long one takes: that is simulated.
+package struct PodTurn: Sendable {
+    /// All pods' turns one after another, ns: nine of ten turns are shorter than what is counted for each.
+    let all: Int64
+    /// The longest in which nothing may be seen to change although something goes on, ns.
+    package let longest: Int64
+
+    private static let second = 1_000_000_000.0
+    /// The scheduler looks at a pod that fitted nowhere again after a minute, and at an eviction that was refused
+    /// after five seconds.
+    private static let retry: Int64 = 60_000_000_000
+    /// What is not counted by itself: signals, sandboxes, the controller's passes.
+    private static let rest = 5 * second
+
+    package init(_ model: SystemModel, _ deployment: KubernetesDeployment) {
+        let usual = deployment.roster.seats.indices.map { PodTurn.time($0, model, deployment, quantile: 0.9) }
+        let late = deployment.roster.seats.indices.map { PodTurn.time($0, model, deployment, quantile: 0.999) }
+        all = usual.reduce(0) { PodTurn.bounded(Double($0) + Double($1)) }
+        let grace = deployment.roster.sets.map { Double($0.template.spec.terminationGraceSeconds) }.max() ?? 0
+        let stop = min(grace, 3600) * PodTurn.second
+        longest = PodTurn.bounded(Double(late.max() ?? 0) + stop + Double(PodTurn.retry))
+    }
+
+    /// A day is longer than anybody watches.
+    private static func bounded(_ time: Double) -> Int64 { Int64(min(max(time, 0), 86_400 * second)) }
+
+    private static func time(
+        _ pod: Int, _ model: SystemModel, _ deployment: KubernetesDeployment, quantile: Double
+    ) -> Int64 {
+        let timings = model.environment.kubernetes
+        let process = model.environment.process
+        let set = deployment.roster.set(of: pod)
+        let kubernetes = [
+            timings.removal, timings.sandboxStop, timings.podStart, timings.controller, timings.schedule,
+        ]
+        var time = rest + kubernetes.reduce(0) { $0 + $1.quantile(quantile) }
+        if timings.startRetryProbability > 1 - quantile { time += timings.startRetry.quantile(quantile) }
+        time += process.startUp.quantile(quantile) + process.loading.quantile(quantile)
+        time += min(
+            Double(deployment.stop(of: pod).longestSleep), Double(set.template.spec.terminationGraceSeconds) * second)
+        if let probe = deployment.container(of: pod).readinessProbe {
+            let tries = Double(probe.successThreshold) * Double(probe.periodSeconds)
+            time += (Double(probe.initialDelaySeconds) + tries) * second
+        }
+        if deployment.knowsMinReadySeconds { time += Double(set.minReadySeconds) * second }
+        return bounded(time)
+    }
+}

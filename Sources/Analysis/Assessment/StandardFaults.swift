@@ -1,0 +1,107 @@
+import Kubernetes
+import RedisCluster
+package import SystemModel
+
+/// Faults that every model knows, as scenarios: what scenario files would say, by name.
+package struct StandardFaults: Sendable {
+    package let model: SystemModel
+    /// Machines on which a server is, or can be; with manifests without those that no pod of the set could run on.
+    package let machines: [String]
+
+    package init(_ model: SystemModel) {
+        self.model = model
+        machines =
+            switch model.deployment {
+            case .processes(let deployment): deployment.hosts
+            case .kubernetes(let deployment): deployment.usableWorkers
+            }
+    }
+
+    /// Machines that can be lost with servers on them: a cordoned worker keeps its pods.
+    package var occupied: [String] {
+        guard let deployment, let placement = deployment.placement else { return machines }
+        let held = Set(placement.compactMap(\.self)).union(machines)
+        return deployment.objects.nodes.map(\.name).filter(held.contains)
+    }
+
+    /// Zones and other fault domains that contain several machines.
+    package var domains: [FaultDomain] { model.faultDomains }
+
+    /// Ended servers are replaced within seconds, elections that fail are repeated after four node timeouts: what has
+    /// not recovered by then will not recover by itself.
+    package var horizon: Int64 { 30_000_000_000 + 8 * model.longestNodeTimeout * 1_000_000 }
+
+    package var isKubernetes: Bool { deployment != nil }
+
+    package var deployment: KubernetesDeployment? {
+        if case .kubernetes(let deployment) = model.deployment { deployment } else { nil }
+    }
+
+    package var hasNFS: Bool { model.isOnNFS }
+
+    package func name(of process: Int) -> String { model.name(ofProcess: process) }
+
+    // MARK: Scenarios
+
+    package func scenario(
+        _ name: String, _ question: String, _ steps: [Scenario.Step], horizon: Int64? = nil
+    ) -> Scenario {
+        Scenario(
+            name: name, question: question, parameters: [], timeline: steps, horizon: horizon ?? self.horizon)
+    }
+
+    package func scenario(_ name: String, _ action: Action, horizon: Int64? = nil) -> Scenario {
+        scenario(name, name, [Scenario.Step(at: 0, action: action)], horizon: horizon)
+    }
+
+    /// A pod is deleted, or a bare process killed for good.
+    package func lose(_ target: Target, named name: String) -> Scenario {
+        if isKubernetes {
+            return scenario("delete \(name)", .deletePod(target, graceSeconds: nil), horizon: 2 * horizon)
+        }
+        return scenario("kill \(name)", .kill(target, restartAfter: nil, newAddress: false))
+    }
+
+    /// A master stops responding. A deleted pod would be recreated instead, whether or not a replica is promoted.
+    package var silenceOfMaster: Scenario {
+        let master = Target.masters(count: 1)
+        return isKubernetes
+            ? scenario("a master hangs", .freeze(master, duration: nil)) : lose(master, named: "a master")
+    }
+
+    /// A machine loses power for good.
+    package func crash(_ machine: String) -> Scenario {
+        scenario("lose \(machine)", .crashNode(.node(machine), duration: nil))
+    }
+
+    /// The storage server stops responding for a minute. The name states the write load, because idle servers do not
+    /// notice.
+    package var storageOutage: Scenario {
+        let length: Int64 = 60_000_000_000
+        let load = model.environment.load
+        let writes = load > 0 ? "with \(load.formatted) writes a second to each master" : "while nobody writes"
+        return scenario(
+            "storage away for 1 min \(writes)", .nfs(.stall, .all, duration: length), horizon: horizon + length)
+    }
+}
+
+extension Double {
+    /// Whole numbers have no decimal point.
+    fileprivate var formatted: String { Int(exactly: self).map(String.init) ?? "\(self)" }
+}
+
+extension SystemModel {
+    /// Writes per second and master of a model that is asked about writes and has none.
+    package static let usualLoad = 60.0
+
+    /// The model with a write load: an idle server hardly touches its files, and loses nothing.
+    package var underLoad: SystemModel {
+        environment.load > 0 ? self : configured { $0.environment.load = SystemModel.usualLoad }
+    }
+
+    package func configured(_ change: (inout SystemModel) -> Void) -> SystemModel {
+        var model = self
+        change(&model)
+        return model
+    }
+}

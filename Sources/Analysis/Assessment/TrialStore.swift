@@ -1,0 +1,98 @@
+import ClusterModel
+package import Survival
+package import SystemModel
+
+/// The runs of one model. Each is simulated once, when it is first asked for.
+///
+/// Run `n` of every fault, and of every model, uses the same random numbers, so runs can be compared in pairs.
+final class TrialStore {
+    private let model: SystemModel
+    private let effort: Effort
+    private var series: [[Fault]: [Trial]] = [:]
+
+    /// Kubernetes needs about eight minutes to replace a pod of a lost worker and move its disk, ns.
+    private static let replacementTime: Int64 = 900_000_000_000
+
+    init(_ model: SystemModel, _ effort: Effort) {
+        self.model = model
+        self.effort = effort
+    }
+
+    /// The first `count` runs of a class, which take its faults in turn.
+    func trials(of faults: [Fault], count: Int) throws(Interrupted) -> [Trial] {
+        // The first runs wait for Kubernetes. The others do so only if that changed the result of one of these.
+        let looks = SampleSize(model).looks
+        try extend(faults, to: min(count, looks), waits: true)
+        try extend(faults, to: count, waits: known(faults).prefix(looks).contains(where: \.changedLate))
+        return Array(known(faults).prefix(count))
+    }
+
+    /// The runs that exist already.
+    func known(_ faults: [Fault]) -> [Trial] { series[faults] ?? [] }
+
+    private func extend(_ faults: [Fault], to count: Int, waits: Bool) throws(Interrupted) {
+        let first = known(faults).count
+        guard count > first else { return }
+        let standard = StandardFaults(model)
+        // An idle server does not notice that its storage hangs.
+        let model = faults[0] == .storageStall ? model.underLoad : model
+        let goals = faults.map { fault in
+            fault.maintenance.flatMap { work in standard.deployment.map { MaintenanceGoal(work: work, deployment: $0) }
+            }
+        }
+        let patience = 2 * standard.horizon
+        let horizon = goals[0] == nil ? patience + Self.replacementTime : Maintenance.longestHorizon(model)
+        let scenarios = faults.map { standard.scenario($0.kind.rawValue, $0.action, horizon: horizon) }
+        let workWatches = goals.map { $0.map { WorkWatch($0, settling: model) } }
+        let jobs = (first..<count).map { Effort.Job(scenario: $0 % faults.count, run: $0) }
+        let trials = effort.map(model, scenarios, jobs: jobs) { simulation, run in
+            let member = run % faults.count
+            if var watch = workWatches[member], let goal = goals[member] {
+                let outcome = simulation.replicate(run, observedBy: &watch, from: -1)
+                return Trial(
+                    fault: faults[member], outcome: outcome,
+                    isDone: goal.isNobodyReplaced || goal.isReached(outcome, simulation), isFinal: true,
+                    restoredAt: nil, changedLate: false)
+            }
+            var watch = SettleWatch(scenarios[member], patience: patience, waitsForKubernetes: waits)
+            let outcome = simulation.replicate(run, observedBy: &watch, from: 0)
+            return Trial(
+                fault: faults[member], outcome: outcome, isDone: true, isFinal: waits || !simulation.mayRestartServers,
+                restoredAt: watch.restoredAt, changedLate: watch.hasChangedLate(outcome))
+        }
+        guard let trials else { throw Interrupted() }
+        series[faults, default: []] += trials
+    }
+}
+
+extension Fault {
+    /// The scenario step that inflicts it.
+    package var action: Action {
+        switch self {
+        case .loseWorker(let worker), .loseUnknownZone(let worker): .crashNode(.node(worker), duration: nil)
+        case .loseWorkerOfMaster: .crashNode(.workerOf(.masters(count: 1)), duration: nil)
+        case .loseDomain(let domain): .crashNode(.union(domain.machines.map { .node($0) }), duration: nil)
+        case .drain(let worker): Maintenance.drain(workers: [worker]).action
+        case .master(let what, let master): what.action(on: master.map(Target.process) ?? .masters(count: 1))
+        case .restartAll: .deletePod(.all, graceSeconds: nil)
+        case .rollingRestart: Maintenance.rollingRestart.action
+        case .storageStall: .nfs(.stall, .all, duration: 30_000_000_000)
+        }
+    }
+
+    fileprivate var maintenance: Maintenance? {
+        if case .drain(let worker) = self { return .drain(workers: [worker]) }
+        return self == .rollingRestart ? .rollingRestart : nil
+    }
+}
+
+extension Fault.MasterFault {
+    fileprivate func action(on target: Target) -> Action {
+        switch self {
+        case .deletePod: .deletePod(target, graceSeconds: nil)
+        case .freeze: .freeze(target, duration: nil)
+        case .crash: .kill(target, restartAfter: nil, newAddress: false)
+        case .outOfMemory: .outOfMemory(target, .now, duration: nil, restartAfter: nil)
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package import ClusterModel
+import DiscreteEvent
+package import SystemModel
+
+/// Detects the end of a rolling restart or a drain by polling the pods once a second.
+package struct WorkWatch: WorldObserver {
+    private let goal: MaintenanceGoal
+    /// The pods to be replaced or moved.
+    private var pods: [Int] = []
+    private var before: [PodView] = []
+    private var latest: [PodView] = []
+    /// ns after the work began; nil while it is not done.
+    package private(set) var doneAt: Int64?
+    /// When a pod or its server was last seen to change, ns.
+    package private(set) var changedAt: Int64 = 0
+
+    package private(set) var hasSeenEnough = false
+    /// How long nothing may change before the cluster counts as stuck, during the work and after it, ns; nil stops
+    /// watching when the work is done.
+    private let patience: (working: Int64, settling: Int64)?
+
+    private struct PodView: Equatable {
+        var life: UInt32
+        var machine: Int
+        var isReady: Bool
+        var removals: Int32
+    }
+
+    /// Watches until the work is done.
+    package init(_ goal: MaintenanceGoal) { (self.goal, patience) = (goal, nil) }
+
+    /// Watches until the cluster has settled after the work, or nothing changes any more.
+    package init(_ goal: MaintenanceGoal, settling model: SystemModel) {
+        let settling = StandardFaults(model).horizon + Int64(model.environment.process.fullCopy.quantile(0.99))
+        self.goal = goal
+        patience = (max(settling, PodTurn(model, goal.deployment).longest), settling)
+    }
+
+    package mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64? {
+        let views = (0..<world.processCount).map { p in
+            PodView(
+                life: world.life(of: p), machine: world.machine(of: p), isReady: world.isEndpoint(p),
+                removals: world.removals(of: p))
+        }
+        guard !latest.isEmpty else {
+            (before, latest) = (views, views)
+            pods = goal.pods(world)
+            return max(time + 1, 0)
+        }
+        if views != latest { (latest, changedAt) = (views, time) }
+        if doneAt == nil, pods.allSatisfy(isReplaced) { doneAt = time }
+        hasSeenEnough = isOver(at: time, world)
+        return time + SettleWatch.interval
+    }
+
+    /// kubectl drain returns when the evicted pods are gone with their objects (kubectl/pkg/drain, waitForDelete); a
+    /// restart is over when every replaced pod is Ready again.
+    private func isReplaced(_ pod: Int) -> Bool {
+        goal.isDrain
+            ? latest[pod].removals != before[pod].removals : latest[pod].life != before[pod].life && latest[pod].isReady
+    }
+
+    private func isOver(at time: Int64, _ world: ClusterSimulation) -> Bool {
+        guard let patience else { return doneAt != nil }
+        let quiet = time - changedAt
+        guard let doneAt else { return quiet >= patience.working }
+        if time > doneAt, world.isSettled { return true }
+        return quiet >= (world.mayRestartServers ? patience.working : patience.settling)
+    }
+}

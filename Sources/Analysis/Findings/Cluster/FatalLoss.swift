@@ -1,0 +1,25 @@
+import ModelFile
+import Survival
+import SystemModel
+import Wording
+
+extension ClusterState {
+    /// Workers and zones that hold neither too many masters nor a whole shard, but whose loss is not survived.
+    var fatalLoss: [Finding] {
+        guard situations.isKnown, workers.count > 1, !isDownAlready else { return [] }
+        func fatal(_ faults: [Fault]) -> [Fault] {
+            faults.filter { [.writesRefused, .keysLost].contains(verdict(of: $0).harm) }
+        }
+        let lost = fatal(faults(of: .loseWorker))
+        let all = lost.isEmpty ? fatal(domains.map(Fault.loseDomain)) : lost
+        guard let first = all.first else { return [] }
+        let names = all.count > 4 ? "any of \(all.count) places" : Phrase.list(all.map(\.placeName), "or")
+        let result =
+            verdict(of: first).harm == .keysLost
+            ? "a replica with stale data is promoted"
+            : "a master refuses writes, because of min-replicas-to-write, maxmemory or an open slot migration"
+        return [
+            Finding(.problem, "cluster", "after the loss of \(names), \(result)", advice: "rehearse advise has the fix")
+        ]
+    }
+}

@@ -1,0 +1,94 @@
+import Advice
+import ArgumentParser
+import Assessment
+import Foundation
+import ModelFile
+import SavedText
+import Survival
+import SystemModel
+
+/// The faults that must be survived, and their downtime limits: `--fail-on` and policy files.
+struct Gate {
+    struct Condition {
+        let kind: FaultKind
+        /// ns; nil uses the event's default limit.
+        let limit: Int64?
+    }
+
+    private(set) var conditions: [Condition] = []
+
+    init() {}
+
+    /// - Parameters:
+    ///   - text: `lose-worker:15s,drain`
+    ///   - file: of such conditions, one a line; what follows `#` is a comment.
+    init(_ text: String?, file: String?) throws {
+        for part in text?.split(separator: ",") ?? [] {
+            conditions.append(try Gate.condition(String(part), .start(of: "--fail-on")))
+        }
+        // An empty variable in a pipeline must not make the gate pass.
+        if text != nil, conditions.isEmpty { throw ValidationError("--fail-on names no event, as in lose-worker:15s") }
+        guard let file else { return }
+        let before = conditions.count
+        guard let source = try? SourceFile.read(named: file) else {
+            throw ValidationError("--policy \(file): it can't be read")
+        }
+        for (index, line) in source.lines.enumerated() {
+            // The file may be written as YAML: with document markers, as a list, or with quotes.
+            let words = line.prefix { $0 != "#" }.filter { !"\"'".contains($0) }.drop { $0.isWhitespace || $0 == "-" }
+            guard words.contains(where: { !$0.isWhitespace && $0 != "." }) else { continue }
+            conditions.append(try Gate.condition(String(words), .file(file, line: index + 1, column: 1)))
+        }
+        if conditions.count == before {
+            throw ValidationError("--policy \(file): it has no condition, as in lose-worker: 15s")
+        }
+    }
+
+    private static func condition(_ text: String, _ place: Place) throws -> Condition {
+        let parts = text.split(separator: ":", maxSplits: 1).map { $0.trimmingCharacters(in: .whitespaces) }
+            .filter { !$0.isEmpty }
+        let name = parts.first ?? ""
+        guard let kind = FaultKind(rawValue: name == "lose-host" ? "lose-worker" : name) else {
+            let names = FaultKind.allCases.map(\.rawValue)
+            let hint = Suggestion.nearest(to: name, among: names).map { "did you mean \"\($0)\"? " } ?? ""
+            throw ModelError([
+                Diagnostic(
+                    at: place, "no event \"\(PrintableText.line(of: name))\"",
+                    "\(hint)there are \(names.joined(separator: ", "))", instead: "write one of these")
+            ])
+        }
+        guard parts.count > 1 else { return Condition(kind: kind, limit: nil) }
+        guard let limit = DurationText.nanoseconds(parts[1]) else {
+            throw ModelError([
+                Diagnostic(
+                    at: place, "\(PrintableText.line(of: parts[1])) as a limit", "a duration is needed",
+                    instead: "write \(name):15s")
+            ])
+        }
+        return Condition(kind: kind, limit: limit)
+    }
+
+    /// The kinds of fault whose events show its results, in the overview's order.
+    func kinds(in state: ClusterState) -> [FaultKind] {
+        // Without zones of several workers, the workers' events stand for the zones'.
+        let asked = conditions.map { $0.kind == .loseZone && state.domains.isEmpty ? .loseWorker : $0.kind }
+        return FaultKind.allCases.filter(asked.contains)
+    }
+
+    func judge(_ assessment: Assessment) throws(Interrupted) -> [RequirementResult] {
+        var results: [RequirementResult] = []
+        for condition in conditions {
+            results.append(try assessment.judge(condition.kind, within: condition.limit.map(Double.init)))
+        }
+        return results
+    }
+
+    /// Exits with 2 if a condition fails, and with 3 if none does but one is undecided.
+    static func check(_ results: [RequirementResult]) throws {
+        switch Verdict.worst(of: results.map(\.verdict)) {
+        case .fails: throw ExitCode(ExpectationStatus.missed)
+        case .undecided: throw ExitCode(ExpectationStatus.undecided)
+        case .survives, nil: break
+        }
+    }
+}

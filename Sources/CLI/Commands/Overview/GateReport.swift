@@ -1,0 +1,57 @@
+import Advice
+import Assessment
+import Results
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+/// The lines of a gate.
+extension OverviewReport {
+    var conditions: [OverviewResult.Condition] {
+        requirements.map { requirement in
+            let outcome: OverviewResult.Condition.Outcome =
+                switch requirement.verdict {
+                case .survives: .passed
+                case .fails: .failed
+                case .undecided: .undecided
+                }
+            let needs = requirement.verdict.needs.map(evidence.gap)
+            return OverviewResult.Condition(
+                id: requirement.kind.rawValue, cluster: cluster, verdict: outcome, found: finding(requirement),
+                allowed: requirement.worst == nil ? "-" : Phrase.setting(requirement.limit),
+                harm: requirement.verdict.harm?.rawValue, needs: needs.isEmpty ? nil : needs,
+                runs: requirement.worst?.trials.count)
+        }
+    }
+
+    private func finding(_ requirement: RequirementResult) -> String {
+        let state = study.assessment.state
+        let unknown = "unknown: " + requirement.verdict.needs.map { evidence.gap($0).text }.joined(separator: "; ")
+        if requirement.verdict == .fails(.downAlready), let outage = PresentOutage(state) { return outage.clause }
+        guard let result = requirement.worst else {
+            return requirement.verdict.isSurvival ? "does not apply to this cluster" : unknown
+        }
+        let downtime =
+            "downtime p99 \(result.downtime.p99.value.isFinite ? Phrase.duration(result.downtime.p99.value) : "has no end")"
+            + " in \(Phrase.count(result.trials.count, "run"))"
+        let names = result.faults.compactMap(state.subject)
+        let subject =
+            names.isEmpty
+            ? "" : " (\(names.count > 3 ? "\(names[0]) and \(names.count - 1) more" : Phrase.list(names, "or")))"
+        switch requirement.verdict {
+        case .survives: return downtime
+        case .fails(.tooSlow): return downtime + subject
+        case .fails(let harm): return (reason(for: result.kind, state) ?? harm.words) + subject
+        case .undecided(let needs): return needs == [.moreRuns] ? "\(downtime), too close to the limit" : unknown
+        }
+    }
+
+    private func reason(for kind: FaultKind, _ state: ClusterState) -> String? {
+        if kind == .loseZone, state.zones.count == 1, state.workersWithoutZone.isEmpty {
+            return "all servers are in one zone"
+        }
+        let isOfWorker = kind == .loseWorker || kind == .loseZone
+        return isOfWorker && state.occupiedWorkers.count == 1 ? "all servers are on one machine" : nil
+    }
+}

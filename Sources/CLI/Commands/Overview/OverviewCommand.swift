@@ -1,0 +1,106 @@
+import Advice
+import ArgumentParser
+import Assessment
+import Clients
+import Reports
+import Results
+
+/// The whole cluster on one screen: what `rehearse CLUSTER` means.
+struct OverviewCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "overview",
+        abstract: "Show on one screen what a cluster survives, for how long writes stop, and what helps most.",
+        discussion: """
+            This is the default command. Each event has a line, the worst first; harmless events share one line. With
+            --fail-on the exit status is 2 if the cluster does not survive an event, and 3 if the input can't decide it.
+
+              rehearse my.yaml
+              rehearse my.yaml --client go-redis
+              rehearse my.yaml --fail-on lose-worker,drain:5s --no-advice
+              rehearse my.yaml --patch fix
+            """.flowing)
+
+    @OptionGroup var options: StudyOptions
+
+    @Option(
+        name: .customLong("client"),
+        help: ArgumentHelp(
+            "The application's client library; repeatable. By default some of each kind.", valueName: "preset"))
+    var clients: [String] = []
+
+    @Option(
+        name: .customLong("fail-on"),
+        help: ArgumentHelp(
+            "Exit with 2 if one of these events is not survived or exceeds its limit. Comma-separated, each with "
+                + "an optional downtime limit, as in lose-worker:15s,drain.", valueName: "events"))
+    var failOn: String?
+
+    @Option(help: ArgumentHelp("A file of such conditions, one a line: lose-worker: 15s", valueName: "file"))
+    var policy: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Repeat until the median downtime of each event has this precision, as in 5%.", valueName: "width"))
+    var precision: String?
+
+    @Flag(help: "Assume nothing: if the input does not show the servers' health and settings, verdicts are undecided.")
+    var strict = false
+
+    @Flag(help: "Skip the fixes and the client libraries. With --fail-on or --policy, simulate only the gate's events.")
+    var noAdvice = false
+
+    @OptionGroup var patch: PatchOptions
+
+    /// More replications would take too long to change a figure.
+    private static let mostReplications = 25_600
+
+    private var width: Double? {
+        precision.flatMap { text in
+            text.hasSuffix("%") ? Double(text.dropLast()).map { $0 / 100 } : Double(text)
+        }
+    }
+
+    func validate() throws {
+        if let precision, !(0.001...1).contains(width ?? 0) {
+            throw ValidationError("--precision \(precision) is not from 0.1% to 100%")
+        }
+        if noAdvice, patch.folder != nil { throw ValidationError("--patch writes the advice: leave out --no-advice") }
+        for name in clients where ClientBehaviour.preset(named: name) == nil {
+            throw ValidationError("no client \"\(name)\": rehearse clients --help lists them")
+        }
+    }
+
+    func run() throws {
+        try options.system.refuseScenario()
+        let gate = try Gate(failOn, file: policy)
+        let scope: OverviewSurvey.Scope = !noAdvice ? .everything : gate.conditions.isEmpty ? .events : .gate
+        var survey = OverviewSurvey(options: options, scope: scope, gate: gate, isStrict: strict, clients: clients)
+        if patch.folder != nil, survey.choices.count > 1 {
+            throw ValidationError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
+        }
+        var reports = try survey.reports()
+        while let width, !reports.allSatisfy({ $0.isKnown(within: width) }), reports.allSatisfy(\.isComplete),
+            survey.options.replications < Self.mostReplications
+        {
+            survey.options.replications = 2 * (reports.map(\.study.assessment.effort.replications).max() ?? 1)
+            reports = try survey.reports()
+        }
+        try show(survey.result(of: reports))
+        if let only = reports.first, reports.count == 1 {
+            try patch.write(only.study.plan.steps.map(\.proposal), of: only.loaded)
+        }
+        guard reports.allSatisfy(\.isComplete) else {
+            Console.error("interrupted: the page covers only what was simulated so far")
+            throw ExitCode(Interruption.exitStatus)
+        }
+        try Gate.check(reports.flatMap(\.requirements))
+    }
+
+    private func show(_ result: OverviewResult) throws {
+        guard options.output.output.format == .table else { return try options.output.give(result) }
+        let stream = ResultStream()
+        for line in OverviewText(result, width: Console.width).lines { stream.line(line) }
+        stream.flush()
+        try options.output.reporting.writer()?.write(result)
+    }
+}

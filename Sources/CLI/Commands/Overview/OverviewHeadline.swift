@@ -1,0 +1,102 @@
+import Advice
+import Assessment
+import ClusterModel
+import RedisCluster
+import Reports
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+/// The sentences of an overview: its headline, and the consequence of each event.
+struct OverviewHeadline {
+    let study: OverviewStudy
+
+    private var state: ClusterState { study.assessment.state }
+
+    /// For the title of a ticket.
+    var text: String {
+        if let outage = PresentOutage(state) { return outage.clause }
+        let unowned = state.model.standing.unownedSlots
+        return unowned > 0 ? "\(Phrase.count(unowned, "slot")) without a master; for the others, \(worst)" : worst
+    }
+
+    private var worst: String {
+        let events = study.events
+        guard let first = events.first else { return "no event was simulated" }
+        if first.status == .down {
+            return "\(condition(first))if \(first.words), \(scope(first)) \(duration(first))"
+        }
+        // A median that ends says nothing of the other half.
+        if let risky = events.max(by: { $0.result.endless < $1.result.endless }), risky.result.endless > 0 {
+            return "\(condition(risky))if \(risky.words), \(scope(risky)) \(until(risky)) in "
+                + "\(Phrase.percent(risky.result.endless)) of runs"
+        }
+        if let failed = events.first(where: { $0.verdict.harm != nil }), let harm = failed.verdict.harm {
+            return harm == .hangs ? "kubectl hangs: \(failed.words)" : "if \(failed.words), \(failure(failed, harm))"
+        }
+        let count = [1: "this event", 2: "both events"][events.count] ?? "all \(events.count) events"
+        let prefix = events.lazy.map(condition).first { !$0.isEmpty } ?? ""
+        guard events.contains(where: { $0.status == .warn }) else { return "\(prefix)survives \(count)" }
+        return "\(prefix)writes come back by themselves after \(count); longest downtime: \(first.words) "
+            + "(\(Phrase.duration(first.result.downtime.p50.value)))"
+    }
+
+    /// The rules find a harm in some of the scheduler's placements that no run has drawn.
+    private func failure(_ event: OverviewEvent, _ harm: Harm) -> String {
+        harm.stopsWrites && !state.situations.isKnown ? "\(harm.words) with some placements" : harm.words
+    }
+
+    private func condition(_ event: OverviewEvent) -> String {
+        let needs = event.verdict.needs
+        if needs.isEmpty { return "" }
+        return needs.allSatisfy { $0 == .roles || $0 == .replicaCount }
+            ? "if the roles are as assumed, " : "undecided (see *); as simulated, "
+    }
+
+    /// Without a quorum every master sets cluster_state:fail, whatever `cluster-require-full-coverage` says.
+    private func scope(_ event: OverviewEvent) -> String {
+        let harm = event.verdict.harm ?? event.result.trials.lazy.compactMap(\.harm).first
+        let isIsolated = [.addressesLost, .neverFormed].contains(event.result.obstacle)
+        let isAll = harm == .noQuorum || isIsolated || state.model.conf.requireFullCoverage && harm != .writesRefused
+        return isAll ? "all writes stop" : "some slots refuse writes"
+    }
+
+    private func duration(_ event: OverviewEvent) -> String {
+        event.result.isDown ? until(event) : "for \(Phrase.workingTime(event.result.downtime.p50.value))"
+    }
+
+    private func until(_ event: OverviewEvent) -> String {
+        event.rescue == nil && event.kind.isLasting ? "until it is back" : "until you act"
+    }
+
+    /// The state that an event leaves, or the action that ends it; nil if there is nothing to say.
+    func consequence(of event: OverviewEvent) -> String? {
+        let (result, aftermath) = (event.result, event.result.aftermath)
+        if !result.isDown, result.endless > 0 { return "\(Phrase.percent(result.endless)) of runs never recover" }
+        if let title = event.rescue?.title { return title.prefix(1).lowercased() + title.dropFirst() }
+        if aftermath.withoutKeys.value > 0 { return AftermathWords.withoutKeys }
+        if result.hangs { return "a PodDisruptionBudget or a pod that is not Ready blocks it" }
+        if result.obstacle == .filesLost { return "a server comes back with a new id, and does not rejoin" }
+        if let harm = event.verdict.harm { return failure(event, harm) }
+        guard event.kind != .freeze else { return nil }
+        if aftermath.withoutReplica.value > 0.5 { return "a shard has no replica until it is back" }
+        if aftermath.withoutPod.value > 0.5 { return "a pod stays Pending" }
+        let restored = result.restoredAfter.flatMap { $0 > 60e9 && event.kind.isLasting ? $0 : nil }
+        return restored.map { "its pods are back in sync after \(Phrase.workingTime($0))" }
+    }
+
+    /// A verdict that no event shows, as a clause; nil if it is a survival, or follows from that of the workers.
+    func remark(on kind: FaultKind) -> String? {
+        let verdict = study.verdict(of: kind)
+        let shown = Verdict.worst(of: study.events.filter { $0.kind == kind }.map(\.verdict))?.severity ?? 0
+        guard kind == .loseZone || kind == .loseWorker, verdict.severity > shown, !state.isDownAlready else {
+            return nil
+        }
+        if kind == .loseWorker { return state.workers.count == 1 ? "the host dies: all servers are on it" : nil }
+        if verdict.needs.contains(.zones) {
+            return "a zone dies: unknown, because the input has no zone for some servers"
+        }
+        return state.zones.count == 1 ? "the zone dies: all servers are in \(state.zones[0].spoken)" : nil
+    }
+}

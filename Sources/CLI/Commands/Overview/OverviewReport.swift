@@ -1,0 +1,167 @@
+import Advice
+import Assessment
+import Capacity
+import Clients
+import Kubernetes
+import ModelFile
+import Results
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+/// One cluster as `rehearse CLUSTER` shows it.
+struct OverviewReport {
+    let loaded: LoadedModel
+    /// Distinguishes it from other clusters in the same files; nil if it is the only one.
+    let name: String?
+    let envelope: ResultEnvelope
+    /// The limit that is reached first; nil if no demand is given.
+    let growth: LimitForecast?
+    var study: OverviewStudy
+    var applications: [ClientStudy.Row] = []
+    var requirements: [RequirementResult] = []
+    var isComplete = false
+
+    private var model: SystemModel { loaded.model }
+    private var state: ClusterState { study.assessment.state }
+    private var headline: OverviewHeadline { OverviewHeadline(study: study) }
+    var evidence: EvidenceWords { EvidenceWords(state: state, rolesCommand: envelope.header.roles?.command) }
+
+    /// Named after its workloads, because the folder's name differs between the two sides of a diff.
+    var cluster: String {
+        guard let roster = state.kubernetes?.roster, roster.sets.count <= 3 else { return name ?? model.name }
+        let names = roster.sets.map(\.name).joined(separator: "+")
+        return roster.namespace == "default" ? names : "\(roster.namespace)/\(names)"
+    }
+
+    /// Whether half the interval of each median is within this fraction of it. Below a second any interval will do.
+    func isKnown(within width: Double) -> Bool {
+        study.events.allSatisfy { event in
+            let median = event.result.downtime.p50
+            guard median.value.isFinite, median.value > 1e9 else { return true }
+            return median.interval.high - median.interval.low <= 2 * width * median.value
+        }
+    }
+
+    var overview: ClusterOverview {
+        let kinds = kinds
+        let losses = MachineLosses(state, [.loseWorker, .loseZone].flatMap { study.results[$0] ?? [] })
+        let needs = Set(study.events.flatMap(\.verdict.needs))
+        return ClusterOverview(
+            name: cluster, headline: headline.text, platform: state.kubernetes == nil ? .processes : .kubernetes,
+            roles: envelope.header.roles ?? RoleSource(source: model.evidence.roles.source.rawValue),
+            counts: counts(kinds), masters: model.shape.masters, servers: model.shape.nodes,
+            machines: state.usableWorkers.count, events: study.events.map(event), fixes: fixes,
+            applications: applications.map { .init(client: $0.client.name, back: DurationSummary($0.back)) },
+            growth: growth.map(ClusterOverview.Growth.init), guesses: loaded.guessed.count, complete: isComplete,
+            verdicts: kinds, workers: losses.losses.map(loss), zones: losses.domains.map(loss),
+            missing: evidence.joined(MissingEvidence.allCases.filter(needs.contains)), assumed: assumptions,
+            crashDowntime: crashDowntime)
+    }
+
+    private func counts(_ kinds: [ClusterOverview.Kind]) -> ClusterOverview.Counts {
+        func count(_ status: OverviewEvent.Status) -> Int { study.events.count { $0.status == status } }
+        let remarks = kinds.filter { $0.remark != nil }
+        let failed = remarks.count { $0.verdict.verdict == .fails }
+        let interrupted = isComplete ? 0 : kinds.count { !$0.simulated && $0.remark == nil }
+        return .init(
+            down: count(.down), warn: count(.warn) + failed, close: count(.close), ok: count(.ok),
+            unknown: count(.unknown) + remarks.count - failed + interrupted + (growth == nil ? 1 : 0))
+    }
+
+    private var kinds: [ClusterOverview.Kind] {
+        FaultKind.allCases.filter { !state.faults(of: $0).isEmpty }.map { kind in
+            ClusterOverview.Kind(
+                id: kind.rawValue, verdict: VerdictValue(study.verdict(of: kind)),
+                simulated: study.results[kind] != nil,
+                remark: headline.remark(on: kind))
+        }
+    }
+
+    private func event(_ event: OverviewEvent) -> ClusterOverview.Event {
+        let (result, aftermath) = (event.result, event.result.aftermath)
+        let fix = event.fix.map { fix in
+            ClusterOverview.EventWithFix(
+                step: fix.step, survived: ShareValue(fix.result.aftermath.recovered),
+                downtime: DurationSummary(fix.result.downtime))
+        }
+        return ClusterOverview.Event(
+            id: event.kind.rawValue, words: event.words, subject: event.subjects.first, subjects: event.subjects,
+            alike: max(1, event.subjects.count), of: event.total, status: .init(event.status),
+            verdict: VerdictValue(event.verdict), survived: ShareValue(aftermath.recovered),
+            downtime: DurationSummary(result.downtime), ends: .init(event), limit: (event.limit / 1e6).rounded(),
+            withoutReplica: ShareValue(aftermath.withoutReplica), withoutPod: ShareValue(aftermath.withoutPod),
+            withoutKeys: ShareValue(aftermath.withoutKeys),
+            dependsOnRoles: event.verdict.needs.contains { $0 == .roles || $0 == .replicaCount },
+            then: event.rescue.map(OperatorAction.init), fix: fix, restoredAfter: result.restoredAfter?.inMilliseconds,
+            notSimulated: event.notSimulated > 0 ? event.notSimulated : nil,
+            consequence: headline.consequence(of: event))
+    }
+
+    private func loss(_ loss: MachineLosses.Loss) -> ClusterOverview.Loss {
+        .init(name: loss.name, verdict: VerdictValue(loss.verdict), survival: loss.survived.value.rounded(decimals: 6))
+    }
+
+    private var fixes: [ClusterOverview.Fix] {
+        let roles = RoleCondition(state).forAdvice.map { "This helps only if \($0)." }
+        return study.plan.steps.enumerated().map { index, step in
+            let conditions = [roles, step.proposal.condition].compactMap(\.self)
+            return ClusterOverview.Fix(
+                id: index + 1, title: step.proposal.title, price: step.mainTradeOff,
+                condition: conditions.isEmpty ? nil : conditions.joined(separator: " "), apply: step.proposal.apply)
+        }
+    }
+
+    /// With `--strict` nothing is assumed: the same facts are listed as missing.
+    private var assumptions: [EvidenceGap] {
+        let dataset = EvidenceGap(id: "dataset", text: "the dataset is empty (set demand.keys)", command: nil)
+        return (state.isStrict ? [] : state.assumptions.map(evidence.assumption))
+            + (loaded.demand == nil ? [dataset] : [])
+    }
+
+    private var crashDowntime: Bounds? {
+        guard let summary = Summary((study.results[.crash] ?? []).flatMap(\.trials).map(\.downtime)) else { return nil }
+        let quantiles = [0.05, 0.95].map { summary.endlessQuantileEstimate($0).value.inMilliseconds }
+        return Bounds(low: quantiles[0], high: quantiles[1])
+    }
+}
+
+extension ClusterOverview.Status {
+    fileprivate init(_ status: OverviewEvent.Status) {
+        switch status {
+        case .down: self = .down
+        case .warn: self = .warn
+        case .unknown: self = .unknown
+        case .close: self = .close
+        case .ok: self = .ok
+        }
+    }
+}
+
+extension ClusterOverview.Event.Ending {
+    fileprivate init(_ event: OverviewEvent) {
+        if event.result.hangs {
+            self = .never
+        } else if !event.result.isDown {
+            self = .alone
+        } else {
+            self = event.rescue == nil && event.kind.isLasting ? .withTheFault : .afterAction
+        }
+    }
+}
+
+extension ClusterOverview.Growth {
+    fileprivate init(_ forecast: LimitForecast) {
+        self.init(
+            what: forecast.limit.subject, factor: forecast.factor.finite(decimals: 3),
+            months: forecast.months?.finite(decimals: 1), resource: Self.resource(ofLimit: forecast.limit.name))
+    }
+
+    /// The label of `watch`'s metric. It names no server, so that a series survives changes of roles.
+    private static func resource(ofLimit id: String) -> String {
+        let own = ["cpu.thread": "thread", "resync.buffer": "buffer", "storage.bandwidth": "network"]
+        let byGroup = ["memory": "memory", "storage": "disk", "cpu": "cpu", "network": "network"]
+        return own[id] ?? byGroup[String(id.prefix { $0 != "." })] ?? "other"
+    }
+}

@@ -1,0 +1,113 @@
+import Advice
+import Assessment
+import Capacity
+import Clients
+import ModelFile
+import Results
+import Survival
+import SystemModel
+
+/// Reads and assesses the clusters of an input, for `rehearse CLUSTER` and `diff`.
+struct OverviewSurvey {
+    /// How much is simulated.
+    enum Scope {
+        /// Only the gate's events.
+        case gate
+        /// All events, and the operator's actions that end them.
+        case events
+        /// Also the fixes and the client libraries.
+        case everything
+    }
+
+    var options: StudyOptions
+    let scope: Scope
+    var gate = Gate()
+    var isStrict = false
+    /// Names of client presets; empty for some of each kind.
+    var clients: [String] = []
+
+    private static let usualClients = ["jedis", "go-redis", "lettuce", "node-redis"]
+
+    /// The workloads of each cluster; nil if there is one, or one was chosen.
+    var choices: [[String]?] {
+        let hasChoice = options.system.overrides.contains { $0.hasPrefix("environment.redis.statefulSet") }
+        let clusters = hasChoice ? [] : ModelReader.clusters(in: options.system.paths)
+        return clusters.isEmpty ? [nil] : clusters
+    }
+
+    func reports() throws -> [OverviewReport] { try choices.map(report) }
+
+    /// - Parameter sets: the workloads of one cluster of several.
+    private func report(of sets: [String]?) throws -> OverviewReport {
+        let names = sets.map { $0.count == 1 ? $0[0] : "[\($0.joined(separator: ", "))]" }
+        let overrides = options.system.overrides + (names.map { ["environment.redis.statefulSet=\($0)"] } ?? [])
+        var teller = WarningTeller()
+        let loaded = try teller.readToRun(options.system.paths, overrides)
+        let (state, size) = (ClusterState(loaded.model, isStrict: isStrict), SampleSize(loaded.model))
+        let options = options.suited(to: loaded.model)
+        let name = sets?.joined(separator: "+")
+        var look = FirstLook(state, name: name ?? loaded.model.name, options: options, isSlow: size.isHuge)
+        defer { look.clear() }
+        let envelope = ResultEnvelope(
+            "overview", arguments: options.system.paths, loaded: loaded, scenario: nil, settings: overrides)
+        return options.study(total: expectedRuns(size)) { effort in
+            var report = OverviewReport(
+                loaded: loaded, name: name, envelope: envelope, growth: growth(of: loaded),
+                study: OverviewStudy(Assessment(state, effort)))
+            report.isComplete = (try? complete(&report, overrides)) != nil
+            return report
+        }
+    }
+
+    private func complete(_ report: inout OverviewReport, _ overrides: [String]) throws(Interrupted) {
+        let (assessment, loaded) = (report.study.assessment, report.loaded)
+        report.requirements = try gate.judge(assessment)
+        try report.study.simulate(scope == .gate ? gate.kinds(in: assessment.state) : FaultKind.allCases)
+        guard scope != .gate else { return }
+        try report.study.findRescues()
+        guard scope == .everything else { return }
+        let reader = loaded.changeReader(options.system.paths, overrides)
+        try report.study.advise(by: Advisor(assessment, homes: loaded.homes, reader: reader))
+        report.applications = try applications(loaded.model, assessment.effort)
+    }
+
+    /// An estimate for the progress bar.
+    private func expectedRuns(_ size: SampleSize) -> Int {
+        let ofGate = gate.conditions.count * (size.isLarge ? 200 : 600)
+        let ofEvents = scope == .gate ? 0 : 10 * min(options.replications, size.replications)
+        let ofAdvice = scope == .everything ? (size.triesTimeouts ? 90 : 30) * size.comparisons : 0
+        return ofGate + ofEvents + ofAdvice
+    }
+
+    private func applications(_ model: SystemModel, _ effort: Effort) throws(Interrupted) -> [ClientStudy.Row] {
+        let chosen = (clients.isEmpty ? Self.usualClients : clients).compactMap(ClientBehaviour.preset(named:))
+        let size = SampleSize(model)
+        let study = ClientStudy(
+            model, ClientFaults(model).ofMaster, clients: chosen, effort.limited(to: size.isHuge ? 1 : size.comparisons)
+        )
+        guard study.isComplete else { throw Interrupted() }
+        // By the servers' addresses: the Service differs little.
+        return chosen.compactMap { client in study.rows.first { $0.client.name == client.name } }
+    }
+
+    private func growth(of loaded: LoadedModel) -> LimitForecast? {
+        guard let demand = loaded.demand, let directives = try? loaded.sizingDirectives() else { return nil }
+        let capacity = CapacityModel(
+            loaded.model, directives: directives, volumeBytes: loaded.dataVolumeBytes, demand: demand)
+        return LimitForecast.all(of: capacity).min { $0.factor < $1.factor }
+    }
+
+    func result(of reports: [OverviewReport]) -> OverviewResult {
+        let (clusters, conditions) = (reports.map(\.overview), reports.flatMap(\.conditions))
+        let isComplete = reports.allSatisfy(\.isComplete)
+        let passed = isComplete && conditions.allSatisfy { $0.verdict == .passed }
+        return OverviewResult(
+            header: ResultHeader(format: OverviewResult.format, version: Rehearse.version),
+            command: ResultEnvelope.command("overview", options.system.paths, options.system.overrides),
+            seed: UInt64(options.random.seed),
+            replications: reports.map(\.study.assessment.effort.replications).min() ?? options.replications,
+            complete: isComplete, answer: clusters.map { "\($0.name): \($0.headline)." }.joined(separator: " "),
+            clusters: clusters, gate: gate.conditions.isEmpty ? nil : .init(passed: passed, conditions: conditions),
+            basis: ResultBasis(joining: reports.map(\.envelope.provenance)))
+    }
+}

@@ -1,0 +1,83 @@
+/// `rehearse.diff/v1`: the differences between two overviews.
+package struct DiffResult: CommandResult {
+    package static let format = "rehearse.diff/v1"
+
+    package struct Cluster: Codable, Sendable {
+        package var name: String
+        package var headline: String
+        package var rest: String
+        /// Regressions first.
+        package var changes: [Change]
+        package var unchanged: Int
+        /// Unchanged events after which writes don't resume by themselves.
+        package var stillDown: Int
+
+        package init(name: String, headline: String, rest: String, changes: [Change], unchanged: Int, stillDown: Int) {
+            self.name = name
+            self.headline = headline
+            self.rest = rest
+            self.changes = changes
+            self.unchanged = unchanged
+            self.stillDown = stillDown
+        }
+    }
+
+    package struct Change: Codable, Sendable {
+        package enum Direction: String, Codable, Sendable { case worse, better }
+
+        /// As `--fail-on` takes it; `now` for downtime before any fault.
+        package var id: String
+        package var words: String
+        package var verdict: Direction
+        package var before: String
+        package var after: String
+        /// Unknown facts could change this line.
+        @OmittedIfNil package var undecided: Bool?
+
+        package init(
+            id: String, words: String, verdict: Direction, before: String, after: String, undecided: Bool? = nil
+        ) {
+            self.id = id
+            self.words = words
+            self.verdict = verdict
+            self.before = before
+            self.after = after
+            self.undecided = undecided
+        }
+    }
+
+    package var format: String
+    package var version: String
+    package var roles: RoleSource?
+    package var command: String
+    package var seed: UInt64
+    /// The most runs per event, on the side that has fewer.
+    package var replications: Int
+    package var old: String
+    package var new: String
+    package var answer: String
+    package var clusters: [Cluster]
+    package var gone: [String]
+    package var added: [String]
+    @Inline package var basis: ResultBasis
+
+    package init(
+        format: String, version: String, roles: RoleSource?, command: String, seed: UInt64, replications: Int,
+        old: String, new: String, answer: String, clusters: [Cluster], gone: [String], added: [String],
+        basis: ResultBasis
+    ) {
+        self.format = format
+        self.version = version
+        self.roles = roles
+        self.command = command
+        self.seed = seed
+        self.replications = replications
+        self.old = old
+        self.new = new
+        self.answer = answer
+        self.clusters = clusters
+        self.gone = gone
+        self.added = added
+        self.basis = basis
+    }
+}

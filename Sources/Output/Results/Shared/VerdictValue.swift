@@ -1,0 +1,30 @@
+/// Whether a cluster survives a fault. Results written before verdicts existed have none of these fields.
+package struct VerdictValue: Codable, Sendable {
+    package enum Outcome: String, Codable, Sendable { case survives, fails, undecided }
+
+    @OmittedIfNil package var verdict: Outcome?
+    /// How it fails, such as `noQuorum`.
+    @OmittedIfNil package var harm: String?
+    /// The IDs of the evidence that would decide it, such as `roles`.
+    @OmittedIfNil package var needs: [String]?
+
+    package init(verdict: Outcome? = nil, harm: String? = nil, needs: [String]? = nil) {
+        self.verdict = verdict
+        self.harm = harm
+        self.needs = needs
+    }
+}
+
+/// Something that the input does not show, and how to add it.
+package struct EvidenceGap: Codable, Sendable {
+    package var id: String
+    /// A clause in lower case.
+    package var text: String
+    package var command: String?
+
+    package init(id: String, text: String, command: String?) {
+        self.id = id
+        self.text = text
+        self.command = command
+    }
+}
