@@ -270,9 +270,8 @@ let package = Package(
         tests(
             "ModelFileTests",
             [
-                "ModelFile", "ContainerScripts", "SavedText", "Findings", "ScratchModels", "Survival", "SystemModel",
-                "Quantities",
-                "RedisCluster", "Kubernetes", "DiscreteEvent", "Randomness",
+                "ModelFile", "ContainerScripts", "SavedText", "Findings", "ScratchModels", "SystemModel", "Quantities",
+                "RedisCluster", "Kubernetes", "DiscreteEvent", "Randomness", "Survival",
             ]),
         tests("FindingsTests", ["Findings", "ModelFile", "SavedText", "ScratchModels", "SystemModel"]),
         tests(
@@ -289,7 +288,8 @@ let package = Package(
         tests("StatusServerTests", ["StatusServer"]),
         tests("LiveClusterTests", ["LiveCluster", "Recording", "RedisClient", "RESP", "RedisCluster"]),
         tests(
-            "LiveModelTests", ["LiveModel", "LiveCapacity", "RedisClient", "RESP", "SystemModel", "DiscreteEvent"]),
+            "LiveModelTests",
+            ["LiveModel", "LiveCapacity", "ModelFile", "RedisClient", "RESP", "SystemModel", "DiscreteEvent"]),
         tests("RequestTapTests", ["RequestTap", "RedisClient", "RESP"]),
         tests(
             "LabTests",

@@ -64,12 +64,15 @@ struct ImportTests {
                 """)
         let output = result.output
         #expect(output.contains("without 69\n") && result.errors.contains("not authenticated"), "\(result.errors)")
-        #expect(output.contains("import 0\ndemand.yaml\nenvironment.yaml\nredis.conf\n"), "\(output) \(result.errors)")
+        #expect(
+            output.contains("import 0\ndemand.yaml\nenvironment.yaml\nnodes.txt\nredis.conf\nservers.yaml\n"),
+            "\(output) \(result.errors)")
         #expect(output.contains("engine: redis:7.0\n") && output.contains("masters: 1\n"))
         #expect(output.contains("slots: [0-16383]") && output.contains("cluster-node-timeout 4000\n"))
         #expect(output.contains("withinHost: {quantiles: {p0: ") && output.contains(" TCP handshakes from "))
         #expect(output.contains("load: {value: \"0\", source: \"INFO commandstats"))
         #expect(output.contains("demand.yaml:0\n") && output.contains("environment.yaml:0\n"))
+        #expect(output.contains("servers.yaml:0\n") && output.contains("configDifferences: {}\n"))
         #expect(output.contains("redis.conf:0\n") && output.contains("ask for a password"))
         #expect(output.contains("check 0\n") && output.contains("run 0\n"), "\(output) \(result.errors)")
     }
@@ -97,6 +100,17 @@ struct ImportTests {
         #expect(result.errors.contains("CONFIG GET is refused: cluster-node-timeout"), "\(result.errors)")
         #expect(output.contains(#"{name: "node1", processes: [0]}"#))
         #expect(output.contains("appendonly no\n") && !output.contains("cluster-node-timeout"))
+    }
+
+    @Test("A server's own state and settings survive the import", .enabled(if: LoneServer.canRun, LoneServer.advice))
+    func ownState() throws {
+        let result = try LoneServer.shell(
+            Self.pair + """
+                redis-cli -h $HOST -p 6380 config set maxmemory 1kb repl-timeout 77 >/dev/null
+                "$REHEARSE" import $HOST -o mine --watch 1s --probes 0 >/dev/null 2>&1; "$REHEARSE" check mine 2>&1
+                """)
+        #expect(result.output.contains(":6380: above maxmemory"), "\(result.output)")
+        #expect(result.output.contains(":6380: repl-timeout is 77, not 60"))
     }
 
     @Test("A server that is no cluster is none to rehearse", .enabled(if: LoneServer.canRun, LoneServer.advice))

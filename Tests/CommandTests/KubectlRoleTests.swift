@@ -68,6 +68,34 @@ struct KubectlRoleTests {
         #expect(!result.output.contains("Roles are assumed"))
     }
 
+    @Test("A real server's answers count, without its password", .enabled(if: LoneServer.canRun, LoneServer.advice))
+    func realServer() throws {
+        let login = "env: [{name: REDISCLI_AUTH, valueFrom: {secretKeyRef: {name: a, key: b}}}], args:"
+        let set = Self.objects.replacing("replicas: 6", with: "replicas: 1").replacing("args:", with: login)
+        let result = try Tool.shell("pwd")
+        let plugin = result.output.trimmingCharacters(in: .newlines) + "/packaging/kubectl-rehearse"
+        let answer = try LoneServer.shell(
+            """
+            redis-cli -h $HOST cluster addslotsrange 0 16383 >/dev/null
+            redis-cli -h $HOST config set maxmemory 1kb cluster-node-timeout 4321 requirepass s3cret >/dev/null
+            cat >objects <<'END'
+            \(set)
+            ---\(Self.pods.components(separatedBy: "---")[1])
+            END
+            mkdir pod; printf '#!/bin/sh\\nexec %s -h %s "$@"\\n' $(command -v redis-cli) $HOST >pod/redis-cli
+            cat >kubectl <<END
+            #!/bin/sh
+            case " \\$* " in *" exec "*) ;; *) exec cat $DIR/objects ;; esac
+            while [ "\\$1" != -- ]; do shift; done; shift
+            REDISCLI_AUTH=s3cret PATH=$DIR/pod:$PATH "\\$@" | tee $DIR/sent
+            END
+            chmod +x kubectl pod/redis-cli; ln -s "$REHEARSE" rehearse
+            PATH=$DIR:$PATH \(plugin) check -n prod 2>&1; grep -c s3cret sent
+            """)
+        #expect(answer.output.contains("redis-0: above maxmemory"), "\(answer.output) \(answer.errors)")
+        #expect(answer.output.contains("cluster-node-timeout 4321") && answer.output.hasSuffix("\n0\n"))
+    }
+
     @Test("Who is not to ask, or gets no answer, is told that roles are assumed")
     func refused() throws {
         let left = try ask("check -n prod --no-exec", answer: Self.nodes)

@@ -1,3 +1,4 @@
+import ModelFile
 import RedisClient
 import SystemModel
 import Testing
@@ -34,20 +35,18 @@ struct FoundConfigurationTests {
 
     @Test("Neither secrets nor what holds for one server only is asked for")
     func names() {
-        let names = FoundConfiguration.names
+        let names = ServerReport.directiveNames
         #expect(names.contains("cluster-node-timeout") && names.contains("maxmemory"))
         #expect(!names.contains { $0.contains("auth") || $0.contains("pass") || $0 == "port" || $0 == "dir" })
     }
 
-    @Test("Servers that differ, and values that can't be followed, are told")
+    @Test("The commonest value is written, and one that can't be simulated is reported")
     func remarks() {
-        let servers = ["5000", "15000"].map { Self.server(["cluster-node-timeout": $0]) }
+        let servers = ["15000", "5000", "5000"].map { Self.server(["cluster-node-timeout": $0]) }
         let configuration = FoundConfiguration(servers, engine: .redis70)
         #expect(configuration.lines == ["cluster-node-timeout 5000"])
-        #expect(
-            configuration.remarks == [
-                "cluster-node-timeout is 5000 on one server and 15000 on another; 5000 is taken"
-            ])
+        #expect(configuration.differences(in: servers[0].configuration) == ["cluster-node-timeout": "15000"])
+        #expect(configuration.differences(in: servers[1].configuration).isEmpty)
         let absurd = FoundConfiguration([Self.server(["cluster-node-timeout": "999999999999"])], engine: .redis70)
         #expect(absurd.lines.isEmpty && absurd.remarks.first?.contains("left out") == true)
     }

@@ -133,7 +133,7 @@ struct ClusterListingTests {
         var lines = Self.six
         lines[3] = lines[3].replacing(" master ", with: " master,fail ")
         let warnings = try Self.read(lines).warnings
-        #expect(warnings.contains { $0.what == "33333333 (10.0.0.3:6379) owns slots and has failed" })
+        #expect(warnings.contains { $0.what == "10.0.0.3:6379: it owns slots and does not answer" })
     }
 
     @Test func replicasOfReplicasFollowTheirMaster() throws {
@@ -142,11 +142,10 @@ struct ClusterListingTests {
         #expect(try Self.read(lines).model.shape.pairing == [0, 0, 2])
     }
 
-    @Test(arguments: [
-        (4, "slots without a master"), (5, "slots without a master"), (0, "no master owns slots"),
-    ])
+    /// In the first case a replica's master is missing from the text.
+    @Test(arguments: [(3, "slots without a master"), (0, "no master owns slots")])
     func needsAWholeCluster(kept: Int, what: String) throws {
-        let lines = kept == 0 ? [Self.line(1, "10.0.0.1:6379@16379", "myself,master")] : Array(Self.six.prefix(3))
+        let lines = kept == 0 ? [Self.line(1, "10.0.0.1:6379@16379", "myself,master")] : Array(Self.six.suffix(kept))
         let error = #expect(throws: ModelError.self) { try Self.read(lines) }
         #expect(error?.diagnostics.first?.what == what)
     }

@@ -141,12 +141,9 @@ struct ManifestTests {
         guard case .kubernetes(let deployment) = loaded.model.deployment else { return }
         #expect(deployment.version == .v117)
         try FileManager.default.removeItem(atPath: "\(model.path)/redis.conf")
-        #expect(
-            try model.errors() == [
-                "kubernetes/redis.yaml:1:1: the configuration /etc/redis/redis.conf of StatefulSet redis-app: "
-                    + "ConfigMap "
-                    + "redis-conf or its key is not among the manifests; add it, or put redis.conf into kubernetes/"
-            ])
+        let unread = try model.read()
+        #expect(unread.configurationOrigins == [.unknown])
+        #expect(unread.warns("ConfigMap redis-conf or its key is not among the manifests; add it"))
     }
 
     @Test func optionsOfTheContainerOverrideTheFile() throws {

@@ -48,14 +48,14 @@ struct NamedCountsTests {
         }
     }
 
-    /// A server's own options win over its file, whoever names it.
-    @Test func optionsOverANamedFile() throws {
+    /// A named file has precedence over the manifests, and the conflict is reported.
+    @Test func namedFileOverOptions() throws {
         let model = try SmallManifests.model(
             container: "command: [redis-server, /conf/redis.conf, --cluster-node-timeout, \"3000\"]")
         try model.write("cluster-enabled yes\ncluster-node-timeout 2000\n", to: "a.conf")
         let loaded = try ModelReader.read(["\(model.path)/kubernetes/all.yaml", "\(model.path)/a.conf"])
-        #expect(loaded.model.conf.nodeTimeout == 3000)
-        #expect(loaded.warnings.contains { $0.what == "cluster-node-timeout 2000" && $0.why.contains("wins over") })
+        #expect(loaded.model.conf.nodeTimeout == 2000)
+        #expect(loaded.warnings.contains { $0.what == "cluster-node-timeout 3000 is ignored" })
     }
 
     @Test func environmentsAndDemands() throws {

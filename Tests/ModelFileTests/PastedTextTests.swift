@@ -122,7 +122,7 @@ struct PastedTextTests {
         let endpoints = try #require(loaded.model.standing.endpoints)
         let lost = try #require(endpoints.firstIndex(of: .init(ip: "10.0.0.3", port: 6380)))
         #expect(loaded.model.hinderedReplicas == [lost: .linkDown])
-        #expect(loaded.warnings.contains { $0.what.contains("10.0.0.2:6380 has lost its master") })
+        #expect(loaded.warnings.contains { $0.what == "10.0.0.3:6380: without a link to its master" })
         #expect(!Situations(loaded.model).likeliest.losing(machine: "10.0.0.2").recovers)
         let whole = info.replacing("status:down", with: "status:up")
         let well = try read([Self.six.joined(separator: "\n"), whole]).model

@@ -49,6 +49,11 @@ struct RoleKnowledgeTests {
             metadata: {name: x}
             spec: {cluster: {masters: 3, replicasPerMaster: 1, follows: [1, 2, 0]}}
             """, to: "environment.yaml")
+        #expect(try model.read().model.evidence.roles.source == .observed)
+        // These pairs contradict CLUSTER NODES.
+        try model.replace("[1, 2, 0]", by: "[0, 1, 2]", in: "environment.yaml")
+        #expect(try model.read().model.evidence.roles.source == .assumed)
+        try model.write("", to: "nodes.txt")
         #expect(try model.read().model.evidence.roles.source == .stated)
     }
 

@@ -178,7 +178,7 @@ struct SeveralSetsTests {
         #expect(try !model.errors().isEmpty)
     }
 
-    @Test("One configuration is simulated, and what another set has otherwise is said")
+    @Test("Each set's servers have that set's configuration")
     func configurations() throws {
         let model = try ScratchModel(copyOf: "leaders-and-followers")
         let path = "\(model.path)/kubernetes/redis.yaml"
@@ -191,9 +191,9 @@ struct SeveralSetsTests {
                 + "spec: {redis: {statefulSet: [redis-follower, redis-leader]}}\n", to: "environment.yaml")
         let loaded = try model.read()
         #expect(loaded.model.conf.nodeTimeout == 5000)
-        let warning = try #require(loaded.warnings.first.map(model.relative))
-        #expect(warning.contains("StatefulSet redis-follower has cluster-node-timeout 9000: one configuration"))
-        #expect(warning.contains("that of redis-leader: cluster-node-timeout 5000"))
+        #expect((0..<6).map { loaded.model.conf(of: $0).nodeTimeout } == [5000, 5000, 5000, 9000, 9000, 9000])
+        #expect(loaded.warnings.isEmpty, "\(loaded.warnings)")
+        #expect(try model.read(["cluster-node-timeout=700"]).model.longestNodeTimeout == 700)
     }
 
     @Test("Each set's pods are stopped in their own way")

@@ -85,7 +85,7 @@ struct EndStateReader: Sendable {
             // After a resharding the slots may be with another shard than at first.
             let first = piece.holder.map { model.shape.master(of: $0) ?? $0 } ?? piece.master
             return Shard(
-                slots: piece.slots, master: server < 0 ? nil : server,
+                slots: model.standing.realSlots(of: piece.slots), master: server < 0 ? nil : server,
                 servers: [first] + model.shape.replicas(of: first))
         }
         if !outcome.recovered {
@@ -128,7 +128,7 @@ struct EndStateReader: Sendable {
 
     /// Slots that have always moved together.
     private struct Shard {
-        var slots: ClosedRange<Int>
+        var slots: [ClosedRange<Int>]
         /// The server that takes their writes.
         var master: Int?
         /// The shard that had them last, as the cluster was created: its master, then its replicas.
@@ -137,7 +137,8 @@ struct EndStateReader: Sendable {
         /// "Slots 0-5460 and 10923-16383", or how many masters they belong to.
         static func spoken(_ shards: [Shard], of all: [Shard]) -> String {
             var ranges: [(slots: ClosedRange<Int>, owner: Int)] = []
-            for shard in shards.sorted(by: { $0.slots.lowerBound < $1.slots.lowerBound }) {
+            let owned = shards.flatMap { shard in shard.slots.map { (slots: $0, owner: shard.owner) } }
+            for shard in owned.sorted(by: { $0.slots.lowerBound < $1.slots.lowerBound }) {
                 if let last = ranges.last, last.owner == shard.owner,
                     last.slots.upperBound + 1 == shard.slots.lowerBound
                 {

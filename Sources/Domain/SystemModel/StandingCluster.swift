@@ -19,6 +19,8 @@ package struct StandingCluster: Sendable, Equatable {
 
     /// Slots that no master owns. They are simulated as if their neighbours' master owned them.
     package var unownedSlots = 0
+    /// The real slots behind those of `slots`, ascending by `start`. Empty if they are the same.
+    package var renumberedSlots: [RenumberedSlots] = []
 
     package init() {}
 
@@ -40,6 +42,35 @@ package struct StandingCluster: Sendable, Equatable {
             self.worker = worker
             self.address = address
         }
+    }
+
+    /// A range of real slots, and the number that its first slot has in the simulation.
+    package struct RenumberedSlots: Sendable, Equatable {
+        package var real: ClosedRange<Int>
+        package var start: Int
+
+        package init(real: ClosedRange<Int>, start: Int) {
+            self.real = real
+            self.start = start
+        }
+    }
+
+    /// The real slots behind a simulated range, in which each master has one range and every slot has an owner.
+    package func realSlots(of simulated: ClosedRange<Int>) -> [ClosedRange<Int>] {
+        guard !renumberedSlots.isEmpty else { return [simulated] }
+        return renumberedSlots.compactMap { range in
+            let shift = range.real.lowerBound - range.start
+            let shifted = (simulated.lowerBound + shift)...(simulated.upperBound + shift)
+            return shifted.overlaps(range.real) ? shifted.clamped(to: range.real) : nil
+        }
+    }
+
+    /// The real slots behind a simulated range as answers name them: `0-99,200-8191`. Long lists are cut short.
+    package func slotText(of simulated: ClosedRange<Int>) -> String {
+        let ranges = realSlots(of: simulated)
+        let named = ranges.prefix(4).map { $0.count == 1 ? "\($0.lowerBound)" : "\($0.lowerBound)-\($0.upperBound)" }
+        let others = ranges.dropFirst(4).reduce(0) { $0 + $1.count }
+        return ranges.isEmpty ? "none" : named.joined(separator: ",") + (others > 0 ? " and \(others) more" : "")
     }
 
     /// The ranges that masters own, ascending, as the slots' parts.

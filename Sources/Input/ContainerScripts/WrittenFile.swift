@@ -27,7 +27,11 @@ package struct WrittenFile: Equatable {
     /// Commands that try to change it although it is read-only.
     package private(set) var refused: [String] = []
     /// Something in it was written in an `if` or a `case`.
-    package var isConditional = false
+    package var isConditional: Bool { hasConditionalEdits || !conditionalLines.isEmpty }
+    /// The lines that were appended under a condition.
+    package var conditionalLines: [String] = []
+    /// It was replaced or edited under a condition.
+    package var hasConditionalEdits = false
 
     /// The most commands that are listed.
     private static let longestList = 3
@@ -55,7 +59,8 @@ package struct WrittenFile: Equatable {
         }
         lines += added
         if !other.lines.isEmpty { isOpen = other.isOpen }
-        isConditional = isConditional || other.isConditional
+        conditionalLines += other.conditionalLines
+        hasConditionalEdits = hasConditionalEdits || other.hasConditionalEdits
         other.unfollowed.forEach { leave($0) }
     }
 

@@ -173,19 +173,23 @@ package struct WrittenFiles {
             return
         }
         let added = appends ? withoutOriginal(text) : text
-        change(path, by: call) { file in
+        change(path, by: call, appending: appends ? added : nil) { file in
             guard let added else { return file.leave(call.text) }
             if appends { file.append(added) } else { file = added }
         }
     }
 
-    private mutating func change(_ path: String, by call: Call, _ change: (inout WrittenFile) -> Void) {
+    private mutating func change(
+        _ path: String, by call: Call, appending added: WrittenFile? = nil, _ change: (inout WrittenFile) -> Void
+    ) {
         var file = content(of: path)
         // Avoids copying all lines for each appended line.
         self[path] = nil
         // The kubelet mounts ConfigMaps read-only.
         if mounted(path) != nil { file.refuse(call.text) } else { change(&file) }
-        file.isConditional = file.isConditional || call.command.isConditional
+        if call.command.isConditional {
+            if let added { file.conditionalLines += added.lines.map(\.text) } else { file.hasConditionalEdits = true }
+        }
         self[path] = file
     }
 }

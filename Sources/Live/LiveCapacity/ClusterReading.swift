@@ -51,19 +51,20 @@ package struct ClusterReading: Sendable {
         return reading
     }
 
-    /// The same for already known nodes, with the given directives.
+    /// The same for already known nodes, with the given directives and each node's own line of CLUSTER NODES.
     package static func read(
         of contact: ClusterContact, directives: [String], options: ConnectionOptions, watch: Duration, sample: Int
     ) async throws -> ClusterReading {
         var reading = ClusterReading(servers: [], problems: [])
         try await reading.ask(
-            contact.members.map(\.address), contact.owners, directives, options: options, watch: watch, sample: sample)
+            contact.members.map(\.address), contact.owners, directives, options: options, watch: watch, sample: sample,
+            asksOwnLines: true)
         return reading
     }
 
     private mutating func ask(
         _ nodes: [ServerAddress], _ owners: Set<ServerAddress>?, _ directives: [String], options: ConnectionOptions,
-        watch: Duration, sample: Int
+        watch: Duration, sample: Int, asksOwnLines: Bool = false
     ) async throws {
         var open: [Opened] = []
         for address in nodes {
@@ -89,6 +90,7 @@ package struct ClusterReading: Sendable {
                 if server.configuration.isEmpty {
                     problems.append("\(entry.address): CONFIG GET is not allowed")
                 }
+                if asksOwnLines { server.ownLine = try await entry.questions.ownLine() }
                 server.ownsSlots = owners?.contains(entry.address)
                 if server.isMaster { try await look(into: &server, entry.questions, sample) }
                 // All servers are assumed to be the same build.

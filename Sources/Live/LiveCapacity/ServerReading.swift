@@ -1,5 +1,6 @@
 import RESP
 package import RedisClient
+package import RedisCluster
 
 /// What one server said, twice, and what a sample of its keys is like.
 package struct ServerReading: Sendable {
@@ -28,6 +29,8 @@ package struct ServerReading: Sendable {
         package var saved: Double?
     }
 
+    /// Its own line of CLUSTER NODES; nil if not asked or not permitted.
+    package var ownLine: ClusterView.Node?
     /// Whether the cluster lists it as a slot owner; nil without a cluster.
     package var ownsSlots: Bool?
 
@@ -84,6 +87,12 @@ struct ServerQuestions {
 
     func info() async throws(RedisError) -> InfoReply {
         InfoReply(try await connection.send(["INFO", "everything"]).text ?? "")
+    }
+
+    func ownLine() async throws(RedisError) -> ClusterView.Node? {
+        let text = try await connection.pipeline([["CLUSTER", "NODES"]])[0].text ?? ""
+        let line = text.split(whereSeparator: \.isNewline).first { $0.contains(" myself,") }
+        return line.flatMap { try? ClusterView(parsing: String($0)).nodes.first }
     }
 
     /// Directives that the user may not read are omitted.

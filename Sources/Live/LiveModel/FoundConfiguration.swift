@@ -1,10 +1,10 @@
 import LiveCapacity
+import ModelFile
 import RedisClient
 import RedisCluster
 import SystemModel
 
-/// The redis.conf of live servers, of the directives that a rehearsal or its sizing depends on. No secret is among
-/// them, nor asked for.
+/// A redis.conf with the value that most live servers have, for each directive that simulation or sizing uses.
 struct FoundConfiguration {
     private(set) var lines: [String] = []
     /// Describes values that can't be used as they are.
@@ -13,12 +13,8 @@ struct FoundConfiguration {
     let source: String
     private let engine: Engine
 
-    private static let directives = RedisDirective.all.filter { directive in
-        directive.use != .nothing && !directive.isOfPlace && !directive.isSecret
-    }
-
-    /// To be asked for one by one; servers know some of them by their older names only.
-    static let names = directives.flatMap { [$0.name] + [$0.alias].compactMap { $0 } }
+    /// The values in `lines`, by directive.
+    private var common: [String: String] = [:]
 
     /// The INFO field to use for each directive if CONFIG GET is refused.
     private static let toldByInfo = [
@@ -30,25 +26,24 @@ struct FoundConfiguration {
         self.engine = engine
         let telling = servers.filter { !$0.configuration.isEmpty }
         source = telling.isEmpty ? "INFO" : "CONFIG GET"
-        for directive in Self.directives {
+        for directive in ServerReport.directives {
             let values =
                 telling.isEmpty
                 ? servers.compactMap { Self.info(directive, $0) }
                 : telling.compactMap { server in
                     server.configuration[directive.name] ?? directive.alias.flatMap { server.configuration[$0] }
                 }
-            guard let value = values.first else { continue }
-            if let other = values.first(where: { $0 != value }) {
-                remarks.append("\(directive.name) is \(value) on one server and \(other) on another; \(value) is taken")
-            }
-            add(directive, value)
+            if let value = values.commonest { add(directive, value) }
         }
         if telling.isEmpty {
             remarks.append(
-                "CONFIG GET is refused: cluster-node-timeout and all else that INFO omits is assumed to be the "
-                    + "default of \(engine.rawValue); put what differs into redis.conf")
+                "CONFIG GET is refused: cluster-node-timeout and all else that INFO omits is unknown; name the "
+                    + "servers' redis.conf after the directory")
         }
     }
+
+    /// A server's values that `lines` does not have.
+    func differences(in values: [String: String]) -> [String: String] { values.filter { common[$0.key] != $0.value } }
 
     private static func info(_ directive: RedisDirective, _ server: ServerReading) -> String? {
         guard let value = toldByInfo[directive.name].flatMap({ server.after[$0] }) else { return nil }
@@ -58,13 +53,11 @@ struct FoundConfiguration {
     private mutating func add(_ directive: RedisDirective, _ value: String) {
         guard let name = directive.names(knownTo: engine.version).first else { return }
         let words = value.split(separator: " ").map(String.init)
-        var conf = engine.defaults
-        guard let text = try? directive.value(of: words.isEmpty ? [""] : words, for: engine.version),
-            !directive.isFollowed || directive.take(&conf, text)
-        else {
+        guard directive.accepted(value, by: engine) != nil else {
             remarks.append("\(name) \(value) can't be followed and is left out")
             return
         }
+        common[directive.name] = value
         guard !words.isEmpty else { return lines.append("\(name) \"\"") }
         // All versions accept one group of this size per line.
         let size = ["save": 2, "client-output-buffer-limit": 4][name] ?? words.count

@@ -51,7 +51,7 @@ package struct LiveModel: Sendable {
         var problems = contact.problems
         do {
             let reading = try await ClusterReading.read(
-                of: contact, directives: FoundConfiguration.names, options: connection,
+                of: contact, directives: ServerReport.directiveNames, options: connection,
                 watch: options.watch, sample: options.sample)
             servers = reading.servers
             problems += reading.problems
@@ -111,28 +111,42 @@ package struct LiveModel: Sendable {
         let environment = try found.file(heading: heading)
         files.append(File(name: "environment.yaml", text: environment.text))
         remarks += environment.remarks
-        if let objects = asked.objects, found.isOfPods { write(objects, asked.contact) }
-        writeConfiguration(asked, engine)
         if let demand { files.append(File(name: "demand.yaml", text: demand.text)) }
-        writeUnsynced(asked.servers)
+        if let objects = asked.objects, found.isOfPods {
+            write(objects, asked.contact)
+            writeReports(asked, differingFrom: nil)
+        } else {
+            files.append(File(name: ModelFolder.listing, text: asked.contact.view.text))
+            writeReports(asked, differingFrom: writeConfiguration(asked, engine))
+        }
     }
 
-    /// Writes the INFO fields of replicas that lost their master. The model reader concludes from them that these can't
-    /// be promoted.
-    private mutating func writeUnsynced(_ servers: [ServerReading]) {
-        let fields = [
-            "redis_version", "tcp_port", "role", "master_host", "master_port", "master_link_status",
-            "master_sync_in_progress",
-        ]
-        let lost = servers.filter {
-            $0.after["master_link_status"] == "down" && $0.after["master_sync_in_progress"] != "1"
+    /// Writes a report for each member, also for those that did not answer.
+    ///
+    /// - Parameter common: the model's redis.conf. Reports leave out its values, so that editing it has an effect.
+    private mutating func writeReports(_ asked: Asked, differingFrom common: FoundConfiguration?) {
+        let reports = asked.contact.members.map { member in
+            var report = ServerReport()
+            (report.id, report.address) = (member.id, member.address.description)
+            guard let server = asked.servers.first(where: { $0.address == member.address }) else {
+                report.error = "no answer to INFO"
+                return report
+            }
+            guard server.ownLine?.id ?? member.id == member.id else {
+                report.error = "another node answers at its address"
+                return report
+            }
+            report.node = server.ownLine
+            report.setInfo(server.after.names.map { ($0, server.after[$0] ?? "") })
+            guard !server.configuration.isEmpty else { return report }
+            report.setConfig(server.configuration.map { ($0.key, $0.value) })
+            if let common, let values = report.config {
+                (report.config, report.listsDifferences) = (common.differences(in: values), true)
+            }
+            return report
         }
-        for (server, name) in zip(lost, ModelFolder.unsynced) {
-            let lines = fields.compactMap { field in server.after[field].map { "\(field):\($0)" } }
-            let heading = "# INFO of \(server.address)"
-            files.append(File(name: name, text: ([heading] + lines).joined(separator: "\n") + "\n"))
-            remarks.append("\(server.address) has lost its master (master_link_status:down), and can't be promoted")
-        }
+        let heading = "# Each server's answers to INFO, CONFIG GET and CLUSTER NODES on \(asked.day).\n"
+        files.append(File(name: ModelFolder.reports, text: heading + reports.map(\.text).joined()))
     }
 
     /// The engine whose rules apply, and a sentence that describes the servers.
@@ -185,17 +199,20 @@ package struct LiveModel: Sendable {
         }
     }
 
-    private mutating func writeConfiguration(_ asked: Asked, _ engine: Engine) {
-        guard !asked.servers.isEmpty else { return }
+    /// Nil if there is nothing to write.
+    private mutating func writeConfiguration(_ asked: Asked, _ engine: Engine) -> FoundConfiguration? {
+        guard !asked.servers.isEmpty else { return nil }
         let configuration = FoundConfiguration(asked.servers, engine: engine)
         remarks += configuration.remarks
-        guard !configuration.lines.isEmpty else { return }
+        guard !configuration.lines.isEmpty else { return nil }
         var heading = [
-            "# \(configuration.source) of \(asked.servers.count) servers on \(asked.day): what matters here."
+            "# \(configuration.source) of \(asked.servers.count) servers on \(asked.day): the commonest values.",
+            "# A server's own values are in \(ModelFolder.reports), and override these.",
         ]
         if asked.hasPassword { heading.append("# The servers ask for a password. It is not here, and not needed.") }
         files.append(
             File(name: "redis.conf", text: (heading + configuration.lines).joined(separator: "\n") + "\n"))
+        return configuration
     }
 
     /// The masters' data and load as demand.yaml, and their writes per second.

@@ -8,13 +8,17 @@ package struct ModelFolder: Sendable {
         package var isOccupied = false
     }
 
-    /// What an import writes, and may replace.
-    private static let names =
-        ["environment.yaml", "redis.conf", "demand.yaml", KubernetesObjects.fileName, KubernetesObjects.listingName]
-        + unsynced
+    /// CLUSTER NODES of bare servers.
+    static let listing = "nodes.txt"
+    static let reports = "servers.yaml"
 
-    /// The files for the INFO of replicas without a master, one per replica.
-    static let unsynced = (1...50).map { "unsynced-\($0).txt" }
+    private static let written = [
+        "environment.yaml", "redis.conf", "demand.yaml", listing, reports, KubernetesObjects.fileName,
+        KubernetesObjects.listingName,
+    ]
+
+    /// The files that an import may replace. Earlier releases wrote one for each replica without a link.
+    private static let names = written + (1...50).map { "unsynced-\($0).txt" }
 
     private let path: String
     private let replaces: Bool
@@ -47,7 +51,7 @@ package struct ModelFolder: Sendable {
         guard present.isEmpty || replaces else {
             throw Failure(
                 description:
-                    "\(path): not empty; --force replaces \(Self.names.prefix(5).joined(separator: ", ")) in it",
+                    "\(path): not empty; --force replaces \(Self.written.joined(separator: ", ")) in it",
                 isOccupied: true)
         }
     }

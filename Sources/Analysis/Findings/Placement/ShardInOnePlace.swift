@@ -40,7 +40,7 @@ extension PresentPlaces {
         let standing = model.standing
         guard let part = standing.part(ofMaster: master) else { return "both are" }
         let slots = standing.layout(shape).parts[part]
-        return "slots \(slots.lowerBound)-\(slots.upperBound) are"
+        return "slots \(standing.slotText(of: slots)) are"
     }
 
     private func partingAdvice(_ place: FailureDomain) -> String {

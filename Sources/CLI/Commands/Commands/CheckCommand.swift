@@ -1,9 +1,11 @@
 import Advice
 import ArgumentParser
 import Findings
+import Kubernetes
 import ModelFile
 import Results
 import SavedText
+import SystemModel
 
 /// How a model was understood, and what a careful engineer would remark.
 struct CheckCommand: ParsableCommand {
@@ -27,15 +29,15 @@ struct CheckCommand: ParsableCommand {
     @Flag(help: "Instead, print an environment.yaml with every known setting that matters to the model.")
     var starter = false
 
-    /// For `kubectl rehearse`, which asks that server for CLUSTER NODES.
-    @Flag(name: .customLong("first-server"), help: .hidden)
-    var firstServer = false
+    /// For `kubectl rehearse`, which asks each of these servers.
+    @Flag(help: .hidden)
+    var serversToAsk = false
 
     func run() throws {
         let loaded = try system.load()
-        if firstServer {
+        if serversToAsk {
             let stream = ResultStream()
-            ServerShell(loaded.model).firstServer.forEach { stream.line($0) }
+            for line in Self.serversToAsk(in: loaded.model) { stream.line(line) }
             stream.flush()
             return
         }
@@ -52,5 +54,20 @@ struct CheckCommand: ParsableCommand {
             JSONWriter(output: stream).write(SARIF.document(of: report.findings, loaded.places, roles: roles))
         }
         guard report.scenarioErrors.isEmpty else { throw ModelError(report.scenarioErrors) }
+    }
+
+    /// One line each for the namespace, redis-cli's options, the command that logs in, the fields of INFO and the
+    /// directives. Then a line with the pod and container of each server that runs. Empty for bare processes.
+    private static func serversToAsk(in model: SystemModel) -> [String] {
+        guard case .kubernetes(let deployment) = model.deployment else { return [] }
+        let roster = deployment.roster
+        let access = ServerShell(model).firstServer.suffix(2)
+        let questions = [ServerReport.infoFields, ServerReport.directiveNames].map { $0.joined(separator: " ") }
+        let running = (0..<model.shape.nodes).filter { model.servers[$0].health.value != .down }
+        return [roster.namespace] + access + questions
+            + running.map { server in
+                let kind = roster.set(of: server).controller == .deployment ? "deploy/" : ""
+                return "\(kind)\(roster.name(of: server)) \(deployment.container(of: server).name)"
+            }
     }
 }

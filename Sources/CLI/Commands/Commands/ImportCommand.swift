@@ -5,6 +5,7 @@ import LiveModel
 import ModelFile
 import RedisClient
 import Reports
+import SavedText
 import SystemModel
 import Wording
 
@@ -18,11 +19,12 @@ struct ImportCommand: ParsableCommand {
               rehearse import 10.0.0.7:6379 -o models/mine
               rehearse import 10.0.0.7:6379 -o models/mine --kubernetes app=redis --namespace prod
 
-            Finds all nodes through the ones given and writes environment.yaml, redis.conf and demand.yaml, each number
-            with its source; values that can't be measured from here use the built-in guesses. It only reads: CLUSTER
-            NODES and INFO, CONFIG GET, LATENCY LATEST, MEMORY MALLOC-STATS, and for a sample of random keys TYPE,
-            MEMORY USAGE, STRLEN, HLEN, LLEN, SCARD, ZCARD and DUMP (values of up to 16 KiB, of which only the length is
-            kept). Passwords are neither asked for nor written. This ACL user is enough:
+            Finds all nodes through the ones given and asks each of them. It writes environment.yaml, redis.conf and
+            demand.yaml, each number with its source, CLUSTER NODES as nodes.txt, and each server's health and own
+            settings as servers.yaml. Values that can't be measured from here use the built-in guesses. It only reads:
+            CLUSTER NODES and INFO, CONFIG GET, LATENCY LATEST, MEMORY MALLOC-STATS, and for a sample of random keys
+            TYPE, MEMORY USAGE, STRLEN, HLEN, LLEN, SCARD, ZCARD and DUMP (values of up to 16 KiB, of which only the
+            length is kept). Passwords are neither asked for nor written. This ACL user is enough:
 
               ACL SETUSER rehearse on >PASSWORD ~* +cluster|nodes +cluster|info +info \\
                 +config|get +latency|latest +randomkey +select +type +memory|usage \\
@@ -107,6 +109,7 @@ struct ImportCommand: ParsableCommand {
     /// Prints what is known and what is guessed, reading the model as any command would.
     private func tell(_ model: LiveModel) throws {
         let loaded = try ModelWithDataset.read([output])
+        for warning in loaded.warnings { Console.error(warning.description) }
         let stream = ResultStream()
         func paragraph(_ heading: String, _ lines: [String]) {
             stream.line(Console.heading(heading))

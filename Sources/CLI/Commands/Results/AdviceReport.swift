@@ -107,7 +107,7 @@ extension AdviceReport {
             model.standing.part(ofMaster: master).map { part in
                 .object([
                     ("shard", .integer(master)),
-                    ("slots", .text("\(parts[part].lowerBound)-\(parts[part].upperBound)")),
+                    ("slots", .text(model.standing.slotText(of: parts[part]))),
                 ])
             }
         }

@@ -78,7 +78,7 @@ extension ForecastReport {
         }
         let masters = end.holders.map { holder in
             FinalPlacement.Master(
-                slots: "\(holder.slots.lowerBound)-\(holder.slots.upperBound)",
+                slots: model.standing.slotText(of: holder.slots),
                 master: holder.server.map { model.name(ofProcess: $0) }, machine: holder.machine,
                 share: share(holder.share))
         }

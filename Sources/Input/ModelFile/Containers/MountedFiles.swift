@@ -208,8 +208,10 @@ extension RedisConfText {
         guard lines.count <= Self.longest else { return 0 }
         var (known, unknown, enabled) = (0, 0, 0)
         for line in lines {
+            // Like redis-server, skip comments before splitting words: they may have unpaired quotes.
+            if line.text.trimmed.hasPrefix("#") { continue }
             guard let words = Self.words(of: line.text) else { return 0 }
-            guard let first = words.first?.text.lowercased(), !first.hasPrefix("#") else { continue }
+            guard let first = words.first?.text.lowercased() else { continue }
             if directives.contains(first) { known += 1 } else { unknown += 1 }
             if first == "cluster-enabled", words.last?.text.lowercased() == "yes" { enabled = Self.longest }
         }

@@ -61,12 +61,12 @@ struct PodConfigurationReader {
         // If the server's own command is visible, no image script reads these variables.
         let isSeen = start.unseen == nil
         if !isSeen { apply(ImageConventions.defaults(variables)) }
+        conf.markComplete(.manifest)
         let isTold = readConfiguration()
         if !isSeen { apply(ImageConventions.overrides(variables)) }
-        let beforeOptions = conf.given
         readOptions()
-        warnOfOptions(over: beforeOptions)
         if !start.directory.isEmpty { conf.begin(in: start.directory) }
+        conf.read(choice.directory.reports)
         for override in overrides { conf.apply(override) }
         settleCluster(isTold: isTold)
         if !isSeen { compareSize(variables) }
@@ -82,8 +82,8 @@ struct PodConfigurationReader {
         notes.warn(
             at: place, "cluster-node-timeout is assumed to be the default, \(conf.conf.nodeTimeout) ms",
             "the manifests don't show the servers' configuration",
-            instead: "compare it with CONFIG GET cluster-node-timeout of a server, and put its redis.conf into "
-                + "kubernetes/, or add --set cluster-node-timeout=MILLISECONDS")
+            instead: "name the servers' redis.conf or the output of CONFIG GET '*' on the command line, or add "
+                + "--set cluster-node-timeout=MILLISECONDS")
     }
 
     /// Bitnami's images create the cluster of the nodes that a variable lists.
@@ -121,6 +121,7 @@ struct PodConfigurationReader {
         guard let written else { return readFile(start.file, in: container) }
         notes.findings += written.findings(start.file ?? "", of: object)
         if written.isConditional { assume("what the start script writes under a condition is assumed to be written") }
+        if hasUnfollowedLines(written) { conf.markUnread("the start script changes the configuration at run time") }
         var isTold = start.unseen == nil && written.unfollowed.isEmpty && written.lines.allSatisfy(\.isKnown)
         if let original = written.original {
             isTold = readFile(original.path, in: original.container) && isTold
@@ -131,6 +132,15 @@ struct PodConfigurationReader {
         read(RedisConfText(lines: known, at: commandPlace, origin: Self.scriptOrigin), at: start.file ?? "", from: "")
         for line in written.lines where !line.isKnown { leaveOut(line.text.trimmed) }
         return isTold
+    }
+
+    /// Whether a script may set a simulated directive in a way that can't be followed.
+    private func hasUnfollowedLines(_ written: WrittenFile) -> Bool {
+        !written.unfollowed.isEmpty || written.hasConditionalEdits
+            || written.conditionalLines.contains { line in
+                let name = line.split(whereSeparator: \.isWhitespace).first?.lowercased() ?? ""
+                return name == "include" || RedisDirectives.find(name, engine)?.isOfPlace == false
+            }
     }
 
     /// - Parameter path: nil if none is named.
@@ -146,13 +156,16 @@ struct PodConfigurationReader {
         }
         if let file = choice.directory.redisConf {
             conf.read(file.text)
+            if let unseen = start.unseen { conf.markUnread("the manifests don't show what \(unseen) does") }
             let reason =
                 found.map { "\($0.object) is not among the manifests" } ?? "no ConfigMap is mounted for it"
             assume("\(file.path) is what the pods read (\(reason))")
             return start.unseen == nil
         }
         if let path = named, start.unseen == nil, let found {
-            choice.log.error(
+            isUnseen = true
+            conf.markUnread("\(found.object) or its key \(found.key) is not among the manifests")
+            notes.warn(
                 at: place, "the configuration \(path) of StatefulSet \(set.name)",
                 "\(found.object) or its key is not among the manifests",
                 instead: choice.directory.isFolder
@@ -182,6 +195,9 @@ struct PodConfigurationReader {
     /// Reports what is unknown and what is assumed instead.
     private mutating func admit(_ unknown: String, _ taken: String) {
         let unknown = PrintableText.line(of: unknown)
+        conf.markUnread("the manifests don't show \(unknown)")
+        // The servers' own answers replace the assumption.
+        guard !choice.directory.reports.contains(where: \.hasWholeConfig) else { return }
         assume("\(taken); the manifests don't show \(unknown)")
         notes.findings.append(
             Finding(
@@ -210,6 +226,7 @@ struct PodConfigurationReader {
     private mutating func readOptions() {
         if start.options.last == "-" || start.file == nil && start.options.first == "-" {
             assume("what the server reads from its standard input is not among the manifests")
+            conf.markUnread("the server reads configuration from its standard input")
         }
         let server = release ?? engine.version
         let lines = ServerCommandLine.lines(of: start.options, hasFile: start.file != nil, for: server)
@@ -224,7 +241,12 @@ struct PodConfigurationReader {
         let origin = "the container's command"
         read(RedisConfText(lines: known, at: commandPlace, origin: origin), at: origin, from: "")
         for line in lines where !ShellText.isKnown(line) {
-            leaveOut("--" + (RedisConfText.words(of: line) ?? []).map(\.text).joined(separator: " "))
+            let words = (RedisConfText.words(of: line) ?? []).map(\.text)
+            leaveOut("--" + words.joined(separator: " "))
+            // A variable after an option's value may expand to further options.
+            if words.first != "bind", let extra = words.dropFirst(2).first(where: { $0.hasPrefix("$") }) {
+                conf.markUnread("only the pods know the options in \(YAMLNode.shortened(extra))")
+            }
         }
     }
 
@@ -247,6 +269,10 @@ struct PodConfigurationReader {
         let words = RedisConfText.words(of: String(setting.drop { $0 == "-" }))?.map(\.text) ?? []
         guard let name = words.first?.lowercased() else { return }
         conf.forget(name)
+        if name == "include" || !ShellText.isKnown(name) {
+            conf.markUnread(
+                "only the pods know what \(YAMLNode.shortened(name == "include" ? setting : words[0])) sets")
+        }
         guard let directive = RedisDirectives.find(name, engine) else { return }
         if ["dir", "cluster-config-file"].contains(directive.name), words.count > 1 {
             return conf.takePlace(name, words[1], at: commandPlace, origin: Self.scriptOrigin)
@@ -256,6 +282,7 @@ struct PodConfigurationReader {
             text.lines[0].isHidden = true
             return conf.read(text)
         }
+        if !directive.isOfPlace { conf.markUnknownValue(of: directive) }
         assume("\(PrintableText.line(of: setting)) is left out: its value is known in the pods only")
     }
 

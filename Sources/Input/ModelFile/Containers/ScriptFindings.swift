@@ -4,7 +4,7 @@ import SavedText
 extension Finding {
     /// Advice for when the manifests don't show the configuration: ask a server.
     static let askingServers =
-        "compare it with CONFIG GET * of a server; a redis.conf in kubernetes/, or --set, is more reliable"
+        "save CONFIG GET '*' of a server, and name that file or the servers' redis.conf on the command line"
 }
 
 extension WrittenFile {

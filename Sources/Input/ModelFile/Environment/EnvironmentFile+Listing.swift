@@ -10,6 +10,13 @@ extension EnvironmentFile {
             && replicasPerMaster.map { shape.masters * (1 + $0.value) == shape.nodes } ?? true
     }
 
+    /// Whether it is clear that the file is not meant to describe the listed cluster.
+    func describesAnotherCluster(than listing: ClusterListing) -> Bool {
+        if isResized { return true }
+        if let written = created?.writtenIDs { return !listing.members.contains { written.contains($0.id.text) } }
+        return masters.map { $0.value != listing.shape.masters } ?? false
+    }
+
     /// The file without its description of bare processes, if that is of the listed cluster, as `--starter` writes it.
     /// Another size, or other pairs of the same masters, ask about another cluster, and stay.
     func yielding(to listing: ClusterListing?) -> EnvironmentFile {
@@ -22,7 +29,7 @@ extension EnvironmentFile {
         var file = self
         (file.masters, file.replicasPerMaster, file.follows) = (nil, nil, nil)
         guard let written else { return file }
-        file.created = nil
+        (file.created, file.hostsFollowNodeIDs) = (nil, true)
         // Masters are numbered first, so a failover changes the numbers.
         for host in hosts.indices {
             file.hosts[host].processes = hosts[host].processes?.map { number in

@@ -33,6 +33,9 @@ struct EnvironmentFile {
         var place: Place
     }
 
+    /// What the addresses in CLUSTER NODES belong to.
+    enum AddressKind: String, CaseIterable { case hosts, pods }
+
     var name: String?
     var engine = Engine.redis70
     var engineIsGiven = false
@@ -52,7 +55,10 @@ struct EnvironmentFile {
     var follows: (masters: [Int], place: Place)?
     /// What `cluster.created` says; checked against the shape once that is known.
     var created: StandingClusterReader?
+    var addresses: (value: AddressKind, place: Place)?
     var hosts: [Host] = []
+    /// The hosts' processes were matched with CLUSTER NODES by node ID.
+    var hostsFollowNodeIDs = false
     var storage: (value: ProcessDeployment.Storage, place: Place)?
     var directives: [Directive] = []
     var environment = Environment()
@@ -117,6 +123,7 @@ struct EnvironmentFile {
             if let node = cluster.take("follows"), let masters = readIndices(node, log) {
                 follows = (masters, node.place)
             }
+            addresses = cluster.placedChoice("addresses", AddressKind.self)
             created = cluster.section("created", "the created section").map { StandingClusterReader($0) }
             cluster.finish()
         }

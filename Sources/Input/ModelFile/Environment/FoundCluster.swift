@@ -26,11 +26,13 @@ package struct FoundCluster: Sendable {
     /// The file, and what was made of the cluster, in sentences.
     ///
     /// - Parameter heading: the lines of the file's header comment.
-    /// - Throws: if there is no usable cluster: no node owns slots, or some slots have no master.
+    /// - Throws: if there is no usable cluster: no node owns slots.
     package func file(heading: [String]) throws(ModelError) -> (text: String, remarks: [String]) {
         let log = DiagnosticLog()
         let source = SourceFile(path: "CLUSTER NODES of \(observer)", text: view.text)
-        guard var listing = ClusterListing(source, log) else { throw ModelError(log.errors, omitted: log.omitted) }
+        guard var listing = ClusterListing(PastedListing(source), isInventory: true, log) else {
+            throw ModelError(log.errors, omitted: log.omitted)
+        }
         for (index, node) in listing.members.enumerated() {
             if let host = hosts[node.id] { listing.hosts[index] = host }
         }
@@ -38,13 +40,15 @@ package struct FoundCluster: Sendable {
         let model = SystemModel(
             name: name, engine: engine, conf: engine.defaults, shape: listing.shape,
             deployment: .processes(deployment), environment: environment, standing: listing.standing)
+        let knowsHosts = !listing.addresses.looksLikePods || listing.members.allSatisfy { hosts[$0.id] != nil }
         let places =
-            StarterEnvironment.cluster(of: model) + StarterEnvironment.hosts(of: deployment)
+            StarterEnvironment.cluster(of: model)
+            + (knowsHosts ? StarterEnvironment.hosts(of: deployment) : StarterEnvironment.unknownHosts)
             + ["  # storage: local or nfs. Redis doesn't know; a local disk is assumed."]
         let lines =
             StarterEnvironment.header(heading, kind: "Environment", name: name)
             + ["  engine: \(engine.rawValue)"] + (isOfPods ? [] : places) + StarterEnvironment.settings(of: model)
-        let remarks = listing.notes.assumed.map(\.text) + listing.notes.warnings.map { "\($0.what): \($0.why)" }
+        let remarks = listing.notes.assumed.map(\.text)
         return (lines.joined(separator: "\n") + "\n", remarks)
     }
 }

@@ -28,7 +28,7 @@ package struct Override {
     private static let shortcuts: [(key: String, path: [String])] = [
         ("engine", ["engine"]), ("kubernetes", ["kubernetes", "version"]), ("cluster.masters", ["cluster", "masters"]),
         ("cluster.replicas-per-master", ["cluster", "replicasPerMaster"]), ("cluster.zones", ["cluster", "zones"]),
-        ("cluster.racks-per-zone", ["cluster", "racksPerZone"]),
+        ("cluster.racks-per-zone", ["cluster", "racksPerZone"]), ("cluster.addresses", ["cluster", "addresses"]),
     ]
 
     /// The shortcut keys, which environment.yaml, redis.conf and scenarios don't have under these names.

@@ -8,7 +8,9 @@ extension StarterEnvironment {
         switch model.deployment {
         case .kubernetes(let deployment): pods(of: deployment) + cluster(of: model)
         case .processes(let deployment):
-            cluster(of: model) + hosts(of: deployment) + ["  storage: \(deployment.storage.rawValue)"]
+            cluster(of: model) + (model.evidence.placement == .unknown ? unknownHosts : hosts(of: deployment)) + [
+                "  storage: \(deployment.storage.rawValue)"
+            ]
                 + directives(of: model)
         }
     }
@@ -59,6 +61,12 @@ extension StarterEnvironment {
         return lines + (created.isEmpty ? [] : ["    created:"]) + created.map { "      \($0)" }
     }
 
+    /// Written instead of hosts that would only be a guess.
+    static let unknownHosts = [
+        "  # hosts: unknown. If each address in CLUSTER NODES is a host, and not a pod, write addresses: hosts under",
+        "  # cluster.",
+    ]
+
     static func hosts(of deployment: ProcessDeployment) -> [String] {
         let hosts = deployment.hosts.enumerated().map { index, name in
             let processes = deployment.placement.indices.filter { deployment.placement[$0] == index }
@@ -80,7 +88,7 @@ extension StarterEnvironment {
         let others = zip(model.conf.texts, defaults.texts).filter { $0.value != $1.value }.map(\.0)
         if others.isEmpty { return [] }
         return [
-            "  # redisConf: wins over a redis.conf beside this file; leave out what that is to say.", "  redisConf:",
+            "  # redisConf: overrides a redis.conf in this directory, but not one that is named.", "  redisConf:",
         ]
             + others.map { "    \($0.name): \(directive($0.value))" }
     }

@@ -12,18 +12,27 @@ struct ClusterListing {
     let standing: StandingCluster
     /// The host of each member. By default there is one host per address, and one for all loopback addresses.
     var hosts: [String]
+    let addresses: ListedAddresses
     /// Where it begins.
     let place: Place
-    /// Nodes without slots that have failed, or that follow no listed master.
+    /// Nodes without slots that are gone, or that follow no listed master.
     let leftOut: [ClusterView.Node]
     /// Members that own slots, and that the cluster gets no answer from.
     let silentMasters: [Int]
+    /// The lines that are flagged `myself`; several if the text has the views of several nodes.
+    let ownLines: [ClusterView.Node]
+    /// Why its roles and flags may be out of date; nil if nothing suggests that.
+    let doubt: String?
     /// Assumptions, and warnings about the listing itself.
     private(set) var notes = Notes()
+    private let text: PastedListing
+
+    /// The same listing with failed and idle servers as members; see `ListedRoles`.
+    var asInventory: ClusterListing { ClusterListing(text, isInventory: true, DiagnosticLog()) ?? self }
 
     /// Nil, with an error logged, if there is no cluster in it to begin with.
-    init?(_ file: SourceFile, _ log: DiagnosticLog) {
-        let text = PastedListing(file)
+    init?(_ text: PastedListing, isInventory: Bool, _ log: DiagnosticLog) {
+        self.text = text
         place = text.place(ofLine: text.first, column: 1)
         let view: ClusterView
         do throws(ClusterViewError) { view = try ClusterView(parsing: text.text) } catch {
@@ -32,7 +41,7 @@ struct ClusterListing {
                 "CLUSTER NODES has a line of its own for each node", instead: "paste all of what it prints, unchanged")
             return nil
         }
-        var roles = ListedRoles(view)
+        let roles = ListedRoles(view, isInventory: isInventory)
         guard !roles.owners.isEmpty else {
             log.error(
                 at: place, "no master owns slots", "a rehearsal begins with a cluster that is already created",
@@ -40,30 +49,54 @@ struct ClusterListing {
             return nil
         }
         shape = ClusterShape(masters: roles.masters.count, attachments: roles.attachments)
-        guard ModelLimits.admit(shape, at: place, log) else { return nil }
-        guard let slots = ListedSlots(roles.masters) else {
-            if let other = text.otherView {
-                log.error(
-                    at: text.place(ofLine: other.line, column: 1),
-                    other.isOfSameCluster ? "two views of one cluster that differ" : "a second cluster in one text",
-                    other.isOfSameCluster
-                        ? "from here on nodes are listed again, with other roles or slots"
-                        : "from here on another node is flagged myself, and both own the same slots",
-                    instead: "keep the lines of one of them")
-                return nil
-            }
-            log.error(
-                at: place, "slots without a master", "a rehearsal begins with a cluster that serves all 16384",
-                instead: "redis-cli --cluster check names them; paste CLUSTER NODES once they are served")
+        guard ModelLimits.admit(shape, at: place, log), let slots = Self.slots(roles, view, text, log) else {
             return nil
         }
         members = roles.masters + roles.replicas
         (leftOut, silentMasters) = (roles.leftOut, roles.silentMasters(in: view))
         standing = Self.standing(members, slots, view, masters: roles.masters.count)
-        hosts = members.map { Self.host(of: $0.address) }
-        if let text = slots.remark { roles.remarks.append(text) }
-        for remark in roles.remarks { notes.assume("cluster", remark, at: place) }
+        addresses = ListedAddresses(members)
+        hosts = addresses.hosts
+        ownLines = text.ownLines.compactMap { try? ClusterView(parsing: $0).nodes.first }
+        if view.isLonely {
+            doubt = "the node that printed CLUSTER NODES is connected to none of the others"
+        } else {
+            doubt = text.otherView?.isOfSameCluster == true ? "CLUSTER NODES has two views that differ" : nil
+        }
+        var remarks = roles.remarks
+        if roles.masters.contains(where: { $0.slots.count > 1 }) {
+            remarks.append("masters own slots in several ranges: each is simulated with one range of the same size")
+        }
+        for remark in remarks { notes.assume("cluster", remark, at: place) }
         notes.warnings = Self.warnings(view, text, masters: roles.owners.count, at: place)
+    }
+
+    /// Nil, with an error logged, if a slot has two owners, or if the line of a master is missing.
+    private static func slots(
+        _ roles: ListedRoles, _ view: ClusterView, _ text: PastedListing, _ log: DiagnosticLog
+    ) -> ListedSlots? {
+        let slots = ListedSlots(roles.masters)
+        let place = text.place(ofLine: text.first, column: 1)
+        let lacksMaster = roles.orphans.contains { orphan in orphan.master.map { view[$0] == nil } ?? false }
+        if let slots, slots.unowned == 0 || !lacksMaster { return slots }
+        if let other = text.otherView {
+            log.error(
+                at: text.place(ofLine: other.line, column: 1),
+                other.isOfSameCluster ? "two views of one cluster that differ" : "a second cluster in one text",
+                other.isOfSameCluster
+                    ? "from here on nodes are listed again, with other roles or slots"
+                    : "from here on another node is flagged myself, and both own the same slots",
+                instead: "keep the lines of one of them")
+        } else if slots == nil {
+            log.error(
+                at: place, "slots with two masters", "one server's CLUSTER NODES gives each slot to one master",
+                instead: "paste the output of one server, unchanged")
+        } else {
+            log.error(
+                at: place, "slots without a master", "a replica follows a master that is not listed",
+                instead: "paste all of what CLUSTER NODES prints")
+        }
+        return nil
     }
 
     private static func warnings(_ view: ClusterView, _ text: PastedListing, masters: Int, at place: Place)
@@ -98,8 +131,21 @@ struct ClusterListing {
         let flags = members[member].flags
         if flags.has(.noFailover) { record.set("cluster-replica-no-failover", to: Fact("yes", .server)) }
         if silentMasters.contains(member) { record.report(.down, from: .server) }
-        guard let master = shape.master(of: member), flags.has(.pfail) || isStranded(master) else { return }
-        record.report(.cannotTakeOver(.outOfSync), from: .server)
+        guard let master = shape.master(of: member) else { return }
+        if flags.has(.fail) {
+            record.report(.down, from: .server)
+        } else if !flags.has(.replica) {
+            record.report(.cannotTakeOver(.emptyMaster), from: .server)
+        } else if members[member].master != members[master].id {
+            record.report(.cannotTakeOver(.chained), from: .server)
+        } else if flags.has(.pfail) || isStranded(master) {
+            record.report(.cannotTakeOver(.outOfSync), from: .server)
+        }
+    }
+
+    /// The roles are observed, unless the listing may be out of date.
+    var roles: RoleKnowledge {
+        RoleKnowledge(doubt == nil ? .observed : .assumed, knowsShards: true, knowsReplicas: true)
     }
 
     /// A silent master that none of its replicas is going to replace.
@@ -113,26 +159,6 @@ struct ClusterListing {
         return !node.isConnected && 2 * silentMasters.count < members.count { !$0.slots.isEmpty }
     }
 
-    /// That the cluster is down already matters more than any forecast.
-    ///
-    /// - Parameters:
-    ///   - kind: `pod` or `server`.
-    ///   - assumption: how the forecast begins.
-    func notes(onSilentMaster member: Int, kind: String, name: String, assumption: String) -> Notes {
-        let node = members[member]
-        let what =
-            "\(ListedRoles.spoken(node)) owns slots and \(node.flags.has(.pfail) ? "does not answer" : "has failed")"
-        let remedy = "get it running or have a replica take over, then save CLUSTER NODES again"
-        var notes = Notes(silentMasters: [name])
-        notes.warn(at: place, what, "its slots take no writes now; \(assumption)", instead: remedy)
-        notes.findings.append(
-            Finding(
-                .problem, "\(kind)/\(name)", "\(what): these slots take no writes now", advice: remedy,
-                isFundamental: true,
-                "failedMaster"))
-        return notes
-    }
-
     private static func standing(
         _ members: [ClusterView.Node], _ slots: ListedSlots, _ view: ClusterView, masters: Int
     ) -> StandingCluster {
@@ -141,7 +167,8 @@ struct ClusterListing {
         if members.allSatisfy({ !$0.address.ip.isEmpty }) {
             standing.endpoints = members.map { StandingCluster.Endpoint(ip: $0.address.ip, port: $0.address.port) }
         }
-        standing.slots = slots.ranges
+        (standing.slots, standing.renumberedSlots) = (slots.ranges, slots.renumbered)
+        standing.unownedSlots = slots.unowned
         let epochs = members.prefix(masters).map(\.configEpoch)
         let highest = max(epochs.max() ?? 0, view.vars?.currentEpoch ?? 0)
         // Keep the epochs only if elections can still increment them.
@@ -150,11 +177,6 @@ struct ClusterListing {
             standing.currentEpoch = highest
         }
         return standing
-    }
-
-    private static func host(of address: NodeAddress) -> String {
-        let ip = address.ip
-        return ip.hasPrefix("127.") || ip == "::1" || ip.isEmpty ? "loopback" : ip
     }
 
     /// As the listing names them, such as `10.0.0.7:6379`; by the start of its id if one has no address.
@@ -185,101 +207,4 @@ struct ClusterListing {
 
     /// What a node is known by: its address and its host name.
     static func identity(of node: ClusterView.Node) -> String { "\(node.address.ip) \(node.address.hostname ?? "")" }
-}
-
-extension ClusterView {
-    /// Whether the node that printed it is connected to no other node.
-    fileprivate var isLonely: Bool {
-        myself != nil && nodes.count > 1 && !nodes.contains { $0.isConnected && !$0.flags.has(.myself) }
-    }
-}
-
-/// The masters and replicas of a listing, and remarks on the nodes that are left out.
-private struct ListedRoles {
-    private(set) var masters: [ClusterView.Node] = []
-    private(set) var replicas: [ClusterView.Node] = []
-    private(set) var attachments: [Int] = []
-    private(set) var leftOut: [ClusterView.Node] = []
-    var remarks: [String] = []
-
-    var owners: [ClusterView.Node] { masters.filter { !$0.slots.isEmpty } }
-
-    init(_ view: ClusterView) {
-        let gone: NodeFlags = [.fail, .noAddress, .handshake]
-        var others: [ClusterView.Node] = []
-        for node in view.nodes {
-            let isGone = node.flags.has(gone)
-            if isGone, node.slots.isEmpty {
-                remarks.append("\(Self.spoken(node)) is left out: its flags are \(node.flags.text)")
-                leftOut.append(node)
-            } else if node.flags.has(.replica) {
-                others.append(node)
-            } else {
-                masters.append(node)
-            }
-        }
-        masters.sort { a, b in
-            (a.slots.first?.lowerBound ?? .max, a.id) < (b.slots.first?.lowerBound ?? .max, b.id)
-        }
-        let numbers = Dictionary(uniqueKeysWithValues: masters.enumerated().map { ($0.element.id, $0.offset) })
-        let followed = Dictionary(uniqueKeysWithValues: others.map { ($0.id, $0.master) })
-        for node in others {
-            var master = node.master
-            // Follow a chain of replicas to its master.
-            for _ in others.indices {
-                guard let next = master, let further = followed[next] else { break }
-                master = further
-            }
-            guard let number = master.flatMap({ numbers[$0] }) else {
-                remarks.append("\(Self.spoken(node)) is left out: its master is not among the nodes")
-                leftOut.append(node)
-                continue
-            }
-            if master != node.master {
-                remarks.append("\(Self.spoken(node)) follows a replica; here it follows its master")
-            }
-            replicas.append(node)
-            attachments.append(number)
-        }
-    }
-
-    /// A node that reaches nobody suspects everybody, so there `fail?` says nothing of a master.
-    func silentMasters(in view: ClusterView) -> [Int] {
-        let silent: NodeFlags =
-            view.isLonely ? [.fail, .noAddress, .handshake] : [.fail, .noAddress, .handshake, .pfail]
-        return masters.indices.filter { !masters[$0].slots.isEmpty && masters[$0].flags.has(silent) }
-    }
-
-    static func spoken(_ node: ClusterView.Node) -> String {
-        PrintableText.line(of: "\(node.id.text.prefix(8)) (\(node.address.ip):\(node.address.port))")
-    }
-}
-
-/// The slots of each master as one range. Only their number matters in a simulation.
-private struct ListedSlots {
-    /// By master; nil for one that owns none.
-    private(set) var ranges: [ClosedRange<Int>?] = []
-    private(set) var remark: String?
-
-    /// Nil if a slot has no owner, or several.
-    init?(_ masters: [ClusterView.Node]) {
-        let all = masters.flatMap(\.slots).sorted { $0.lowerBound < $1.lowerBound }
-        var next = 0
-        for range in all {
-            guard range.lowerBound == next else { return nil }
-            next = range.upperBound + 1
-        }
-        guard next == SlotLayout.slotCount else { return nil }
-        if masters.allSatisfy({ $0.slots.count <= 1 }) {
-            ranges = masters.map(\.slots.first)
-            return
-        }
-        next = 0
-        for master in masters {
-            let count = master.slots.reduce(0) { $0 + $1.count }
-            ranges.append(count == 0 ? nil : next...(next + count - 1))
-            next += count
-        }
-        remark = "masters own slots in several ranges: here each has the same number of slots in one range"
-    }
 }

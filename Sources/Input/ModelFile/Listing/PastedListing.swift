@@ -11,6 +11,8 @@ struct PastedListing {
     let first: Int
     /// The one-based line that lists a node again with a different state, or else on which a second node is `myself`.
     private(set) var otherView: (line: Int, isOfSameCluster: Bool)?
+    /// The lines that are flagged `myself`, of every view.
+    private(set) var ownLines: [String] = []
     private let path: String
     /// The whole listing was on one line, separated by `\n`.
     private let isEscaped: Bool
@@ -37,6 +39,7 @@ struct PastedListing {
             guard let first = words.first, Self.isID(first) && words.count > 1 || first == "vars" else { continue }
             let epoch = words.count > 6 ? UInt64(words[6]) ?? 0 : 0
             let state = Self.state(words)
+            if words.count > 2, words[2].hasPrefix("myself") { ownLines.append(String(line)) }
             if let before = known[first] {
                 if before.state != state, otherView?.isOfSameCluster != true { otherView = (number + 1, true) }
                 guard epoch > before.epoch else { continue }

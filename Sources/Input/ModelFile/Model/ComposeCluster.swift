@@ -128,28 +128,72 @@ struct ComposeCluster {
 
     /// The options of a server's command, except those that are specific to each server.
     private func options(of server: Service) -> [(name: String, value: String)] {
-        let words = server.words.flatMap { $0.contains(" ") ? ShellText.split($0) : [$0] }
-        let start = words.firstIndex { $0.hasSuffix("-server") }.map { $0 + 1 } ?? 0
-        let line = ServerCommandLine(Array(words[start...].prefix { !["&&", ";", "||", "&"].contains($0) }))
+        guard let line = commandLine(of: server) else { return [] }
         let lines = ServerCommandLine.lines(of: line.options, hasFile: line.file != nil, for: Engine.redis70.version)
         var found: [(name: String, value: String)] = []
         for line in lines {
             guard let words = RedisConfText.words(of: line), words.count > 1,
                 let directive = RedisDirective.named(words[0].text.lowercased()), directive.isFollowed,
-                !directive.isOfPlace, !found.contains(where: { $0.name == directive.name })
+                !directive.isOfPlace
             else { continue }
+            found.removeAll { $0.name == directive.name }
             found.append((directive.name, words.dropFirst().map(\.text).joined(separator: " ")))
         }
         return found
     }
 
-    /// The redis.conf beside the compose file that the first server has mounted and names.
-    var configurationPath: String? {
-        let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
-        let mounts = (servers[0].node["volumes"]?.elements ?? []).compactMap { node -> String? in
-            node.text.map { String($0.prefix { $0 != ":" }) } ?? node["source"]?.text
+    /// Whether anything says how many of the servers are replicas.
+    var statesReplicas: Bool { replicasPerMaster != nil }
+
+    /// The redis.conf beside the compose file that the first server has mounted.
+    var configurationPath: String? { configurationPath(of: servers[0]) }
+
+    /// Why the servers' configuration is not known; nil if the file and its mounts show all of it.
+    var unreadConfiguration: String? {
+        let first = configurationPath.flatMap { try? SourceFile.read($0) }
+        for server in servers {
+            let name = PrintableText.line(of: server.name)
+            guard let line = commandLine(of: server) else {
+                return "\(path) does not show how \(name) starts its server"
+            }
+            let own = configurationPath(of: server).flatMap { try? SourceFile.read($0) }
+            if let file = line.file, own == nil {
+                return "\(YAMLNode.shortened(file)) of \(name) is not beside \(path)"
+            }
+            let isAlike = own.flatMap { own in first.map { $0.difference(own) == nil } } ?? (own == nil && first == nil)
+            guard isAlike, options(of: server).count == options(of: servers[0]).count else {
+                return "\(name) has another configuration than \(PrintableText.line(of: servers[0].name))"
+            }
         }
-        return mounts.filter { $0.hasSuffix(".conf") }.map { name in
+        return nil
+    }
+
+    /// Nil if the image or a script starts the server.
+    private func commandLine(of server: Service) -> ServerCommandLine? {
+        let words = server.words.flatMap { $0.contains(" ") ? ShellText.split($0) : [$0] }
+        // The entrypoint of the official images puts redis-server before options and files.
+        let isImplied = words.first.map { $0.hasPrefix("-") || $0.hasSuffix(".conf") } ?? false
+        guard let start = words.firstIndex(where: { $0.hasSuffix("-server") }).map({ $0 + 1 }) ?? (isImplied ? 0 : nil)
+        else { return nil }
+        return ServerCommandLine(Array(words[start...].prefix { !["&&", ";", "||", "&"].contains($0) }))
+    }
+
+    /// The file that its command names, or else any mounted `.conf` file.
+    private func configurationPath(of server: Service) -> String? {
+        let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
+        let line = commandLine(of: server)
+        if let line, line.file == nil { return nil }
+        let sources = (server.node["volumes"]?.elements ?? []).compactMap { node -> String? in
+            let parts = node.text?.split(separator: ":").map(String.init) ?? []
+            guard let source = parts.first ?? node["source"]?.text,
+                let target = parts.dropFirst().first ?? node["target"]?.text
+            else { return nil }
+            let directory = target.hasSuffix("/") ? target : target + "/"
+            guard let file = line?.file, file.hasPrefix("/") else { return source.hasSuffix(".conf") ? source : nil }
+            if file == target { return source }
+            return file.hasPrefix(directory) ? "\(source)/\(file.dropFirst(directory.count))" : nil
+        }
+        return sources.map { name in
             name.hasPrefix("/") ? name : folder + (name.hasPrefix("./") ? String(name.dropFirst(2)) : name)
         }.first(where: SourceFile.exists)
     }

@@ -15,7 +15,7 @@ package struct FindingPlaces: Sendable {
             objects["\(kind.lowercased())/\(name)"] = object.place
         }
         self.objects = objects
-        directives = conf.given.filter { $0.place.file != nil }.map { ($0.name, $0.place) }
+        directives = conf.given.filter { $0.place.file != nil }.map { ($0.name, $0.editablePlace ?? $0.place) }
         redisConf = directory.redisConf.map { .start(of: $0.path) }
         model = directory.files.keys.sorted().first.map { .start(of: $0) } ?? .start(of: directory.path)
     }

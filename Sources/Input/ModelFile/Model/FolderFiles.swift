@@ -52,11 +52,12 @@ extension ModelDirectory {
                 if !takeText(file) { files[path] = nil }
                 continue
             }
-            guard file.text.contains("rehearse/") || file.text.contains("Rehearse/"),
-                let documents = try? YAMLReader.manifests(of: file, counting: &values)
-            else {
-                files[path] = nil
-                continue
+            var documents: [YAMLNode] = []
+            if file.text.contains("rehearse/") || file.text.contains("Rehearse/") {
+                do { documents = try YAMLReader.manifests(of: file, counting: &values) } catch {
+                    // Without their reports, servers would count as healthy.
+                    if file.text.contains(ServerReport.kind) { log.add(error) }
+                }
             }
             if takeOwn(documents, of: file, .found).count == documents.count { files[path] = nil }
         }

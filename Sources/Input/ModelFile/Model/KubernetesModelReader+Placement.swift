@@ -27,7 +27,13 @@ extension KubernetesModelReader {
                 instead: "write a node for each pod, or delete the placement")
         }
         deployment.placement = nodes
-        down.forget(moved(by: pins, roster))
+        let moved = moved(by: pins, roster)
+        let unwell = (down.pods.map(\.number) + down.notReady).filter(moved.contains)
+        if !unwell.isEmpty, file.placement.contains(where: { $0.place.file != nil }) {
+            structure.doubts.append(
+                .init(servers: unwell, clause: "kubernetes.placement moves pods that are not Ready"))
+        }
+        down.forget(moved)
         // Were all pods placed anew for the sake of these, a worker that is fatal today could be called safe.
         let listed = nodes.indices.map { listedNode(ofPod: $0, of: roster) }
         let isDump = listed.contains { $0 != nil } && !file.isResized
@@ -58,21 +64,19 @@ extension KubernetesModelReader {
         return Set(moved)
     }
 
-    /// Takes what CLUSTER NODES and the sets' own configuration say against pods.
-    ///
-    /// - Parameter noFailover: `cluster-replica-no-failover`, by set.
-    mutating func resolveHealth(_ roster: PodRoster, _ listed: ListedPods?, noFailover: [Bool]) {
-        for pod in roster.seats.indices where noFailover[roster.seats[pod].set] != conf.conf.replicaNoFailover {
-            let value = noFailover[roster.seats[pod].set] ? "yes" : "no"
-            servers[pod].set("cluster-replica-no-failover", to: Fact(value, .manifest))
+    /// Takes what CLUSTER NODES says against pods.
+    mutating func resolveHealth(_ deployment: KubernetesDeployment, _ shape: ClusterShape, _ listed: ListedPods?) {
+        guard let listing = listed?.listing ?? directory.listing, !file.isResized else { return }
+        structure.listing = listing
+        if let listed {
+            listed.describe(deployment.roster, in: &servers)
+            structure.listed = listed.lines(of: deployment.roster)
         }
-        guard let listed else { return }
-        listed.describe(roster, in: &servers)
-        for (pod, member) in listed.silentMasters(roster) {
-            notes += listed.listing.notes(
-                onSilentMaster: member, kind: "pod", name: roster.name(of: pod),
-                assumption: "forecasts begin without it")
-        }
+        // Slots that take no writes now must show, even if the pod of their master is not known.
+        let silent = hasStaleAddresses ? listing.unreachableMasters : listing.silentMasters
+        let known = (0..<shape.masters).count { servers[$0].health == Fact(.down, .server) }
+        guard known == 0 else { return }
+        for master in silent { servers[min(master, shape.masters - 1)].report(.down, from: .server) }
     }
 
     private func check(_ pin: EnvironmentFile.Pin, of roster: PodRoster) {

@@ -24,6 +24,11 @@ struct KubernetesModelReader {
     /// How the roles are known.
     private(set) var roles = RoleKnowledge(.assumed)
     var servers = ServerRecords()
+    var structure = ServerFactsReader.Structure()
+    /// The configuration of each set of the roster.
+    private(set) var setConfigurations: [RedisConfReader] = []
+    /// The servers look for each other at addresses that their pods no longer have.
+    private(set) var hasStaleAddresses = false
 
     init(_ directory: ModelDirectory, _ file: EnvironmentFile, _ overrides: [Override], log: DiagnosticLog) {
         self.directory = directory
@@ -61,8 +66,8 @@ struct KubernetesModelReader {
         settleConf(pods, leading: pods[leading])
         notes += Caretakers(choice: choice, sets: sets).notes
         forgetSameSize(sets)
-        var reader = ShapeReader(
-            file, directory, pods: manifests.podsWithRoles, place: self.place(of: sets[0]), log: log)
+        structure.podAddresses = manifests.podAddresses(in: sets[0].namespace)
+        var reader = shapeReader(file, sets, log)
         let cluster = reader.read(sets, &notes)
         roles = reader.roles
         guard let (roster, shape) = cluster, log.errors.isEmpty else { return nil }
@@ -80,7 +85,9 @@ struct KubernetesModelReader {
             ports: Set(ports).count > 1 ? ports : nil, dataOnNFS: data.contains(where: \.isNFS),
             nfsServerNode: data.lazy.compactMap(\.servers.first).first.flatMap(node(ofServer:)))
         placePods(&deployment)
-        resolveHealth(roster, listed, noFailover: pods.map(\.conf.conf.replicaNoFailover))
+        hasStaleAddresses = reader.hasStaleAddresses
+        structure.isHypothetical = file.isResized && (roles.source == .stated || directory.listing != nil)
+        resolveHealth(deployment, shape, listed)
         describe(&deployment, pods)
         notes.findings += deployment.sharedAddresses
         notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings
@@ -91,13 +98,18 @@ struct KubernetesModelReader {
         return (deployment, shape)
     }
 
+    private func shapeReader(_ file: EnvironmentFile, _ sets: [StatefulSet], _ log: DiagnosticLog) -> ShapeReader {
+        ShapeReader(
+            file, directory, pods: manifests.podsWithRoles, addresses: structure.podAddresses,
+            place: place(of: sets[0]), log: log)
+    }
+
     /// `--set` with the size that the cluster has changes nothing, so CLUSTER NODES still counts.
     private mutating func forgetSameSize(_ sets: [StatefulSet]) {
         guard file.isResized, directory.listing != nil else { return }
         var (plain, unused) = (file, Notes())
         (plain.masters, plain.replicasPerMaster) = (nil, nil)
-        var reader = ShapeReader(
-            plain, directory, pods: manifests.podsWithRoles, place: place(of: sets[0]), log: DiagnosticLog())
+        var reader = shapeReader(plain, sets, DiagnosticLog())
         if let cluster = reader.read(sets, &unused), reader.listed != nil, file.hasSize(of: cluster.shape) {
             file = plain
         }
@@ -278,26 +290,13 @@ struct KubernetesModelReader {
             instead: "write statefulSet: [\(names)], or leave it out")
     }
 
-    /// One configuration is simulated, that of a set whose pods are masters.
+    /// The common configuration is that of a set whose pods are masters.
     private mutating func settleConf(_ pods: [PodConfigurationReader], leading: PodConfigurationReader) {
         conf = leading.conf
         var leadingNotes = leading.notes
         leadingNotes.findings = pods.flatMap(\.notes.findings)
         notes += leadingNotes
-        for other in pods {
-            // Each has its own port and files.
-            let differing = zip(other.conf.conf.texts, conf.conf.texts).filter { own, common in
-                own.value != common.value && !["port", "dir", "cluster-config-file"].contains(own.name)
-            }
-            guard !differing.isEmpty else { continue }
-            notes.warn(
-                at: place(of: other.set),
-                "\([other.set].spoken) has "
-                    + differing.map { "\($0.0.name) \($0.0.value)" }.joined(separator: ", "),
-                "one configuration is simulated, that of \(leading.set.name): "
-                    + differing.map { "\($0.1.name) \($0.1.value)" }.joined(separator: ", "),
-                instead: "write the same for both, or try the other with --set")
-        }
+        setConfigurations = pods.map(\.conf)
     }
 
     private func refuseProcessSettings() {
@@ -310,6 +309,9 @@ struct KubernetesModelReader {
                 at: count.place, "zones or racks for a model with manifests",
                 "the scheduler places the pods, and their zones and racks are those of the nodes",
                 instead: "label the Nodes in kubernetes/ with topology.kubernetes.io/zone, or leave it out")
+        }
+        if let addresses = file.addresses {
+            log.error(at: addresses.place, "cluster.addresses in a model with manifests", why, instead: "leave it out")
         }
         if let storage = file.storage {
             log.error(
@@ -353,6 +355,7 @@ extension RedisConfReader {
     /// Applies a `--set` that names a directive, and ignores others.
     mutating func apply(_ override: Override) {
         guard case .directive(let name) = override.reach else { return }
+        source = .option
         apply(name, value: override.value, at: override.place, origin: "--set")
     }
 }

@@ -40,7 +40,10 @@ package struct LoadedModel: Sendable {
     /// Findings that need information which the model does not keep.
     package let readersFindings: [Finding]
     /// The names of masters that own slots and that CLUSTER NODES shows not to answer.
-    package let silentMasters: [String]
+    package var silentMasters: [String] {
+        (0..<model.shape.masters).filter { model.servers[$0].health == Fact(.down, .server) }
+            .map(model.name(ofProcess:))
+    }
     /// Where the lines are that findings are about.
     package let places: FindingPlaces
     /// Names of the directives that are set explicitly.
@@ -73,9 +76,8 @@ package struct LoadedModel: Sendable {
         }
         otherDirectives = conf.others + savePoints
         readersFindings = all.findings
-        silentMasters = all.silentMasters
         givenDirectives = conf.given.map(\.name)
-        directivePlaces = conf.given.map { ($0.name, $0.place) }
+        directivePlaces = conf.given.compactMap { given in given.editablePlace.map { (given.name, $0) } }
         places = FindingPlaces(directory, conf)
         understood = Understanding.lines(of: model, conf: conf)
         assumed = all.assumed + Understanding.defaults(of: model)

@@ -31,13 +31,16 @@ struct ModelDirectory {
     var configurations = Contenders<SourceFile>()
     var demands = Contenders<SourceFile>()
     var listings = Contenders<SourceFile>()
-    var info: ServerInfo? { infos.first }
-    /// Files that hold output of CONFIG GET, possibly for only some directives.
-    var answers: Set<String> = []
-    /// What INFO says of servers, one each.
-    var infos: [ServerInfo] = []
+    /// Pasted output of CONFIG GET for all directives, converted to redis.conf.
+    var answers = Contenders<SourceFile>()
+    /// What servers say of themselves.
+    var reports: [ServerReport] = []
+    /// ServerReport documents that have yet to be read.
+    var reportDocuments: [YAMLNode] = []
     var kustomizations: [(node: YAMLNode, path: String)] = []
     var composed: [ComposeCluster] = []
+    /// The compose file that the model is made from.
+    var compose: ComposeCluster?
 
     var environment: YAMLNode? { environments.winner?.value }
     /// The demand file, which gives the size of the dataset.
@@ -226,7 +229,8 @@ struct ModelDirectory {
 struct ScenarioFile: Sendable {
     let name: String
     let path: String
-    let source: Result<SourceFile, Diagnostic>
+    var source: Result<SourceFile, Diagnostic> { load() }
+    private let load: @Sendable () -> Result<SourceFile, Diagnostic>
     /// It came with the tool.
     var isBuiltIn = false
     /// The user named this file, so it is the scenario to run.
@@ -234,13 +238,20 @@ struct ScenarioFile: Sendable {
     /// It uses the default layout of zones and racks.
     var isOfUsualPlaces = false
 
-    init(name: String, path: String, source: Result<SourceFile, Diagnostic>, isBuiltIn: Bool = false) {
-        (self.name, self.path, self.source, self.isBuiltIn) = (name, path, source, isBuiltIn)
+    init(name: String, path: String, source: Result<SourceFile, Diagnostic>) {
+        (self.name, self.path, load) = (name, path, { source })
     }
 
     init(name: String, path: String) {
-        self.name = name
-        self.path = path
+        let source: Result<SourceFile, Diagnostic>
         do throws(Diagnostic) { source = .success(try SourceFile.read(path)) } catch { source = .failure(error) }
+        self.init(name: name, path: path, source: source)
+    }
+
+    /// A built-in scenario. Its text is made when it is needed, because a default may be costly to find.
+    init(builtIn name: String, text: @escaping @Sendable () -> String) {
+        let path = "built-in/\(name).yaml"
+        (self.name, self.path, isBuiltIn) = (name, path, true)
+        load = { .success(SourceFile(path: path, text: text())) }
     }
 }

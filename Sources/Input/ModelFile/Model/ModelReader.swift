@@ -70,9 +70,10 @@ package enum ModelReader {
         of directory: ModelDirectory, _ overrides: [Override], _ log: DiagnosticLog
     ) -> YAMLNode? {
         guard var root = directory.environment ?? implied(directory) else { return nil }
-        if let info = directory.info, let version = info.version, root["spec"]?["engine"] == nil {
-            let engine = YAMLNode(
-                content: .scalar(Engine.nearest(to: version).rawValue, .quoted), place: .start(of: info.path))
+        if let report = directory.reports.first(where: { $0.version != nil }), let version = report.version,
+            root["spec"]?["engine"] == nil
+        {
+            let engine = YAMLNode(content: .scalar(Engine.nearest(to: version).rawValue, .quoted), place: report.place)
             root = root.replacing(["spec", "engine"], by: engine) ?? root
         }
         for override in overrides {
@@ -121,7 +122,8 @@ package enum ModelReader {
             standing: file.standing(
                 shape, nodes: deployment.objects.nodes.map(\.name), observed: reader.standing), defect: reader.defect)
         model.evidence.roles = reader.roles
-        model.evidence.placement = deployment.placement == nil ? .unknown : .manifest
+        model.evidence.placement = file.placement.isEmpty ? .manifest : .file
+        if deployment.placement == nil { model.evidence.placement = .unknown }
         model.evidence.workers = reader.manifests.objects.nodes.isEmpty ? .unknown : .manifest
         var notes = reader.manifests.remarks
         if directory.environment == nil {
@@ -131,15 +133,18 @@ package enum ModelReader {
         }
         notes += reader.notes
         model.servers = reader.servers
-        for replica in UnsyncedReplicas(directory.infos, shape, model.standing, &notes).replicas {
-            model.servers[replica].report(.cannotTakeOver(.linkDown), from: .server)
+        let facts = ServerFactsReader(model, directory, reader.structure, conf: reader.conf) { server in
+            reader.setConfigurations[deployment.roster.seats[server].set]
         }
-        notes += HinderedReplicas(of: model).notes(
-            kind: "pod", name: deployment.roster.name(of:),
-            at: directory.listing?.place ?? reader.place(of: deployment.roster.sets[0]))
+        notes += facts.notes
+        notes +=
+            UnhealthyServers(
+                of: facts.model, at: directory.listing?.place ?? reader.place(of: deployment.roster.sets[0]),
+                isExplained: reader.hasStaleAddresses
+            ).notes
         notes.warnings += LooseConfiguration.warnings(directory, reader.conf, reader.file.engine)
         return LoadedModel(
-            model: model, directory: directory, conf: reader.conf, notes: notes,
+            model: facts.model, directory: directory, conf: reader.conf, notes: notes,
             misfits: reader.misfits(of: deployment.roster))
     }
 
@@ -160,12 +165,10 @@ package enum ModelReader {
             standing: file.standing(shape, nodes: nil, observed: reader.listing?.standing))
         var notes = reader.notes
         model.servers = reader.servers
-        model.evidence.roles = RoleKnowledge(reader.listing == nil ? .stated : .observed)
-        (model.evidence.placement, model.evidence.workers) = (.file, .file)
-        let unsynced = UnsyncedReplicas(directory.infos, shape, model.standing, names: file.processNames(shape), &notes)
-        for replica in unsynced.replicas { model.servers[replica].report(.cannotTakeOver(.linkDown), from: .server) }
-        notes += HinderedReplicas(of: model).notes(
-            kind: "server", name: deployment.name(of:), at: reader.listing?.place ?? file.place)
-        return LoadedModel(model: model, directory: directory, conf: reader.conf, notes: notes)
+        model.evidence = reader.evidence
+        let facts = ServerFactsReader(model, directory, reader.structure, conf: reader.conf) { _ in reader.conf }
+        notes += facts.notes
+        notes += UnhealthyServers(of: facts.model, at: reader.listing?.place ?? file.place, isExplained: false).notes
+        return LoadedModel(model: facts.model, directory: directory, conf: reader.conf, notes: notes)
     }
 }

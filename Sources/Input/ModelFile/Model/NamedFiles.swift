@@ -92,11 +92,11 @@ extension ModelDirectory {
             listings.add(file, file.path, .named)
             // Both may come by one pipe.
             let rest = SourceFile(path: file.path, text: PastedListing.others(file).joined(separator: "\n"))
-            if Self.isRedisConf(rest) { configurations.add(rest, rest.path, .named) }
+            _ = takeConfiguration(rest, .named)
         } else if object != nil, let (rest, configuration) = JoinedFiles.withoutConfiguration(file) {
             configurations.add(configuration, file.path, .named)
             addDocuments(of: rest, log)
-        } else if !takeConfiguration(file, .named) {
+        } else if file.text.contains(ServerReport.kind) || !takeConfiguration(file, .named) {
             addDocuments(of: file, log)
         }
     }
@@ -122,7 +122,8 @@ extension ModelDirectory {
         if let stranger = others.first(where: { $0["apiVersion"]?.text?.hasPrefix("rehearse/") ?? false }) {
             let kind = stranger["kind"] ?? stranger
             return log.error(
-                at: kind.place, "\(kind.spoken) as kind", "a model has an Environment, a Demand and Scenarios",
+                at: kind.place, "\(kind.spoken) as kind",
+                "a model has an Environment, a Demand, Scenarios and ServerReports",
                 instead: "write one of these; an Experiment is what rehearse sweep takes")
         }
         let objects = others.filter(Self.isObject)

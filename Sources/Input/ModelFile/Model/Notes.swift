@@ -10,8 +10,6 @@ struct Notes {
     var warnings: [Diagnostic] = []
     /// Findings that need information which the model does not keep.
     var findings: [Finding] = []
-    /// The names of masters that own slots and that CLUSTER NODES shows not to answer.
-    var silentMasters: [String] = []
 
     mutating func assume(_ subject: String, _ text: String, at place: Place? = nil) {
         assumed.append(CheckReport.Line(subject, text, at: place))
@@ -26,6 +24,5 @@ struct Notes {
         notes.ignored += others.ignored
         notes.warnings += others.warnings
         notes.findings += others.findings
-        notes.silentMasters += others.silentMasters
     }
 }

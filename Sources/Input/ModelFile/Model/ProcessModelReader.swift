@@ -11,6 +11,8 @@ struct ProcessModelReader {
     private(set) var notes = Notes()
     private(set) var conf: RedisConfReader
     private(set) var servers = ServerRecords()
+    private(set) var evidence = Evidence()
+    private(set) var structure = ServerFactsReader.Structure()
 
     init(_ directory: ModelDirectory, _ file: EnvironmentFile, _ overrides: [Override], log: DiagnosticLog) {
         self.directory = directory
@@ -31,7 +33,7 @@ struct ProcessModelReader {
         refuseKubernetesSettings()
         readConf()
         if let listing { return read(listing) }
-        warnOfIgnoredListing()
+        resolveStatedEvidence()
         let shape =
             file.shapeOfFollows
             ?? ClusterShape(
@@ -64,9 +66,15 @@ struct ProcessModelReader {
         var deployment = listing.deployment
         notes.assume("cluster", "\(listing.shape.spoken), as CLUSTER NODES says", at: listing.place)
         notes += listing.notes
-        takeHealth(from: listing)
+        for member in listing.members.indices {
+            listing.describe(member, in: &servers[member])
+            structure.listed[member] = listing.members[member]
+        }
+        (structure.listing, evidence.roles) = (listing, listing.roles)
+        (evidence.placement, evidence.workers) = (.file, .file)
         warnOfWhatIsOpen(listing)
         if file.hosts.isEmpty {
+            resolvePlacement(byAddressesOf: listing)
             notes.assume("hosts", "each address is a host of its own: \(Self.few(deployment.hosts))")
         }
         if !file.engineIsGiven { notes.assume("engine", file.engine.rawValue) }
@@ -85,27 +93,56 @@ struct ProcessModelReader {
             guard let laidOut = laidOut(listing.shape) else { return nil }
             deployment.hosts = laidOut.hosts
             (deployment.placement, deployment.places) = (laidOut.placement, laidOut.places)
+            evidence.placement = .unknown
+            notes.warn(
+                at: listing.place, "the listed servers are spread over zones by a rule",
+                "their real zones are unknown", instead: "name each address under hosts, with its zone")
         }
         for host in file.hosts { deployment.resources[host.name] = host.resources }
         return (deployment, listing.shape)
     }
 
-    private mutating func takeHealth(from listing: ClusterListing) {
-        for member in listing.members.indices { listing.describe(member, in: &servers[member]) }
-        for master in listing.silentMasters {
-            notes += listing.notes(
-                onSilentMaster: master, kind: "server", name: listing.names[master],
-                assumption: "forecasts begin without it")
+    private mutating func resolvePlacement(byAddressesOf listing: ClusterListing) {
+        switch file.addresses?.value {
+        case .hosts: evidence.placement = .file
+        case .pods: evidence.placement = .unknown
+        case nil: evidence.placement = listing.addresses.placement
         }
+        guard evidence.placement == .unknown else { return }
+        evidence.workers = .unknown
+        notes.warn(
+            at: listing.place, "these addresses look like those of pods",
+            "CLUSTER NODES does not show which pods share a worker",
+            instead:
+                "run kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb -n NAMESPACE -o yaml > cluster.yaml, and name "
+                + "that file too; if each address is a host, add --set cluster.addresses=hosts")
     }
 
-    /// `--set` plainly asks about another cluster. environment.yaml may be meant to describe this one.
-    private mutating func warnOfIgnoredListing() {
-        guard let listing = directory.listing, !file.isResized else { return }
+    /// The evidence for a cluster that environment.yaml, a compose file or `--set` describes.
+    private mutating func resolveStatedEvidence() {
+        let statesShape = file.masters != nil && (file.replicasPerMaster != nil || file.follows != nil)
+        let isStated = file.isResized || (directory.compose?.statesReplicas ?? statesShape)
+        evidence.roles = RoleKnowledge(isStated ? .stated : .assumed)
+        let statesHosts = !file.hosts.isEmpty || file.saysPlaces || directory.compose != nil
+        (evidence.placement, evidence.workers) = (statesHosts ? .file : .assumed, .file)
+        structure.isHypothetical = file.isResized
+        guard let listing = directory.listing else { return }
+        if !statesHosts { resolvePlacement(byAddressesOf: listing) }
+        structure.isHypothetical = file.describesAnotherCluster(than: listing)
+        evidence.roles = RoleKnowledge(structure.isHypothetical ? .stated : .assumed)
+        guard !file.isResized else { return }
         notes.warn(
             at: listing.place, "the roles and flags of CLUSTER NODES are not used",
-            "environment.yaml describes another cluster, which counts as healthy",
+            structure.isHypothetical
+                ? "environment.yaml describes another cluster, which counts as healthy"
+                : "environment.yaml contradicts them, so roles and health are unknown",
             instead: "to ask about the cluster as it is, delete the cluster section, and the processes of hosts")
+        guard !structure.isHypothetical else { return }
+        structure.listing = listing
+        structure.doubts.append(.init(clause: "environment.yaml contradicts CLUSTER NODES"))
+        for master in 0..<min(listing.silentMasters.count, file.masters?.value ?? listing.shape.masters) {
+            servers[master].report(.down, from: .server)
+        }
     }
 
     /// What CLUSTER NODES does not tell, and matters.
@@ -116,7 +153,7 @@ struct ProcessModelReader {
                 "CLUSTER NODES does not say it", instead: "write --set engine=..., as INFO server has it")
         }
         // A redis.conf that leaves it out means the default.
-        if directory.redisConf?.isWhole != true, !conf.given.contains(where: { $0.name == "cluster-node-timeout" }) {
+        if directory.redisConf == nil, !conf.given.contains(where: { $0.name == "cluster-node-timeout" }) {
             notes.warn(
                 at: listing.place, "cluster-node-timeout is assumed to be \(conf.conf.nodeTimeout) ms",
                 "CLUSTER NODES does not say it, and every failover waits for it",
@@ -162,10 +199,17 @@ struct ProcessModelReader {
 
     private mutating func readConf() {
         conf.enableCluster()
-        if let found = directory.redisConf { conf.read(found.text) }
+        if let found = directory.redisConf { conf.read(found) }
+        // environment.yaml overrides a redis.conf that lies beside it, but not one that the user names.
+        conf.source = directory.redisConf?.isNamed == true ? .manifest : .file
+        if let compose = directory.compose { readEvidence(of: compose) }
+        if directory.compose == nil, file.directives.contains(where: { $0.place.file != nil }) {
+            conf.markComplete(.file)
+        }
         for directive in file.directives {
             conf.apply(directive.name, value: directive.value, at: directive.place, origin: "environment.yaml")
         }
+        conf.read(directory.reports)
         for override in overrides { conf.apply(override) }
         if !conf.conf.clusterEnabled {
             log.error(
@@ -174,15 +218,34 @@ struct ProcessModelReader {
         }
     }
 
+    private mutating func readEvidence(of compose: ComposeCluster) {
+        conf.markComplete(.manifest)
+        guard directory.redisConf?.isNamed != true, let clause = compose.unreadConfiguration else { return }
+        conf.markUnread(clause)
+        notes.warn(
+            at: file.place, clause, "the servers' configuration is unknown",
+            instead: "name their redis.conf, or the output of CONFIG GET '*', on the command line")
+    }
+
     /// Hosts that are named by the listed addresses have the servers of those addresses, unless they list others.
     private mutating func placement(of listing: ClusterListing) -> [Int]? {
         let listed = listing.deployment
-        let known = listed.placement.compactMap { host in file.hosts.firstIndex { $0.name == listed.hosts[host] } }
+        let known = listed.placement.compactMap { host in
+            file.hosts.firstIndex { IPAddress.canonical($0.name) == listed.hosts[host] }
+        }
         if known.count == listed.placement.count, file.hosts.allSatisfy({ $0.processes == nil }) { return known }
         guard let placement = placement(listing.shape) else { return nil }
-        // One host for each address and one address for each host: only the names differ.
+        guard !file.saysPlaces else { return placement }
         let pairs = Set(zip(listed.placement, placement).map { [$0, $1] })
-        if pairs.count != listed.hosts.count || pairs.count != Set(placement).count, !file.saysPlaces {
+        let splitsAddress = pairs.count != listed.hosts.count
+        if file.hosts.count > 1, file.hosts.allSatisfy({ $0.processes == nil }) {
+            evidence.placement = .unknown
+            notes.warn(
+                at: file.hosts[0].place, "the hosts are not named by the addresses in CLUSTER NODES",
+                "which server runs on which host is unknown, and a rule spreads them",
+                instead: "name the hosts \(Self.few(listed.hosts))")
+        } else if splitsAddress || pairs.count != Set(placement).count && !file.hostsFollowNodeIDs {
+            if splitsAddress, listed.hosts != [ListedAddresses.loopback] { evidence.placement = .unknown }
             notes.warn(
                 at: file.hosts[0].place, "hosts groups the servers differently from their addresses in CLUSTER NODES",
                 "the answer is for these hosts, and the numbers of processes change with each failover",

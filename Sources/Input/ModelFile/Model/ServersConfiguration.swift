@@ -9,8 +9,8 @@ struct NamedConfiguration {
     var text: RedisConfText
     /// The user named it, so it overrides the manifests.
     var isNamed: Bool
-    /// False if it comes from INFO, which shows only a few directives.
-    var isWhole = true
+    /// It is a server's answer to CONFIG GET.
+    var isAnswer: Bool
 }
 
 /// Which redis.conf is the servers'.
@@ -51,17 +51,14 @@ extension ModelDirectory {
 
     /// Takes the one with the strongest claim; what others include is part of them.
     mutating func settleConfiguration(_ log: DiagnosticLog) {
+        // A server's answer overrides any file, but it stands in for one only where there is none.
+        let isAnswer = configurations.all.isEmpty
+        if isAnswer { configurations = answers }
         let all = configurations.all
         configurations.keep { one in
             !all.contains { $0.path != one.path && $0.claim >= one.claim && $0.value.includes(one.path) }
         }
-        guard let winner = configurations.winner ?? all.first else {
-            guard let info else { return }
-            let told = SourceFile(path: info.path, text: info.configuration)
-            redisConf = NamedConfiguration(
-                path: info.path, text: RedisConfText(file: told, origin: "INFO"), isNamed: false, isWhole: false)
-            return
-        }
+        guard let winner = configurations.winner ?? all.first else { return }
         let others = configurations.all.filter { $0.claim == winner.claim && $0.path != winner.path }
         for other in others where winner.claim != .usual {
             guard let line = winner.value.difference(other.value) else { continue }
@@ -74,7 +71,7 @@ extension ModelDirectory {
         let text = RedisConfText(file: winner.value, origin: relative(winner.path))
             .withIncludes(at: winner.path, log) { pattern in included(pattern, beside: folder, log) }
         redisConf = NamedConfiguration(
-            path: winner.path, text: text, isNamed: winner.claim == .named, isWhole: !answers.contains(winner.path))
+            path: winner.path, text: text, isNamed: winner.claim == .named, isAnswer: isAnswer)
     }
 
     /// The files that an include refers to. An absolute path is matched by its end, since a copy of /etc/redis/conf.d
@@ -141,7 +138,7 @@ extension SourceFile {
     }
 
     /// The first line of another redis.conf that this one does not have, leaving out what each server has for itself.
-    fileprivate func difference(_ other: SourceFile) -> Int? {
+    func difference(_ other: SourceFile) -> Int? {
         let (own, others) = (directives, other.directives)
         if let line = others.first(where: { one in !own.contains { $0.words == one.words } }) { return line.line }
         return own.contains { one in !others.contains { $0.words == one.words } } ? 1 : nil

@@ -7,6 +7,7 @@ extension ModelDirectory {
     mutating func takeText(_ file: SourceFile) -> Bool {
         if PastedListing.isOne(file) {
             listings.add(file, file.path, .found)
+            reports += ServerReport.pasted(info: file)
             return true
         }
         return takeConfiguration(file, .found)
@@ -14,13 +15,15 @@ extension ModelDirectory {
 
     /// Takes a redis.conf, or what CONFIG GET or INFO print.
     mutating func takeConfiguration(_ file: SourceFile, _ claim: Claim) -> Bool {
-        if let info = ServerInfo(file) {
-            infos.append(info)
+        let infos = ServerReport.pasted(info: file)
+        if !infos.isEmpty {
+            reports += infos
         } else if Self.isRedisConf(file) {
             configurations.add(file, file.path, claim)
         } else if let answer = ConfigurationAnswer.configuration(file) {
-            configurations.add(answer, file.path, claim)
-            answers.insert(file.path)
+            let report = ServerReport(pastedConfig: answer)
+            reports.append(report)
+            if report.hasWholeConfig { answers.add(answer, file.path, claim) }
         } else {
             return false
         }
@@ -59,6 +62,7 @@ extension ModelDirectory {
                 // The server's reply that `kubectl rehearse` appends to the objects.
                 let text = document["text"]?.text ?? ""
                 listings.add(SourceFile(path: file.path, text: text), file.path, claim)
+            case "serverreport": reportDocuments.append(document)
             case "scenario":
                 // A piped scenario has no file name, so its metadata names it.
                 let isNameless = documents.count > 1 || !Self.isYAML(file.path)
@@ -92,6 +96,7 @@ extension ModelDirectory {
     /// Once all files are known, chooses among the candidates for each file of which a model has only one.
     mutating func settle(_ log: DiagnosticLog) {
         if !hasManifests, environments.all.isEmpty, listings.all.isEmpty { settleComposed(log) }
+        reports += reportDocuments.compactMap { ServerReport($0, log) }
         choose("environment", environments, log)
         choose("demand", demands, log)
         settleConfiguration(log)
@@ -107,6 +112,7 @@ extension ModelDirectory {
         environments.add(composed.environment, path, .found)
         notes.assume("hosts", "\(path) has its services as processes of one host")
         if let conf = composed.configurationPath { addConfiguration(at: conf, log) }
+        compose = composed
     }
 
     private mutating func choose<Value>(_ what: String, _ files: Contenders<Value>, _ log: DiagnosticLog) {
@@ -146,15 +152,16 @@ extension ModelDirectory {
             refuseSecond("CLUSTER NODES", other.path, winner.path, log)
         }
         files[winner.path] = files[winner.path] ?? winner.value
-        listing = ClusterListing(winner.value, log)
+        listing = ClusterListing(PastedListing(winner.value), isInventory: !hasManifests, log)
     }
 
     /// INFO describes one server, not the members of the cluster.
     private func refuseLoneInfo(_ log: DiagnosticLog) {
-        guard let info, listing == nil, !hasManifests, environment == nil, log.errors.isEmpty,
+        guard let report = reports.first(where: { !$0.isForAllServers }), listing == nil, !hasManifests,
+            environment == nil, log.errors.isEmpty,
             let refusal = ClientRefusal("redis_version:")
         else { return }
-        log.error(at: .start(of: info.path), refusal.what, refusal.why, instead: refusal.instead)
+        log.error(at: report.place, refusal.what, refusal.why, instead: refusal.instead)
     }
 
     /// Rejects kustomizations that are named or piped in, like those in a directory.

@@ -48,7 +48,7 @@ enum Understanding {
         let layout = standing.layout(model.shape)
         let masters = (0..<model.shape.masters).map { master in
             let slots = standing.part(ofMaster: master).map { layout.parts[$0] }
-            let range = slots.map { "\($0.lowerBound)-\($0.upperBound)" } ?? "none"
+            let range = slots.map(standing.slotText) ?? "none"
             return "\(range) in epoch \(standing.configEpoch(ofMaster: master))"
         }
         let epoch = standing.currentEpoch(model.shape)

@@ -4,6 +4,7 @@ import SavedText
 import SystemModel
 
 /// Builds the configuration of the servers from a redis.conf, command-line options and `--set`, later ones winning.
+/// A source never overrides one of higher precedence; see `Origin`.
 struct RedisConfReader {
     /// A directive that was given.
     struct Given {
@@ -12,7 +13,19 @@ struct RedisConfReader {
         var place: Place
         /// The name of its source in listings: `redis.conf`, `ConfigMap redis`, `--set`.
         var origin: String
+        var source: Origin
+        /// Where an edit would set it. A server's answer can't be edited, so there it is the overridden line.
+        var editablePlace: Place?
     }
+
+    /// The kind of input that is being read.
+    var source = Origin.manifest
+    /// The source that describes the whole configuration, with defaults for the directives that it omits.
+    private var completeSource = Origin.assumed
+    /// Configuration that exists but was not read; `directive` is nil if it may set any.
+    private var unread: [(directive: String?, clause: String)] = []
+    /// Values that lost to a different one of higher precedence.
+    private var overridden: [Given] = []
 
     private(set) var conf: RedisConf
     /// In order; of a directive given twice only the last, but for save points, which add up.
@@ -30,7 +43,7 @@ struct RedisConfReader {
     private var remarks: [Diagnostic] = []
     /// Directives that Rehearse doesn't know but the servers may.
     private var strange: [(name: String, place: Place)] = []
-    private let engine: Engine
+    let engine: Engine
     /// The version whose directives are valid; nil if unknown, which allows those of any version.
     private let release: ServerVersion?
     private let log: DiagnosticLog
@@ -57,6 +70,21 @@ struct RedisConfReader {
 
     /// For servers whose cluster mode is enabled outside redis.conf.
     mutating func enableCluster() { conf.clusterEnabled = true }
+
+    var origin: Origin { unread.isEmpty ? completeSource : .unknown }
+    var unreadClauses: [String] { unread.map(\.clause) }
+
+    /// Records that a source describes the whole configuration. A server's answer leaves nothing unread.
+    mutating func markComplete(_ source: Origin) {
+        completeSource = max(completeSource, source)
+        if source == .server { unread = [] }
+    }
+
+    /// Records configuration that could not be read, unless a source of higher precedence replaces it.
+    mutating func markUnread(_ clause: String, directive: String? = nil) {
+        let replacement = given.first { $0.name == directive }?.source ?? completeSource
+        if replacement <= source { unread.append((directive, PrintableText.line(of: clause))) }
+    }
 
     mutating func read(_ text: RedisConfText) {
         defer { isHidden = false }
@@ -121,7 +149,10 @@ struct RedisConfReader {
     mutating func takePlace(_ name: String, _ value: String, at place: Place, origin: String) {
         guard let directive = known(name), directive.isOfPlace, directive.take(&conf, value) else { return }
         given.removeAll { $0.name == directive.name }
-        given.append(Given(name: directive.name, value: PrintableText.line(of: value), place: place, origin: origin))
+        given.append(
+            Given(
+                name: directive.name, value: PrintableText.line(of: value), place: place, origin: origin,
+                source: source, editablePlace: place))
     }
 
     /// A directive whose arguments are one text, as in environment.yaml and `--set`: `save: 3600 1`, or nothing.
@@ -158,15 +189,15 @@ struct RedisConfReader {
             // A name with a dollar is the same for all pods.
             let arguments = isLiteral ? arguments.map(ShellText.literal) : arguments
             let text = try directive.value(of: arguments, for: release ?? engine.version)
-            guard directive.take(&conf, text) else { throw directive.bound }
-            let earlier = given.first { $0.name == directive.name }
-            given.removeAll { $0.name == directive.name }
-            given.append(Given(name: directive.name, value: value, place: directivePlace, origin: origin))
-            if isAnother, name == "save", value != "\"\"", let points = earlier?.value, points != "\"\"" {
-                given[given.count - 1].value = "\(points) \(value)"
-            }
+            var changed = conf
+            guard directive.take(&changed, text) else { throw directive.bound }
+            let setting = Given(
+                name: directive.name, value: value, place: directivePlace, origin: origin, source: source,
+                editablePlace: directivePlace)
+            merge(setting, of: directive, giving: changed, isAnother: isAnother)
         } catch {
             guard isLiteral || ShellText.isKnown(value), !value.contains("{{") else {
+                if !directive.isOfPlace { markUnknownValue(of: directive) }
                 return remark(
                     at: valuePlace, "\(name) \(quoted(value))",
                     "its value is known in the pods only, and is left out", instead: "set it with --set \(name)=VALUE")
@@ -177,6 +208,34 @@ struct RedisConfReader {
                 at: valuePlace, "\(name) \(quoted(value))", error.why,
                 instead: isJoined ? "make each option an argument of its own" : error.instead)
         }
+    }
+
+    mutating func markUnknownValue(of directive: RedisDirective) {
+        markUnread("only the running servers know the value of \(directive.name)", directive: directive.name)
+    }
+
+    /// Takes a setting unless a source of higher precedence has set the directive. Paths and ports are exempt: they
+    /// follow the container.
+    private mutating func merge(
+        _ setting: Given, of directive: RedisDirective, giving changed: RedisConf, isAnother: Bool
+    ) {
+        var setting = setting
+        let earlier = given.first { $0.name == directive.name }
+        if let earlier, earlier.source != source, !directive.isOfPlace {
+            let lower = earlier.source < source ? earlier : setting
+            if lower.source > .assumed, directive.differs(conf, changed) { overridden.append(lower) }
+            if earlier.source > source { return }
+        }
+        if source == .server || source == .assumed { setting.editablePlace = earlier?.editablePlace }
+        if isAnother, setting.name == "save", let earlier, earlier.source == source,
+            ![setting.value, earlier.value].contains("\"\"")
+        {
+            setting.value = "\(earlier.value) \(setting.value)"
+        }
+        conf = changed
+        given.removeAll { $0.name == directive.name }
+        given.append(setting)
+        if source > .assumed { unread.removeAll { $0.directive == directive.name } }
     }
 
     /// Versions that take one pair per line ignore other `save` lines, but the first line always replaces the default
@@ -206,6 +265,7 @@ struct RedisConfReader {
     ) {
         if name == "include" {
             hasUnseenFiles = true
+            markUnread("the included file \(quoted(arguments.joined(separator: " "))) is missing")
             return remark(
                 at: valuePlace, "include \(quoted(arguments.joined(separator: " ")))",
                 "the file is not among the model's, and what it sets is not known",
@@ -290,7 +350,23 @@ struct RedisConfReader {
         remarks.append(Diagnostic(at: place, what, why, instead: instead))
     }
 
-    var notes: Notes { Notes(ignored: ignored, warnings: warnings) }
+    var notes: Notes { Notes(ignored: ignored, warnings: warnings + conflicts) }
+
+    /// One warning for all values that the running servers override, and one for those that a named file does.
+    private var conflicts: [Diagnostic] {
+        [Origin.server, .file].compactMap { source in
+            let pairs = given.filter { $0.source == source }.compactMap { winner in
+                overridden.last { $0.name == winner.name }.map { (loser: $0, winner: winner) }
+            }
+            guard let first = pairs.first else { return nil }
+            let written = pairs.map { "\($0.loser.name) \(YAMLNode.shortened($0.loser.value))" }
+            let values = pairs.map { YAMLNode.shortened($0.winner.value) }.joined(separator: ", ")
+            return Diagnostic(
+                at: first.loser.place, "\(written.joined(separator: ", ")) \(pairs.count == 1 ? "is" : "are") ignored",
+                source == .server ? "the running servers have \(values)" : "\(first.winner.origin) has \(values)",
+                instead: "--set \(first.loser.name)=VALUE tries another value")
+        }
+    }
 
     /// Warnings about missing include files and values that servers reject, and one warning for all directives that may
     /// be newer than Rehearse knows.

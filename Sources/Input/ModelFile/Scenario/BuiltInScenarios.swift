@@ -49,6 +49,18 @@ struct BuiltInScenarios {
             ?? machines.first
     }
 
+    /// If the scheduler places the pods, a worker that is named beforehand may hold none. So it is named only if its
+    /// loss is more likely fatal than not.
+    private static func machineToFail(of model: SystemModel, otherwise machine: String) -> String {
+        guard case .kubernetes(let deployment) = model.deployment, deployment.placement == nil else { return machine }
+        let situations = Situations(model)
+        let used = Set(situations.likeliest.machines.compactMap(\.self))
+        let fatal = deployment.objects.nodes.map(\.name).first { worker in
+            used.contains(worker) && situations.probability { !$0.losing(machine: worker).recovers } > 0.5
+        }
+        return fatal ?? SystemNames.nodeOfMaster
+    }
+
     // MARK: The questions
 
     private var ofPods: [ScenarioFile] {
@@ -171,19 +183,30 @@ struct BuiltInScenarios {
         _ name: String, _ question: String, _ verb: String, lasts: Bool = true, then intervention: Intervention? = nil
     ) -> [ScenarioFile] {
         guard let machine else { return [] }
-        var parameters = ["node: {type: node, default: \(StarterEnvironment.quoted(machine)), description: which one}"]
+        var parameters: [String] = []
         if lasts { parameters.append("for: {type: duration, default: forever, description: how long it is down}") }
         if let intervention {
             parameters.append(
                 "\(intervention.name): {type: duration, default: never, description: '\(intervention.description)'}")
         }
         let steps = ["\(verb): {node: $node\(lasts ? ", for: $for" : "")}"]
-        return [file(name, question, parameters: parameters, steps: steps, later: intervention)]
+        let scenario = ScenarioFile(builtIn: name) { [model, parameters] in
+            let node = lasts ? Self.machineToFail(of: model, otherwise: machine) : machine
+            let which = "node: {type: node, default: \(StarterEnvironment.quoted(node)), description: which one}"
+            return Self.text(name, question, parameters: [which] + parameters, steps: steps, later: intervention)
+        }
+        return [scenario]
     }
 
     func file(
         _ name: String, _ question: String, parameters: [String] = [], steps: [String], later: Intervention? = nil
     ) -> ScenarioFile {
+        ScenarioFile(builtIn: name) { Self.text(name, question, parameters: parameters, steps: steps, later: later) }
+    }
+
+    private static func text(
+        _ name: String, _ question: String, parameters: [String], steps: [String], later: Intervention?
+    ) -> String {
         var lines = [
             "apiVersion: \(FileHeader.apiVersion)", "kind: Scenario", "metadata: {name: \(name)}", "spec:",
             "  question: \(StarterEnvironment.quoted(question))",
@@ -191,9 +214,6 @@ struct BuiltInScenarios {
         if !parameters.isEmpty { lines += ["  parameters:"] + parameters.map { "    \($0)" } }
         lines += ["  timeline:"] + steps.map { "    - {at: 0s, \($0)}" }
         if let later { lines.append("    - {at: $\(later.name), \(later.verb)}") }
-        let path = "built-in/\(name).yaml"
-        let text = lines.joined(separator: "\n") + "\n"
-        return ScenarioFile(
-            name: name, path: path, source: .success(SourceFile(path: path, text: text)), isBuiltIn: true)
+        return lines.joined(separator: "\n") + "\n"
     }
 }

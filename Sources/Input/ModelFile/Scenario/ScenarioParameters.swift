@@ -122,7 +122,7 @@ struct ScenarioParameters {
         case .count: _ = Scalars.count(value, name, in: 0...20_000, log)
         case .boolean: _ = Scalars.boolean(value, name, log)
         case .pod: names.checkPod(value, log)
-        case .node: names.checkNode(value, log)
+        case .node: if !names.isNodeOfMaster(value) { names.checkNode(value, log) }
         case .zone, .rack: PlaceReader(names: names, log: log).check(value, as: parameter.kind.rawValue)
         case .process: _ = names.process(value, log)
         case .choice:

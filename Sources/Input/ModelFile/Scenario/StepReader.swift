@@ -63,8 +63,8 @@ struct StepReader {
         case .outOfMemory: return mapping(entry, outOfMemory)
         case .freeze: return lasting(entry, targets.read) { .freeze($0, duration: $1) }
         case .fillDisk: return lasting(entry, targets.read) { .fillDisk($0, duration: $1) }
-        case .crash: return lasting(entry, targets.machines) { .crashNode($0, duration: $1) }
-        case .cut: return lasting(entry, targets.machines) { .cutNode($0, duration: $1) }
+        case .crash: return lasting(entry, targets.failingMachines) { .crashNode($0, duration: $1) }
+        case .cut: return lasting(entry, targets.failingMachines) { .cutNode($0, duration: $1) }
         case .partition:
             if entry.value.elements != nil { return partition(entry.value, duration: nil) }
             return mapping(entry, partition)

@@ -32,6 +32,13 @@ struct SystemNames {
         }
     }
 
+    /// As a node's name: the worker or host of a master that is drawn in each run.
+    static let nodeOfMaster = "with-master"
+
+    func isNodeOfMaster(_ node: YAMLNode) -> Bool {
+        node.text == Self.nodeOfMaster && !nodes.contains(Self.nodeOfMaster)
+    }
+
     /// Workers that take no pods from the beginning.
     var cordoned: [String] { labelled.filter(\.unschedulable).map(\.name) }
 

@@ -39,6 +39,8 @@ struct TargetReader {
         switch entry.key {
         case "pod": return names.checkPod(node, log).map { .pod($0) }
         case "process": return names.process(node, log).map { .process($0) }
+        case "node" where names.isNodeOfMaster(node):
+            return stepOnNodeOfMaster.map { .sameAs(step: $0) } ?? Self.nodeOfMaster
         case "node": return names.checkNode(node, log).map { .node($0) }
         case "role": return role(node, count: fields.take("count"))
         case "shard": return shard(node)
@@ -51,6 +53,23 @@ struct TargetReader {
     }
 
     private var places: PlaceReader { PlaceReader(names: names, log: log) }
+
+    private static let nodeOfMaster = Target.workerOf(.masters(count: 1))
+
+    /// The first step that hit `node: with-master`. Later steps mean the same node.
+    private var stepOnNodeOfMaster: Int? {
+        earlier.actions.firstIndex { action in
+            action?.targets.contains { if case .workerOf = $0 { true } else { false } } ?? false
+        }
+    }
+
+    /// Like `machines`, and also accepts `node: with-master`.
+    func failingMachines(_ fields: Fields) -> Target? {
+        guard fields.take("node").map(names.isNodeOfMaster) == true,
+            !fields.keys.contains(where: PlaceReader.keys.contains)
+        else { return machines(fields) }
+        return stepOnNodeOfMaster.map { .workerOf(.sameAs(step: $0)) } ?? Self.nodeOfMaster
+    }
 
     /// The machines among the keys of a step that hits machines; nil, with an error logged, if there are none.
     func machines(_ fields: Fields) -> Target? {

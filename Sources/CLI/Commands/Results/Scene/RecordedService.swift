@@ -32,9 +32,7 @@ struct RecordedService {
         let layout = model.standing.layout(model.shape)
         parts = (0..<model.shape.masters).compactMap { master in
             model.standing.part(ofMaster: master).map { part in
-                let range = layout.parts[part]
-                let isOne = range.count == 1
-                return (master + 1, master, isOne ? "\(range.lowerBound)" : "\(range.lowerBound)-\(range.upperBound)")
+                (master + 1, master, model.standing.slotText(of: layout.parts[part]))
             }
         }
     }

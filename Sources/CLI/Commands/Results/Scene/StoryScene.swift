@@ -131,8 +131,7 @@ extension StoryScene {
     }
 
     private func range(_ piece: Int) -> String {
-        let slots = pieces[piece].slots
-        return slots.count == 1 ? "\(slots.lowerBound)" : "\(slots.lowerBound)-\(slots.upperBound)"
+        model.standing.slotText(of: pieces[piece].slots)
     }
 
     private func master(of reply: SceneWitness.Reply) -> String? { reply.master < 0 ? nil : name(reply.master) }

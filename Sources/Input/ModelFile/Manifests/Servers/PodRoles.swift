@@ -2,6 +2,17 @@ import Kubernetes
 import SavedText
 
 extension ManifestSet {
+    /// The addresses of each pod that has not ended, by name, in canonical form. A dual-stack pod has two.
+    func podAddresses(in namespace: String) -> [String: [String]] {
+        var found: [String: [String]] = [:]
+        for pod in objects.pods where pod.namespace == namespace && !pod.isFinished {
+            let listed = source("Pod", namespace, pod.name)?.node["status"]?["podIPs"]?.elements ?? []
+            let addresses = ([pod.podIP] + listed.map { $0["ip"]?.text }).compactMap(\.self).filter { !$0.isEmpty }
+            if !addresses.isEmpty { found[pod.name] = addresses.map(IPAddress.canonical) }
+        }
+        return found
+    }
+
     /// The Pod objects, with a role annotation copied to a label.
     var podsWithRoles: [Pod] {
         var noted: [String: YAMLNode.Entry] = [:]

@@ -13,11 +13,34 @@ struct ListedPods {
     private let pods: PodNames
     private let podsWithoutMember: Int
 
-    init(_ listing: ClusterListing, _ sets: [StatefulSet], pods objects: [Pod]) {
+    /// The words that identify the pods of nodes that the listing leaves out.
+    private let leftOut: [String]
+    /// Some members were given a pod arbitrarily.
+    private(set) var isArbitrary = false
+
+    /// - Parameters:
+    ///   - addresses: of each pod, by name.
+    ///   - reports: those that name both a pod and a node ID match the two, whatever the addresses are.
+    init(
+        _ listing: ClusterListing, _ sets: [StatefulSet], pods objects: [Pod], addresses: [String: [String]],
+        reports: [ServerReport]
+    ) {
         let pods = PodNames(sets, pods: objects)
-        var names = listing.members.map(ClusterListing.identity)
+        let own = addresses.filter { !pods.seats(in: $0.key).isEmpty }
+        // Pods on the host's network share an address.
+        let holders = Dictionary(own.flatMap { pod, ips in ips.map { ($0, Set([pod])) } }) { $0.union($1) }
+        func identity(_ node: ClusterView.Node) -> String {
+            if let pod = reports.first(where: { $0.id == node.id })?.pod { return pod }
+            let written = ClusterListing.identity(of: node)
+            guard pods.seats(in: node.address.hostname ?? "").isEmpty,
+                let found = holders[IPAddress.canonical(node.address.ip)], found.count == 1
+            else { return written }
+            return found.first ?? written
+        }
+        var names = listing.members.map(identity)
+        leftOut = listing.leftOut.map(identity)
         var strangers = names.indices.filter { pods.seats(in: names[$0]).isEmpty }
-        let known = (names + listing.leftOut.map(ClusterListing.identity)).flatMap(pods.seats(in:))
+        let known = (names + leftOut).flatMap(pods.seats(in:))
         let others = pods.seats.filter { !known.contains($0) }
         podsWithoutMember = others.count
         // If one node and one pod are unmatched, that pod has changed its address. A failed master is no such node: its
@@ -29,6 +52,25 @@ struct ListedPods {
         (self.listing, self.pods, self.names, self.strangers) = (listing, pods, names, strangers)
     }
 
+    /// Gives each member without a pod of its own one of the remaining pods. Nil unless there are as many pods as
+    /// members.
+    func completedArbitrarily(_ sets: [StatefulSet]) -> ListedPods? {
+        guard names.count == pods.seats.count else { return nil }
+        var free = pods.seats
+        var seats: [PodRoster.Seat?] = []
+        for name in names {
+            let index = pods.seats(in: name).first.flatMap { free.firstIndex(of: $0) }
+            seats.append(index.map { free.remove(at: $0) })
+        }
+        var completed = self
+        completed.names = seats.map { known in
+            let seat = known ?? free.removeFirst()
+            return sets[seat.set].podName(ordinal: seat.ordinal)
+        }
+        (completed.strangers, completed.isArbitrary) = ([], true)
+        return completed
+    }
+
     /// A master with slots that certainly runs in none of the pods. An answer would leave its slots out.
     var ownerWithoutPod: Int? {
         guard strangers.count < names.count else { return nil }
@@ -36,7 +78,11 @@ struct ListedPods {
     }
 
     /// Whether the roles can be taken. A single replica elsewhere is left out.
-    var fits: Bool { strangers.count < 2 && !strangers.contains(where: ownsSlots) }
+    var fits: Bool {
+        let seats = names.compactMap { pods.seats(in: $0).first }
+        let areDistinct = Set(seats.map { [$0.set, $0.ordinal] }).count == seats.count
+        return areDistinct && strangers.count < 2 && !strangers.contains(where: ownsSlots)
+    }
 
     /// The commands that would have created this cluster, without its empty masters.
     var creation: ClusterCreation {
@@ -67,7 +113,7 @@ struct ListedPods {
 
     /// Adds what the listing says of each pod to its record.
     func describe(_ roster: PodRoster, in servers: inout ServerRecords) {
-        let leftOut = listing.leftOut.map(ClusterListing.identity).flatMap(pods.seats(in:))
+        let leftOut = leftOut.flatMap(pods.seats(in:))
         for (pod, member) in members(of: roster).enumerated() {
             guard let member else {
                 let hindrance: Hindrance = leftOut.contains(roster.seats[pod]) ? .outOfSync : .notAdded
@@ -79,11 +125,12 @@ struct ListedPods {
         }
     }
 
-    /// The masters that own slots and don't answer.
-    func silentMasters(_ roster: PodRoster) -> [(pod: Int, member: Int)] {
-        members(of: roster).enumerated().compactMap { pod, member in
-            member.flatMap { listing.silentMasters.contains($0) ? (pod, $0) : nil }
+    /// The line of each pod that is listed.
+    func lines(of roster: PodRoster) -> [Int: ClusterView.Node] {
+        let listed = members(of: roster).enumerated().compactMap { pod, member in
+            member.map { (pod, listing.members[$0]) }
         }
+        return Dictionary(uniqueKeysWithValues: listed)
     }
 
     /// By pod.

@@ -10,6 +10,8 @@ struct ShapeReader {
     private var creation: ClusterCreation?
     /// The Pod objects of the manifests.
     private let pods: [Pod]
+    /// The addresses of each pod, by name.
+    private let addresses: [String: [String]]
     /// Where the first set is described.
     private let place: Place
     private let log: DiagnosticLog
@@ -18,8 +20,14 @@ struct ShapeReader {
     private(set) var roles = RoleKnowledge(.assumed)
     /// CLUSTER NODES, if it lists these pods.
     private(set) var listed: ListedPods?
+    /// The servers look for each other at addresses that their pods no longer have.
+    private(set) var hasStaleAddresses = false
 
-    init(_ file: EnvironmentFile, _ directory: ModelDirectory, pods: [Pod], place: Place, log: DiagnosticLog) {
+    init(
+        _ file: EnvironmentFile, _ directory: ModelDirectory, pods: [Pod], addresses: [String: [String]], place: Place,
+        log: DiagnosticLog
+    ) {
+        self.addresses = addresses
         self.file = file
         self.directory = directory
         creation = ClusterCreation.find(in: directory.manifests)
@@ -40,7 +48,7 @@ struct ShapeReader {
         }
         var layout = SetLayout(sets, pods: pods, stated: written("masters"))
         let created = created(sets, layout)
-        settleRoles(layout, created)
+        roles = file.isResized ? resizedRoles(count) : roles(layout, created)
         let before = writtenShape(count, layout, created)
         let plain = ClusterShape(
             masters: file.masters?.value ?? before.masters,
@@ -75,27 +83,44 @@ struct ShapeReader {
         return paired(shape, layout, roster).map { (roster, $0) }
     }
 
-    /// Whether the roles come from CLUSTER NODES.
-    private var isObserved: Bool { creation?.isObserved ?? false }
-
-    private mutating func settleRoles(_ layout: SetLayout, _ created: CreatedCluster?) {
-        guard !file.isResized else { return }
-        if file.follows != nil || file.created != nil {
-            roles = RoleKnowledge(.stated)
-        } else if created != nil && isObserved || layout.isOfToday {
-            roles = RoleKnowledge(.observed)
-        } else {
-            let isCounted =
-                layout.basis != .none || created != nil || file.masters != nil || file.replicasPerMaster != nil
-            roles = RoleKnowledge(.assumed, knowsShards: layout.knowsShards, knowsReplicas: isCounted)
+    private func roles(_ layout: SetLayout, _ created: CreatedCluster?) -> RoleKnowledge {
+        if directory.listing != nil {
+            // The listing fits neither the pods nor environment.yaml, or the two name different pairs.
+            guard let listed, let created else { return RoleKnowledge(.assumed) }
+            let isContradicted = file.follows.map { $0.masters != created.shape.pairing } ?? false
+            return listed.isArbitrary || isContradicted
+                ? RoleKnowledge(.assumed, knowsReplicas: true) : listed.listing.roles
         }
+        if file.follows != nil || file.created != nil { return RoleKnowledge(.stated) }
+        if layout.isOfToday { return RoleKnowledge(.observed) }
+        let isCounted = layout.basis != .none || created != nil || file.masters != nil || file.replicasPerMaster != nil
+        return RoleKnowledge(.assumed, knowsShards: layout.knowsShards, knowsReplicas: isCounted)
     }
 
-    /// CLUSTER NODES overrides commands and labels, if it lists these pods.
+    /// Another size asks about a new cluster. Numbers that fit the existing pods only say how many are masters.
+    private func resizedRoles(_ count: Int) -> RoleKnowledge {
+        let replicas = file.replicasPerMaster?.value ?? impliedReplicas(count)
+        let fitsPods = file.masters.map { $0.value * (1 + replicas) == count } ?? (replicas == impliedReplicas(count))
+        return fitsPods && directory.listing == nil
+            ? RoleKnowledge(.assumed, knowsReplicas: true) : RoleKnowledge(.stated)
+    }
+
+    /// CLUSTER NODES overrides commands and labels, if it lists these pods or as many servers.
     private mutating func observe(_ sets: [StatefulSet]) {
         guard let listing = directory.listing else { return }
-        let matched = ListedPods(listing, sets, pods: pods)
-        if let owner = matched.ownerWithoutPod {
+        func match(_ listing: ClusterListing) -> ListedPods {
+            ListedPods(listing, sets, pods: pods, addresses: addresses, reports: directory.reports)
+        }
+        let matched = match(listing)
+        if let stale = StaleAddresses(listing, sets, addresses: addresses) {
+            hasStaleAddresses = true
+            notes += stale.notes
+        }
+        if matched.fits, CreatedCluster(matched.creation, PodNames(sets, pods: pods))?.isByName == true {
+            return take(matched)
+        }
+        let arbitrary = match(listing.asInventory).completedArbitrarily(sets) ?? matched.completedArbitrarily(sets)
+        if arbitrary == nil, !hasStaleAddresses, let owner = matched.ownerWithoutPod {
             return log.error(
                 at: listing.place, "\(listing.spoken(owner)) owns slots, and no pod has its address",
                 "an answer about these pods would leave its slots out",
@@ -103,21 +128,20 @@ struct ShapeReader {
                     ? "it has failed, so these slots take no writes now: give them a master, then save both again"
                     : "dump the pods of all servers, or ask about CLUSTER NODES alone")
         }
-        if matched.fits, CreatedCluster(matched.creation, PodNames(sets, pods: pods))?.isByName == true {
-            (creation, listed) = (matched.creation, matched)
-            notes += listing.notes
-            return
-        }
-        for master in listing.silentMasters {
-            notes += listing.notes(
-                onSilentMaster: master, kind: "server", name: listing.names[master],
-                assumption: "forecasts don't know which pod it is")
-        }
+        if let arbitrary { take(arbitrary) }
+        guard !hasStaleAddresses else { return }
         let count = matched.names.count - matched.strangers.count
         notes.warn(
             at: listing.place, "CLUSTER NODES lists \(count == 0 ? "none" : "only \(count)") of the pods",
-            "its other addresses are not theirs, and so it does not count",
+            arbitrary == nil
+                ? "it also has another number of servers, so the roles and the number of replicas are unknown"
+                : "its masters, replicas and flags count, but which pod is which server is unknown",
             instead: "take both at the same time, with pods among what kubectl gets")
+    }
+
+    private mutating func take(_ matched: ListedPods) {
+        (creation, listed) = (matched.creation, matched)
+        notes += matched.listing.notes
     }
 
     /// "StatefulSet redis has", "StatefulSets a, b have".
@@ -226,7 +250,7 @@ struct ShapeReader {
             if let stated, listed != nil, stated.pairing != created.shape.pairing {
                 notes.warn(
                     at: creation.place, "CLUSTER NODES has other pairs than cluster.follows in environment.yaml",
-                    "the answer is about the pairs in environment.yaml, not about this cluster",
+                    "the simulation uses those of environment.yaml, and the roles count as unknown",
                     instead: "delete follows there")
             }
             return stated.map { (roster, $0) }

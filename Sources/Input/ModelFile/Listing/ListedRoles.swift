@@ -1,0 +1,151 @@
+import RedisCluster
+import SavedText
+import SystemModel
+
+/// The masters and replicas of a listing, and remarks on the nodes that are left out.
+struct ListedRoles {
+    private(set) var masters: [ClusterView.Node] = []
+    private(set) var replicas: [ClusterView.Node] = []
+    private(set) var attachments: [Int] = []
+    private(set) var leftOut: [ClusterView.Node] = []
+    /// Replicas whose master the listing lacks.
+    private(set) var orphans: [ClusterView.Node] = []
+    private(set) var remarks: [String] = []
+
+    var owners: [ClusterView.Node] { masters.filter { !$0.slots.isEmpty } }
+
+    /// - Parameter isInventory: the listing is the only list of servers, so failed and idle ones count as replicas.
+    ///   Otherwise the pods are that list.
+    init(_ view: ClusterView, isInventory: Bool) {
+        var followers: [ClusterView.Node] = []
+        var failedMasters: [ClusterView.Node] = []
+        for node in view.nodes {
+            let isGone = node.slots.isEmpty && node.flags.has([.fail, .noAddress, .handshake])
+            if isGone, !isInventory || Self.isGhost(node, in: view) {
+                leaveOut(node, "its flags are \(node.flags.text)")
+            } else if node.flags.has(.replica) {
+                followers.append(node)
+            } else if isGone {
+                failedMasters.append(node)
+            } else {
+                masters.append(node)
+            }
+        }
+        masters.sort { a, b in
+            (a.slots.first?.lowerBound ?? .max, a.id) < (b.slots.first?.lowerBound ?? .max, b.id)
+        }
+        let followed = Set(followers.compactMap(\.master))
+        let idle = isInventory ? masters.filter { $0.slots.isEmpty && !followed.contains($0.id) } : []
+        masters.removeAll(where: idle.contains)
+        attach(followers)
+        for node in idle { attachToLeastReplicated(node) }
+        // A master that was replaced returns as a replica, to the shard that is one short.
+        for node in failedMasters {
+            let counts = replicaCounts
+            if counts.contains(0) || Set(counts).count > 1 {
+                attachToLeastReplicated(node)
+            } else {
+                leaveOut(node, "its flags are \(node.flags.text)")
+            }
+        }
+    }
+
+    /// An entry that no server will ever answer for: it has no address, or another node has taken its address.
+    private static func isGhost(_ node: ClusterView.Node, in view: ClusterView) -> Bool {
+        if node.flags.has([.noAddress, .handshake]) || node.address.ip.isEmpty { return true }
+        let alike = view.nodes.filter { $0.address.ip == node.address.ip && $0.address.port == node.address.port }
+        let holder = alike.first { !$0.flags.has(.fail) || !$0.slots.isEmpty } ?? alike[0]
+        return holder.id != node.id
+    }
+
+    private mutating func leaveOut(_ node: ClusterView.Node, _ reason: String) {
+        remarks.append("\(Self.spoken(node)) is left out: \(reason)")
+        leftOut.append(node)
+    }
+
+    private mutating func attach(_ followers: [ClusterView.Node]) {
+        let numbers = Dictionary(uniqueKeysWithValues: masters.enumerated().map { ($0.element.id, $0.offset) })
+        let followed = Dictionary(uniqueKeysWithValues: followers.map { ($0.id, $0.master) })
+        for node in followers {
+            var master = node.master
+            // Follow a chain of replicas to its master.
+            for _ in followers.indices {
+                guard let next = master, let further = followed[next] else { break }
+                master = further
+            }
+            guard let number = master.flatMap({ numbers[$0] }) else {
+                leaveOut(node, "its master is not among the nodes")
+                orphans.append(node)
+                continue
+            }
+            replicas.append(node)
+            attachments.append(number)
+        }
+    }
+
+    /// By master, for those that own slots. They come first.
+    private var replicaCounts: [Int] {
+        var counts = [Int](repeating: 0, count: owners.count)
+        for master in attachments where master < counts.count { counts[master] += 1 }
+        return counts
+    }
+
+    /// Among masters with equally few replicas, one at another address is preferred.
+    private mutating func attachToLeastReplicated(_ node: ClusterView.Node) {
+        let counts = replicaCounts
+        func rank(_ master: Int) -> (Int, Int) {
+            (counts[master], masters[master].address.ip == node.address.ip ? 1 : 0)
+        }
+        guard let master = counts.indices.min(by: { rank($0) < rank($1) }) else { return }
+        replicas.append(node)
+        attachments.append(master)
+    }
+
+    /// A node that reaches nobody suspects everybody, so there `fail?` says nothing of a master.
+    func silentMasters(in view: ClusterView) -> [Int] {
+        let silent: NodeFlags =
+            view.isLonely ? [.fail, .noAddress, .handshake] : [.fail, .noAddress, .handshake, .pfail]
+        return masters.indices.filter { !masters[$0].slots.isEmpty && masters[$0].flags.has(silent) }
+    }
+
+    static func spoken(_ node: ClusterView.Node) -> String {
+        PrintableText.line(of: "\(node.id.text.prefix(8)) (\(node.address.ip):\(node.address.port))")
+    }
+}
+
+extension ClusterView {
+    /// Whether the node that printed it is connected to no other node.
+    var isLonely: Bool {
+        myself != nil && nodes.count > 1 && !nodes.contains { $0.isConnected && !$0.flags.has(.myself) }
+    }
+}
+
+/// The slots of each master as one range. Only their number matters in a simulation.
+struct ListedSlots {
+    /// By master; nil for one that owns none. Slots without an owner go to the master of the slots before them.
+    private(set) var ranges: [ClosedRange<Int>?] = []
+    /// Empty if `ranges` are the real ones.
+    private(set) var renumbered: [StandingCluster.RenumberedSlots] = []
+    let unowned: Int
+
+    /// Nil if a slot has several owners.
+    ///
+    /// - Parameter masters: in the order of their first slots.
+    init?(_ masters: [ClusterView.Node]) {
+        let all = masters.flatMap(\.slots).sorted { $0.lowerBound < $1.lowerBound }
+        guard zip(all, all.dropFirst()).allSatisfy({ $0.upperBound < $1.lowerBound }) else { return nil }
+        unowned = SlotLayout.slotCount - all.reduce(0) { $0 + $1.count }
+        let nextStarts = all.dropFirst().map(\.lowerBound) + [SlotLayout.slotCount]
+        let widths = Dictionary(uniqueKeysWithValues: zip(all, nextStarts).map { ($0.lowerBound, $1 - $0.lowerBound) })
+        var (first, next) = (0, all.first?.lowerBound ?? 0)
+        for master in masters {
+            for range in master.slots {
+                renumbered.append(StandingCluster.RenumberedSlots(real: range, start: next))
+                next += widths[range.lowerBound] ?? range.count
+            }
+            ranges.append(master.slots.isEmpty ? nil : first...(next - 1))
+            first = next
+        }
+        if unowned == 0, masters.allSatisfy({ $0.slots.count <= 1 }) { renumbered = [] }
+    }
+}

@@ -1,0 +1,47 @@
+import Kubernetes
+import RedisCluster
+import SavedText
+import SystemModel
+
+/// All pods were replaced at once, and the servers still look for each other at their old addresses.
+struct StaleAddresses {
+    private(set) var notes = Notes()
+
+    /// Nil unless the server that printed the listing reaches no other, and most of their addresses belong to no pod.
+    ///
+    /// - Parameter addresses: of each pod, by name.
+    init?(_ listing: ClusterListing, _ sets: [StatefulSet], addresses: [String: [String]]) {
+        let pods = sets.flatMap { set in (0..<set.replicas).map { set.podName(ordinal: $0) } }
+            .filter { addresses[$0] != nil }
+        let current = Set(pods.flatMap { addresses[$0] ?? [] })
+        let nodes = listing.members + listing.leftOut
+        let peers = nodes.filter { !$0.flags.has(.myself) }
+        let stale = peers.filter { !current.contains(IPAddress.canonical($0.address.ip)) }
+        guard pods.count > 1, let address = addresses[pods[0]]?.first, peers.allSatisfy(\.isUnreachable),
+            peers.contains(where: { $0.flags.has([.pfail, .fail, .noAddress]) }), 2 * stale.count > peers.count
+        else { return nil }
+        let port = nodes.map(\.address.port).first { $0 > 0 } ?? 6379
+        let cause = "the pods have new addresses, and the servers still look for each other at the old ones"
+        let consequence = "the cluster takes no writes until they meet again"
+        let remedy =
+            "run: for pod in \(pods.dropFirst().map(ShellArgument.quoted).joined(separator: " ")); do kubectl exec -n "
+            + "\(ShellArgument.quoted(sets[0].namespace)) $pod -- redis-cli \(port == 6379 ? "" : "-p \(port) ")"
+            + "CLUSTER MEET \(ShellArgument.quoted(address)) \(port); done"
+        notes.warn(at: listing.place, cause, consequence, instead: remedy)
+        notes.findings.append(
+            Finding(
+                .problem, "statefulset/\(sets[0].name)", "\(cause): \(consequence)", advice: remedy,
+                isFundamental: true, "staleAddresses"))
+    }
+}
+
+extension ClusterView.Node {
+    fileprivate var isUnreachable: Bool { !isConnected || flags.has([.pfail, .fail, .noAddress]) }
+}
+
+extension ClusterListing {
+    /// The masters with slots that the server which printed the listing does not reach.
+    var unreachableMasters: [Int] {
+        (0..<shape.masters).filter { !members[$0].slots.isEmpty && members[$0].isUnreachable }
+    }
+}

@@ -1,0 +1,217 @@
+import RedisCluster
+import SavedText
+import SystemModel
+
+/// Matches reports with servers, and copies their facts into the records.
+extension ServerFactsReader {
+    private static let askAgain = "save CLUSTER NODES and INFO at the same time, or use rehearse import"
+
+    mutating func readReports(isHypothetical: Bool) {
+        let reports = directory.reports.filter { !$0.isForAllServers }
+        readConflictingAnswers()
+        guard !isHypothetical else {
+            if reports.contains(where: \.hasWholeConfig) { for server in servers { resolveConfiguration(of: server) } }
+            return
+        }
+        var matched: [Int: [ServerReport]] = [:]
+        var unnamed: [ServerReport] = []
+        for report in reports {
+            if let server = lookup.server(namedBy: report) {
+                matched[server, default: []].append(report)
+            } else if !report.isDocument {
+                unnamed.append(report)
+            } else if report.error == nil, !isLeftOut(report) {
+                warn(
+                    at: report.place, "a report of a server that is not in the cluster", "it is not used",
+                    instead: Self.askAgain)
+            }
+        }
+        match(unnamed, into: &matched)
+        for (server, own) in matched.sorted(by: { $0.key < $1.key }) {
+            for report in own {
+                takeConfiguration(report, of: server)
+                takeState(report, of: server)
+                takeReplicas(report, of: server, except: matched)
+            }
+        }
+        if reports.contains(where: \.isDocument) { markUnasked(matched) }
+    }
+
+    private func isLeftOut(_ report: ServerReport) -> Bool { listing?.leftOut.contains { $0.id == report.id } ?? false }
+
+    /// Pasted answers to CONFIG GET don't say which server has which value.
+    private mutating func readConflictingAnswers() {
+        let answers = directory.reports.filter(\.isForAllServers)
+        for directive in ServerReport.directives where directive.isFollowed {
+            guard Set(answers.compactMap { $0.config?[directive.name] }).count > 1,
+                !conf.given.contains(where: { $0.name == directive.name && $0.source == .option })
+            else { continue }
+            let clause = "the answers to CONFIG GET differ in \(directive.name)"
+            for server in servers { unread[server, default: []].append(clause) }
+            warn(
+                at: answers[0].place, clause, "they don't say which server has which value",
+                instead: "use rehearse import or kubectl rehearse, which ask each server")
+        }
+    }
+
+    // MARK: Pasted INFO
+
+    /// A report that shows trouble is never dropped: if several servers may have printed it, the others are in doubt.
+    private mutating func match(_ reports: [ServerReport], into matched: inout [Int: [ServerReport]]) {
+        var ambiguous: [(report: ServerReport, candidates: [Int])] = []
+        for report in reports {
+            let candidates = lookup.candidates(for: report)
+            if candidates.count == 1 {
+                matched[candidates[0], default: []].append(report)
+            } else if showsTrouble(report) {
+                ambiguous.append((report, candidates))
+            }
+        }
+        for (report, candidates) in ambiguous where report.isMaster != nil {
+            let free = candidates.filter { matched[$0] == nil }
+            if let server = free.first(where: { $0 == lookup.observer }) ?? free.first { matched[server] = [report] }
+        }
+        for (report, candidates) in ambiguous {
+            let doubted = candidates.isEmpty ? Array(servers) : candidates.filter { matched[$0] == nil }
+            let master = report.info["master_host"].map { "\($0):\(report.info["master_port"] ?? "")" }
+            let subject = master.map { "a replica of \(YAMLNode.shortened($0))" } ?? "a server"
+            doubt(
+                doubted, "INFO shows that \(subject) is not healthy, but not which one", at: report.place,
+                instead: Self.askAgain)
+        }
+    }
+
+    private func showsTrouble(_ report: ServerReport) -> Bool {
+        if report.replicaHealth ?? .ready != .ready || refusal(report, model.conf)?.value != nil { return true }
+        guard let replicas = report.connectedReplicas else { return false }
+        return replicas.count(where: \.isOnline) < model.shape.replicasPerMaster
+    }
+
+    /// Takes the health of replicas that have no report of their own from their master's list.
+    private mutating func takeReplicas(_ report: ServerReport, of master: Int, except matched: [Int: [ServerReport]]) {
+        guard let connected = report.connectedReplicas, master < model.shape.masters else { return }
+        let replicas = model.shape.replicas(of: master)
+        var missing = replicas.filter { matched[$0] == nil && model.servers[$0].health.value == .ready }
+        var unrecognized: [Bool] = []
+        for entry in connected {
+            guard let replica = lookup.server(at: entry.host, port: entry.port), replicas.contains(replica) else {
+                unrecognized.append(entry.isOnline)
+                continue
+            }
+            guard missing.contains(replica) else { continue }
+            missing.removeAll { $0 == replica }
+            update(replica) { $0.report(entry.isOnline ? .ready : .cannotTakeOver(.neverSynced), from: .server) }
+        }
+        if unrecognized.isEmpty {
+            for replica in missing { update(replica) { $0.report(.cannotTakeOver(.linkDown), from: .server) } }
+        } else if unrecognized.count(where: \.self) < missing.count {
+            doubt(
+                missing, "INFO of \(model.name(ofProcess: master)) lists fewer replicas online than it has",
+                at: report.place, instead: Self.askAgain)
+        }
+    }
+
+    // MARK: One server
+
+    private mutating func resolveConfiguration(of server: Int) {
+        update(server) { $0.configuration = .server }
+        unread[server] = []
+    }
+
+    private mutating func takeConfiguration(_ report: ServerReport, of server: Int) {
+        if report.hasWholeConfig {
+            resolveConfiguration(of: server)
+        } else if report.listsDifferences, directory.redisConf == nil {
+            unread[server, default: []].append("the reports list differences from a redis.conf that is missing")
+        } else if report.listsDifferences {
+            update(server) { $0.configuration = .server }
+        }
+        let ofInfo = report.config == nil ? report.directivesOfInfo : [:]
+        for (name, value) in (report.config ?? ofInfo).sorted(by: { $0.key < $1.key }) {
+            guard let directive = RedisDirective.named(name), directive.isFollowed else { continue }
+            if let text = directive.accepted(value, by: model.engine) {
+                update(server) { $0.set(name, to: Fact(text, .server)) }
+            } else if !conf.given.contains(where: { $0.name == name && $0.source == .option }) {
+                unread[server, default: []].append("\(name) \(YAMLNode.shortened(value)) can't be simulated")
+            }
+        }
+    }
+
+    private mutating func takeState(_ report: ServerReport, of server: Int) {
+        let isMaster = server < model.shape.masters
+        if let says = report.isMaster, says != isMaster, model.evidence.roles.source != .assumed {
+            guard model.servers[server].health.value == .ready else { return }
+            return doubt(
+                [server], "\(model.name(ofProcess: server)) says that it is a \(says ? "master" : "replica")",
+                at: report.place, instead: Self.askAgain)
+        }
+        if isMaster, report.isMaster != false, report.isLoading {
+            update(server) { $0.report(.down, from: .server) }
+            warn(
+                at: report.place, "\(model.name(ofProcess: server)) is loading its data",
+                "it answers every write with LOADING", instead: "ask again when it has finished")
+        } else if let health = report.isMaster == true ? .ready : report.replicaHealth {
+            update(server) { $0.report(health, from: .server) }
+        }
+        var own = model.conf(of: server)
+        for given in conf.given where given.source == .option {
+            guard let directive = RedisDirective.named(given.name) else { continue }
+            _ = directive.take(&own, directive.text(model.conf))
+        }
+        if let refusal = refusal(report, own), model.servers[server].writeRefusal.value == nil {
+            update(server) { $0.writeRefusal.merge(refusal) }
+        }
+    }
+
+    /// Nil if the report does not show whether it refuses writes.
+    private func refusal(_ report: ServerReport, _ own: RedisConf) -> Fact<WriteRefusal?>? {
+        let isFull = report.isOutOfMemory(
+            limit: memorySetting("maxmemory", report), policy: memorySetting("maxmemory-policy", report))
+        let cannotSave = report.cannotSave(own)
+        if isFull == true { return Fact(.outOfMemory, .server) }
+        if cannotSave == true { return Fact(.cannotSave, .server) }
+        return isFull == nil || cannotSave == nil ? nil : Fact(nil, .server)
+    }
+
+    /// `--set`, else the server's own value. A report of differences leaves the other values to redis.conf.
+    private func memorySetting(_ name: String, _ report: ServerReport) -> String? {
+        let written = conf.others.last { $0.name == name }
+        let common = written.flatMap {
+            RedisDirective.named(name)?.accepted($0.arguments.joined(separator: " "), by: model.engine)
+        }
+        if case .option? = written?.place { return common }
+        let reported = report.directivesOfInfo[name]
+        return report.config?[name] ?? (report.listsDifferences ? common ?? reported : reported ?? common)
+    }
+
+    /// Where servers were asked, one that runs and gave no configuration is unknown, unless the user names a file.
+    private mutating func markUnasked(_ matched: [Int: [ServerReport]]) {
+        let isNamed = directory.redisConf?.isNamed == true || conf.origin == .server
+        var (silent, refusing): ([Int], [Int]) = ([], [])
+        for server in servers {
+            let reports = matched[server] ?? []
+            if reports.contains(where: { $0.hasWholeConfig || $0.listsDifferences }) { continue }
+            if model.servers[server].health.value != .ready {
+                // It can't become a master, so its settings decide nothing.
+                unread[server] = []
+                update(server) { $0.configuration = max($0.configuration, .assumed) }
+            } else if !isNamed {
+                if reports.allSatisfy(\.info.isEmpty) { silent.append(server) } else { refusing.append(server) }
+            }
+        }
+        let error = silent.lazy.compactMap { matched[$0]?.first?.error }.first
+        let reason = error.map { " (\(YAMLNode.shortened($0)))" } ?? ""
+        let clauses = [
+            (silent, "\(model.names(of: silent)) could not be asked\(reason)"),
+            (refusing, "\(model.names(of: refusing)) did not answer CONFIG GET"),
+        ]
+        for (unknown, clause) in clauses {
+            guard let first = unknown.first else { continue }
+            for server in unknown { unread[server, default: []].append(clause) }
+            warn(
+                at: (matched[first]?.first ?? directory.reports[0]).place, clause,
+                "\(unknown.count == 1 ? "its" : "their") configuration is unknown",
+                instead: "ask again with access to every server, or name the servers' redis.conf on the command line")
+        }
+    }
+}

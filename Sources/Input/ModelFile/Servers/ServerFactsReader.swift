@@ -1,0 +1,158 @@
+import RedisCluster
+import SavedText
+import SystemModel
+
+/// Completes the servers' records with what the servers themselves report, and with `--set`.
+struct ServerFactsReader {
+    private(set) var model: SystemModel
+    private(set) var notes = Notes()
+    let directory: ModelDirectory
+    /// The configuration that the servers have in common.
+    let conf: RedisConfReader
+    let lookup: ServerLookup
+    /// CLUSTER NODES, if the model describes the listed cluster.
+    let listing: ClusterListing?
+    /// By server: why its configuration is unknown.
+    var unread: [Int: [String]] = [:]
+    /// Servers whose health the input may show, but that could not be matched with that input.
+    private var doubts: [Doubt]
+
+    struct Doubt {
+        /// Nil for all.
+        var servers: [Int]?
+        var clause: String
+    }
+
+    /// The results of reading the cluster's structure.
+    struct Structure {
+        /// Each server's line of CLUSTER NODES.
+        var listed: [Int: ClusterView.Node] = [:]
+        var listing: ClusterListing?
+        var podAddresses: [String: [String]] = [:]
+        var doubts: [Doubt] = []
+        /// The model is not the cluster that the reports describe.
+        var isHypothetical = false
+    }
+
+    /// - Parameter own: the configuration that the files give a server.
+    init(
+        _ model: SystemModel, _ directory: ModelDirectory, _ structure: Structure, conf: RedisConfReader,
+        own: (Int) -> RedisConfReader
+    ) {
+        (self.model, self.directory, self.conf) = (model, directory, conf)
+        (listing, doubts) = (structure.listing, structure.doubts)
+        lookup = ServerLookup(model, listed: structure.listed, podAddresses: structure.podAddresses)
+        for server in servers { take(own(server), for: server) }
+        readReports(isHypothetical: structure.isHypothetical)
+        readMigrations()
+        dropRedundantDirectives()
+        readListingDoubts()
+        recordUnknowns()
+    }
+
+    var servers: Range<Int> { 0..<model.shape.nodes }
+
+    mutating func update(_ server: Int, _ change: (inout ServerRecord) -> Void) { change(&model.servers[server]) }
+
+    mutating func doubt(_ servers: [Int], _ clause: String, at place: Place, instead: String) {
+        guard !servers.isEmpty else { return }
+        doubts.append(Doubt(servers: servers, clause: clause))
+        notes.warn(at: place, clause, "the state of \(model.names(of: servers)) is unknown", instead: instead)
+    }
+
+    mutating func warn(at place: Place, _ what: String, _ why: String, instead: String) {
+        notes.warn(at: place, what, why, instead: instead)
+    }
+
+    private mutating func take(_ own: RedisConfReader, for server: Int) {
+        model.servers[server].configuration = own.origin
+        unread[server] = own.unreadClauses
+        guard own.conf != conf.conf else { return }
+        for directive in RedisConf.directives where !directive.isOfPlace && directive.differs(own.conf, conf.conf) {
+            model.servers[server].set(directive.name, to: Fact(directive.text(own.conf), .manifest))
+        }
+    }
+
+    /// Only a server's own line shows its migrations. The importing master's line decides if both are known.
+    private mutating func readMigrations() {
+        let lines = (listing?.ownLines ?? []) + directory.reports.compactMap(\.node)
+        func master(_ id: NodeName) -> Int? { lookup.server(withID: id).map { model.shape.master(of: $0) ?? $0 } }
+        var sources: [Int: Set<Int>] = [:]
+        for line in lines {
+            guard let server = lookup.server(withID: line.id), server < model.shape.masters else { continue }
+            let imports = line.moves.filter { $0.direction == .importingFrom }
+            sources[server, default: []].formUnion(imports.compactMap { master($0.node) })
+        }
+        let observed = Set(sources.keys)
+        for line in lines {
+            for move in line.moves where move.direction == .migratingTo {
+                guard let source = master(line.id), let target = lookup.server(withID: move.node),
+                    target < model.shape.masters, !observed.contains(target)
+                else { continue }
+                sources[target, default: []].insert(source)
+            }
+        }
+        for (server, shards) in sources {
+            model.servers[server].importsFrom = Fact(shards.subtracting([server]).sorted(), .server)
+        }
+    }
+
+    /// Keeps only real differences, and none in a directive that `--set` names.
+    private mutating func dropRedundantDirectives() {
+        let overridden = Set(conf.given.filter { $0.source == .option }.map(\.name))
+        for server in servers where !model.servers[server].directives.isEmpty {
+            let own = model.conf(of: server)
+            model.servers[server].directives = model.servers[server].directives.filter { name, _ in
+                !overridden.contains(name) && RedisDirective.named(name)?.differs(own, conf.conf) == true
+            }
+        }
+    }
+
+    private mutating func readListingDoubts() {
+        guard let listing else { return }
+        if let clause = listing.doubt { doubts.append(Doubt(clause: clause)) }
+        if let service = listing.addresses.managedService {
+            markUnread("\(service) runs these servers by its own rules")
+            notes.warn(
+                at: listing.place, "these servers seem to be run by \(service)",
+                "the service replaces masters and hosts by its own rules, which are not simulated",
+                instead: "don't rely on these answers; use the service's own failover test")
+        }
+        model.standing.unownedSlots = listing.standing.unownedSlots
+        let coverage = "cluster-require-full-coverage"
+        let isKnown =
+            conf.given.contains { $0.name == coverage } || conf.origin.isKnown
+            || servers.contains { model.servers[$0].configuration == .server }
+        guard model.standing.unownedSlots > 0, !isKnown else { return }
+        model.conf.requireFullCoverage = false
+        markUnread("some slots have no master, and the input does not show \(coverage)")
+    }
+
+    private mutating func markUnread(_ clause: String) {
+        for server in servers { unread[server, default: []].append(clause) }
+    }
+
+    /// A server whose health is in doubt also counts as not having been asked, so that no gate passes.
+    private mutating func recordUnknowns() {
+        for doubt in doubts {
+            for server in doubt.servers ?? Array(servers) where model.servers[server].health.value == .ready {
+                model.servers[server].health.origin = .unknown
+                unread[server, default: []].append(doubt.clause)
+            }
+        }
+        for server in servers {
+            guard let clauses = unread[server], !clauses.isEmpty else { continue }
+            model.servers[server].configuration = .unknown
+            for clause in clauses where !model.evidence.unreadConfiguration.contains(clause) {
+                model.evidence.unreadConfiguration.append(clause)
+            }
+        }
+    }
+}
+
+extension SystemModel {
+    /// The names of the first few servers, for messages.
+    func names(of servers: [Int]) -> String {
+        servers.prefix(6).map(name(ofProcess:)).joined(separator: ", ") + (servers.count > 6 ? ", ..." : "")
+    }
+}

@@ -1,0 +1,167 @@
+import RedisCluster
+import SavedText
+import SystemModel
+
+/// A finding for `check`, and a warning for the other commands, for each kind of trouble in the servers' records.
+struct UnhealthyServers {
+    private let model: SystemModel
+    private let hindrances: [Int: Hindrance]
+    private let place: Place
+    private(set) var notes = Notes()
+
+    /// - Parameter isExplained: another finding says why servers don't answer.
+    init(of model: SystemModel, at place: Place, isExplained: Bool) {
+        (self.model, self.place, hindrances) = (model, place, model.hinderedReplicas)
+        if !isExplained { describeServersThatAreDown() }
+        for hindrance in Hindrance.allCases where !isExplained || hindrance != .outOfSync { describe(hindrance) }
+        for refusal in WriteRefusal.allCases { describe(refusal) }
+        describeUnownedSlots()
+        describeMigrations()
+        describeOwnDirectives()
+    }
+
+    private var shape: ClusterShape { model.shape }
+
+    private mutating func add(
+        _ severity: Finding.Severity, _ servers: [Int], _ cause: String, _ consequence: String, remedy: String,
+        rule: String
+    ) {
+        guard !servers.isEmpty else { return }
+        let kind = if case .kubernetes = model.deployment { "pod" } else { "server" }
+        let names = model.names(of: servers)
+        notes.warn(at: place, "\(names): \(cause)", consequence, instead: remedy)
+        notes.findings.append(
+            Finding(
+                severity, "\(kind)/\(names)", "\(cause): \(consequence)", advice: remedy, isFundamental: true, rule))
+    }
+
+    private func severity(ofLosing replicas: [Int]) -> Finding.Severity {
+        let leavesMasterAlone = replicas.contains { replica in
+            shape.replicas(of: shape.master(of: replica) ?? 0).allSatisfy {
+                hindrances[$0] != nil || model.servers[$0].health.value == .down
+            }
+        }
+        return leavesMasterAlone ? .problem : .warning
+    }
+
+    /// Pods that are down by their status have a finding of their own.
+    private mutating func describeServersThatAreDown() {
+        let down = model.servers.down.filter { model.servers[$0].health.origin == .server }
+        for master in down where master < shape.masters {
+            add(
+                .problem, [master], "it owns slots and does not answer", "these slots take no writes now",
+                remedy: "get it running or have a replica take over, then save CLUSTER NODES again",
+                rule: "failedMaster")
+        }
+        let replicas = down.filter { $0 >= shape.masters }
+        add(
+            severity(ofLosing: replicas), replicas, "flagged fail in CLUSTER NODES", Self.cannotReplace(replicas),
+            remedy: "get it running again; if it is gone for good, remove it with CLUSTER FORGET and add a new replica",
+            rule: "failedReplica")
+    }
+
+    private static func cannotReplace(_ replicas: [Int]) -> String {
+        "\(replicas.count == 1 ? "it" : "they") can't replace a master"
+    }
+
+    private mutating func describe(_ hindrance: Hindrance) {
+        let servers = hindrances.filter { $0.value == hindrance }.keys.sorted()
+        add(
+            severity(ofLosing: servers), servers, hindrance.cause, Self.cannotReplace(servers),
+            remedy: hindrance.remedy, rule: "replicaCannotTakeOver")
+    }
+
+    private mutating func describe(_ refusal: WriteRefusal) {
+        let servers = (0..<shape.nodes).filter { model.servers[$0].writeRefusal.value == refusal }
+        let (cause, reply, remedy) =
+            refusal == .outOfMemory
+            ? (
+                "above maxmemory, and unable to evict keys", "OOM",
+                "raise maxmemory, delete keys, or set a maxmemory-policy that can evict them"
+            ) : ("the last snapshot or AOF write failed", "MISCONF", "check the free space and permissions of its disk")
+        add(
+            .problem, servers.filter { $0 < shape.masters }, cause, "writes get \(reply) now", remedy: remedy,
+            rule: "masterRefusesWrites")
+        add(
+            .problem, servers.filter { $0 >= shape.masters }, cause, "after a promotion, writes get \(reply)",
+            remedy: remedy, rule: "replicaWouldRefuseWrites")
+    }
+
+    private mutating func describeUnownedSlots() {
+        let count = model.standing.unownedSlots
+        guard count > 0 else { return }
+        let what = count == 1 ? "1 slot has no master" : "\(count) slots have no master"
+        let consequence =
+            model.conf.requireFullCoverage
+            ? "with cluster-require-full-coverage yes, all writes get CLUSTERDOWN"
+            : "their keys can't be read or written, and answers are about the other slots"
+        let remedy = "assign them with redis-cli --cluster fix"
+        notes.warn(at: place, what, consequence, instead: remedy)
+        notes.findings.append(
+            Finding(.problem, "cluster", "\(what): \(consequence)", advice: remedy, isFundamental: true, "unownedSlots")
+        )
+    }
+
+    private mutating func describeMigrations() {
+        for master in 0..<shape.masters {
+            let sources = model.servers[master].importsFrom.value
+            guard !sources.isEmpty else { continue }
+            let blocks = !model.blockingImports(of: master).isEmpty
+            add(
+                blocks ? .problem : .warning, [master],
+                "a slot migration from \(model.names(of: sources)) is unfinished",
+                blocks
+                    ? "if the source fails over, this master refuses all writes until CLUSTER SETSLOT STABLE"
+                    : "a failover of either master leaves the slot split between two shards",
+                remedy: "let the resharding finish, or run redis-cli --cluster fix", rule: "unfinishedMigration")
+        }
+    }
+
+    /// Differences between StatefulSets are deliberate; those between running servers often are not.
+    private mutating func describeOwnDirectives() {
+        for directive in RedisConf.directives {
+            let own = (0..<shape.nodes).compactMap { server in
+                model.servers[server].directives[directive.name].map { (server: server, fact: $0) }
+            }
+            let common = directive.text(model.conf)
+            for value in Set(own.map(\.fact.value)).sorted() {
+                let alike = own.filter { $0.fact.value == value }
+                let setting = "\(directive.name) is \(value.isEmpty ? "\"\"" : value)"
+                let written = alike.filter { $0.fact.origin != .server }.map(\.server)
+                if !written.isEmpty { notes.assume("redis.conf", "\(setting) for \(model.names(of: written))") }
+                let live = alike.filter { $0.fact.origin == .server }.map(\.server)
+                add(
+                    .warning,
+                    live.filter { directive.name != "cluster-replica-no-failover" || hindrances[$0] == nil },
+                    "\(setting), not \(common)", "each server is simulated with its own value",
+                    remedy: "make them equal with CONFIG SET; --set \(directive.name)=VALUE tries one value for all",
+                    rule: "serversDiffer")
+            }
+        }
+    }
+}
+
+extension Hindrance {
+    fileprivate var cause: String {
+        switch self {
+        case .outOfSync: "failed, not Ready, or without a link to its master"
+        case .linkDown: "without a link to its master"
+        case .neverSynced: "has not finished its first full resync, or is loading"
+        case .chained: "replicates another replica"
+        case .notAdded: "not in CLUSTER NODES"
+        case .emptyMaster: "master without slots, not a replica"
+        case .noFailover: "cluster-replica-no-failover is yes"
+        }
+    }
+
+    fileprivate var remedy: String {
+        switch self {
+        case .outOfSync, .linkDown, .neverSynced:
+            "read its log and INFO replication; once it is in sync, ask again with new files"
+        case .chained: "attach it to the master with CLUSTER REPLICATE (rehearse advise has the commands)"
+        case .notAdded: "add it as a replica (rehearse advise has the commands), then save CLUSTER NODES again"
+        case .emptyMaster: "give it slots, or a master with CLUSTER REPLICATE (rehearse advise has the commands)"
+        case .noFailover: "set it to no, unless that replica must never take over"
+        }
+    }
+}
