@@ -6,7 +6,7 @@ CHECKED  := --explicit-target-dependency-import-check error
 
 REPORTS  := failover advice placement timeout restart maintenance storage slow-storage capacity live
 
-.PHONY: run build test test-build quick answers soak reports $(REPORTS:%=%-report) bench capacity-checks servers lint
+.PHONY: run build test test-build quick answers soak reports $(REPORTS:%=%-report) bench bench-overview capacity-checks servers lint
 .PHONY: install uninstall package standalone package-test static-libraries
 .PHONY: dependencies test-dependencies report-dependencies bench-dependencies package-dependencies system-packages
 # Results are kept beside their pages.
@@ -151,10 +151,14 @@ reports/README.md: $(INDEXED) $(REPORTS:%=reports/%.html)
 	@printf '| [Does the simulation agree with what was recorded of real clusters?](live.html) | %s of %s sets of trials on real servers agree with the simulation. | [in Markdown](live.md) |\n' \
 		"$$(grep -c '^\*\*Held against.*: agrees' reports/live.md)" "$$(grep -c '^\*\*Held against' reports/live.md)" >> $@
 
-## The kernel beside its rivals, and the model on top of it.
-bench: dependencies static-libraries bench-dependencies
-	$(RELEASED) rehearse-bench
+## The kernel beside its rivals, the model on top of it, and the overview.
+bench: bench-overview bench-dependencies
 	.build/release/rehearse-bench
+
+## The overview of 6 to 300 pods. AGAINST names another build of rehearse to time beside this one.
+bench-overview: build
+	$(RELEASED) rehearse-bench
+	.build/release/rehearse-bench --overview $(REHEARSE) $(AGAINST:%=--overview %)
 
 ## What the formulas of sizing predict, measured on this machine's redis-server in five minutes, and their memory on each
 ## server of SERVERS in one: those that `make servers` has fetched, unless others are named.

@@ -325,6 +325,12 @@ let package = Package(
                 "SystemModel", "Kubernetes",
                 "DiscreteEvent", "RedisCluster", "RedisClient", "RESP", "Statistics",
             ]),
+        tests(
+            "SurvivalTests",
+            [
+                "Survival", "Assessment", "Advice", "Findings", "Commands", "Results", "ModelFile", "SavedText",
+                "ScratchModels", "SystemModel", "Statistics", "Randomness",
+            ]),
         tests("IncidentTests", ["Experiments", "ModelFile", "SystemModel", "Quantities", "Statistics"]),
         tests("ReportTests", ["Reports", "Results", "JSON"]),
         tests("CommandTests", ["Wording"], resources: [.copy("Answers")]),

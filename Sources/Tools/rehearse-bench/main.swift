@@ -3,6 +3,7 @@ import Foundation
 let usage = """
     Usage: rehearse-bench [--rounds N] [--no-rivals] [--model-only] [--case WORD] [--check]
            rehearse-bench --nodes N [--rounds N]
+           rehearse-bench --overview PROGRAM [--overview OTHER] [--case WORD] [--check]
 
     Reports what the event list does per CPU second, beside Cimba and SimPy on the same events. The rivals are installed
     with pip into .build-bench/venv when they are missing; --no-rivals leaves them out. Then what the model does with
@@ -11,6 +12,8 @@ let usage = """
     is 1 where a target is missed: on a machine that does nothing else. Build with -c release.
 
     --nodes N simulates a few seconds of an idle cluster of so many servers instead, and says what one takes.
+
+    --overview times that build of rehearse on clusters of 6 to 300 pods instead. A second one is timed beside it.
     """
 
 func stop(_ message: String, status: Int32) -> Never {
@@ -24,6 +27,7 @@ var modelOnly = false
 var checksTargets = false
 var onlyCase: String?
 var nodes: Int?
+var programs: [String] = []
 var arguments = CommandLine.arguments.dropFirst()
 while let argument = arguments.popFirst() {
     switch argument {
@@ -42,6 +46,9 @@ while let argument = arguments.popFirst() {
             stop("--nodes takes a number from 6 to 2000\n\n\(usage)", status: 64)
         }
         nodes = value
+    case "--overview":
+        guard let path = arguments.popFirst() else { stop("--overview takes a program\n\n\(usage)", status: 64) }
+        programs.append(path)
     case "--check":
         checksTargets = true
     case "--case":
@@ -62,6 +69,15 @@ if let nodes {
         try LargeCluster(nodes: nodes, directory: root.appending(path: "models/six-processes").path)
             .run(seconds: rounds)
         exit(0)
+    } catch {
+        stop("\(error)", status: 70)
+    }
+}
+if !programs.isEmpty {
+    do {
+        var targets = Targets()
+        try OverviewBenchmark(programs: programs, root: root).run(named: onlyCase, targets: &targets)
+        exit(checksTargets && !targets.missed.isEmpty ? 1 : 0)
     } catch {
         stop("\(error)", status: 70)
     }

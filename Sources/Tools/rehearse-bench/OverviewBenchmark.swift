@@ -1,0 +1,90 @@
+import Foundation
+
+/// Times `rehearse CLUSTER` as a whole process, on clusters of several sizes.
+struct OverviewBenchmark {
+    /// The programs to time. Targets apply to the first; the others are there for comparison.
+    let programs: [String]
+    let root: URL
+
+    private struct Case {
+        let name: String
+        let arguments: [String]
+        /// CPU seconds.
+        let goal: Double
+        /// Other builds may lack an option, or take hours.
+        var isCompared = true
+    }
+
+    private struct Cost {
+        var cpu: Double
+        var megabytes: Double
+        /// Seconds until the first output.
+        var firstOutput: Double
+    }
+
+    func run(named word: String?, targets: inout Targets) throws {
+        let folder = FileManager.default.temporaryDirectory.appending(path: "rehearse-bench-\(getpid())")
+        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+        defer { try? FileManager.default.removeItem(at: folder) }
+        func dump(masters: Int, replicas: Int, workers: Int) throws -> [String] {
+            try SpreadCluster(masters: masters, replicasPerMaster: replicas, workers: workers).write(into: folder)
+        }
+        let gate = try dump(masters: 3, replicas: 1, workers: 6) + ["--fail-on", "lose-worker", "--no-advice"]
+        let cases = [
+            Case(name: "6 pods", arguments: [root.appending(path: "models/two-nodes-six-pods").path], goal: 3),
+            Case(name: "18 pods", arguments: try dump(masters: 6, replicas: 2, workers: 9), goal: 15),
+            Case(name: "60 pods", arguments: try dump(masters: 30, replicas: 1, workers: 12), goal: 30),
+            Case(name: "a gate on 6 pods", arguments: gate, goal: 1, isCompared: false),
+            Case(
+                name: "300 pods", arguments: try dump(masters: 150, replicas: 1, workers: 60), goal: 300,
+                isCompared: false),
+        ]
+        print("The overview with default settings and one thread, in CPU seconds")
+        for one in cases where word.map(one.name.contains) ?? true { try measure(one, &targets) }
+    }
+
+    private func measure(_ one: Case, _ targets: inout Targets) throws {
+        let cost = try Self.cost(of: programs[0], one.arguments)
+        var line =
+            "  \(one.name): \(String(format: "%.1f", cost.cpu)) s "
+            + targets.judge(one.name, cost.cpu <= one.goal, "\(Int(one.goal)) s")
+        if one.goal >= 300 {
+            line +=
+                String(format: "; verdicts after %.1f s ", cost.firstOutput)
+                + targets.judge("\(one.name), verdicts", cost.firstOutput <= 2, "2 s")
+                + "; \(Int(cost.megabytes)) MB " + targets.judge("\(one.name), memory", cost.megabytes <= 1000, "1 GB")
+        }
+        for other in programs.dropFirst() where one.isCompared {
+            line += String(format: "; %.1f s with ", try Self.cost(of: other, one.arguments).cpu) + other
+        }
+        print(line)
+    }
+
+    private struct Failure: Error, CustomStringConvertible { let description: String }
+
+    private static func cost(of program: String, _ arguments: [String]) throws -> Cost {
+        func usage() -> (cpu: Double, megabytes: Double) {
+            var usage = rusage()
+            getrusage(RUSAGE_CHILDREN.rawValue, &usage)
+            let times = [usage.ru_utime, usage.ru_stime].map { Double($0.tv_sec) + Double($0.tv_usec) / 1e6 }
+            return (times.reduce(0, +), Double(usage.ru_maxrss) / 1000)
+        }
+        let (process, pipe) = (Process(), Pipe())
+        process.executableURL = URL(filePath: program)
+        process.arguments = arguments + ["--jobs", "1"]
+        (process.standardOutput, process.standardError) = (pipe, pipe)
+        let (before, start) = (usage().cpu, ContinuousClock.now)
+        try process.run()
+        var output = pipe.fileHandleForReading.availableData
+        let firstOutput = start.duration(to: .now) / .seconds(1)
+        output += pipe.fileHandleForReading.readDataToEndOfFile()
+        process.waitUntilExit()
+        guard process.terminationStatus == 0 else {
+            throw Failure(
+                description:
+                    "\(program) ended with \(process.terminationStatus):\n\(String(decoding: output, as: UTF8.self))")
+        }
+        // The peak is that of all children so far, and the largest cluster comes last.
+        return Cost(cpu: usage().cpu - before, megabytes: usage().megabytes, firstOutput: firstOutput)
+    }
+}

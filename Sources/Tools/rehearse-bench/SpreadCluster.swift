@@ -1,0 +1,95 @@
+import Foundation
+
+/// A dump and CLUSTER NODES of pods in three zones, with the servers of each shard in different zones.
+struct SpreadCluster {
+    let masters: Int
+    let replicasPerMaster: Int
+    let workers: Int
+
+    private var pods: Range<Int> { 0..<masters * (1 + replicasPerMaster) }
+
+    /// - Returns: the paths of the two files.
+    func write(into folder: URL) throws -> [String] {
+        let objects = ([configuration, statefulSet] + (0..<workers).map(node) + pods.map(pod)).joined(
+            separator: "\n---\n")
+        let files = [
+            ("\(pods.count).yaml", objects), ("\(pods.count).nodes.txt", pods.map(line).joined(separator: "\n")),
+        ]
+        return try files.map { name, text in
+            try Data((text + "\n").utf8).write(to: folder.appending(path: name))
+            return folder.appending(path: name).path
+        }
+    }
+
+    /// Neighbouring workers are in different zones, and each round of replicas is one zone further than its masters.
+    private func worker(of pod: Int) -> Int {
+        let (shard, round) = (pod % masters, pod / masters)
+        return (shard + round * (masters < workers ? 4 : 1)) % workers
+    }
+
+    private func address(_ pod: Int) -> String { "10.0.\(pod / 200).\(pod % 200 + 1)" }
+    private func id(_ pod: Int) -> String { String(format: "%040x", pod + 1) }
+
+    private func line(_ pod: Int) -> String {
+        let shard = pod % masters
+        let slots = "\(16384 * shard / masters)-\(16384 * (shard + 1) / masters - 1)"
+        let role =
+            pod < masters
+            ? "master - 0 0 \(shard + 1) connected \(slots)" : "slave \(id(shard)) 0 0 \(shard + 1) connected"
+        return "\(id(pod)) \(address(pod)):6379@16379 \(role)"
+    }
+
+    private func node(_ number: Int) -> String {
+        """
+        kind: Node
+        metadata: {name: w\(number), labels: {kubernetes.io/hostname: w\(number), topology.kubernetes.io/zone: z\(number % 3)}}
+        status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}}
+        """
+    }
+
+    private func pod(_ number: Int) -> String {
+        """
+        kind: Pod
+        metadata: {name: redis-\(number), labels: {app: redis}}
+        spec: {nodeName: w\(worker(of: number)), containers: [{name: redis, image: "redis:7.2"}]}
+        status: {phase: Running, podIP: \(address(number))}
+        """
+    }
+
+    private var configuration: String {
+        """
+        kind: ConfigMap
+        metadata: {name: conf}
+        data:
+          redis.conf: |
+            cluster-enabled yes
+            cluster-node-timeout 15000
+            appendonly yes
+            save ""
+            dir /data
+        """
+    }
+
+    private var statefulSet: String {
+        """
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: redis}
+        spec:
+          replicas: \(pods.count)
+          selector: {matchLabels: {app: redis}}
+          template:
+            metadata: {labels: {app: redis}}
+            spec:
+              containers:
+                - name: redis
+                  image: redis:7.2
+                  command: [redis-server, /conf/redis.conf]
+                  volumeMounts: [{name: conf, mountPath: /conf}, {name: data, mountPath: /data}]
+              volumes: [{name: conf, configMap: {name: conf}}]
+          volumeClaimTemplates:
+            - metadata: {name: data}
+              spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+        """
+    }
+}
