@@ -314,7 +314,7 @@ let package = Package(
                 "DiscreteEvent", "RedisCluster", "RedisClient", "RESP", "Statistics",
             ]),
         tests("IncidentTests", ["Experiments", "ModelFile", "SystemModel", "Quantities", "Statistics"]),
-        tests("ReportTests", ["Reports", "Results", "JSON"]),
-        tests("CommandTests", ["Wording"], resources: [.copy("Answers")]),
+        tests("ReportTests", ["Reports", "Results", "JSON"], resources: [.copy("OldResults")]),
+        tests("CommandTests", ["Commands", "Reports", "Results", "JSON", "Wording"], resources: [.copy("Answers")]),
     ]
 )

@@ -54,27 +54,21 @@ struct PinnedAnswerTests {
         ),
         ("timeline", "timeline models/six-processes --scenario kill-master"),
     ]
-    private static let formats = ["json": "json", "markdown": "md"]
-    /// Those that have more.
+    /// The commands whose CSV and YAML are pinned too.
     private static let tables = ["run-pod", "sweep"]
 
+    /// Each command is simulated once, for its JSON. The other forms are made from that, unless the command writes them
+    /// itself.
     @Test(arguments: commands)
     func answer(_ command: (name: String, line: String)) throws {
-        var formats = Self.formats
-        if Self.tables.contains(command.name) { formats.merge(["csv": "csv", "yaml": "yaml"]) { $1 } }
-        // It simulates for as long as all others together.
-        if command.name == "capacity" { formats["markdown"] = nil }
-        // ReportCommandTests holds their Markdown to the page that their JSON draws, without simulating again.
-        let isDrawn = ["advise", "maintenance", "tradeoff", "restart", "losses", "rare"].contains(command.name)
-        if isDrawn, ProcessInfo.processInfo.environment["REHEARSE_PIN_ANSWERS"] == nil { formats["markdown"] = nil }
-        for (format, suffix) in formats.sorted(by: { $0.key < $1.key }) {
-            let line = command.line.split(separator: " ").map { String($0).replacing("_", with: " ") }
-            let words: [String] = line + ["-o", format]
-            let result = try Tool.run(words)
-            // What misses (2) or is undecided (3) is an answer, too.
-            #expect([0, 2, 3].contains(result.status), "\(result.errors)")
-            try hold(result.output, against: "\(command.name).\(suffix)")
-        }
+        let words = command.line.split(separator: " ").map { String($0).replacing("_", with: " ") }
+        func printed(as format: String) throws -> String { try output(of: Tool.run(words + ["-o", format])) }
+        let result = try SavedResult(printed(as: "json"))
+        let writesMarkdown = ["overview", "diff"].contains(words[0])
+        try hold(result, markdown: writesMarkdown ? printed(as: "markdown") : result.markdown(), as: command.name)
+        guard Self.tables.contains(command.name) else { return }
+        try hold(try #require(result.yaml), against: "\(command.name).yaml")
+        try hold(try printed(as: "csv"), against: "\(command.name).csv")
     }
 
     @Test("What is asked of a pod that waits, of pods whose roles nobody knows, and of recordings")
@@ -94,12 +88,22 @@ struct PinnedAnswerTests {
         ]
         _ = try Tool.shell("tar -xJf '\(archive)'; ln -s '\(Tool.package.path)/models' models", in: scratch.url)
         for (name, line) in lines.sorted(by: { $0.key < $1.key }) {
-            for (format, suffix) in Self.formats.sorted(by: { $0.key < $1.key }) {
-                let result = try Tool.shell("\(line) -o \(format)", in: scratch.url)
-                #expect([0, 2, 3].contains(result.status), "\(result.errors)")
-                try hold(result.output, against: "\(name).\(suffix)")
-            }
+            let result = try SavedResult(output(of: Tool.shell("\(line) -o json", in: scratch.url)))
+            try hold(result, markdown: result.markdown(isWide: line.hasSuffix("--explain")), as: name)
         }
+    }
+
+    private func output(of result: Tool.Result) -> String {
+        // A missed expectation (2) and an undecided one (3) are answers too.
+        #expect([0, 2, 3].contains(result.status), "\(result.errors)")
+        return result.output
+    }
+
+    private func hold(_ result: SavedResult, markdown: String, as name: String) throws {
+        try hold(result.json, against: "\(name).json")
+        try hold(markdown, against: "\(name).md")
+
+        #expect(result.encodedAgain.map { $0 == result.json } ?? true, "\(name).json changes when it is decoded")
     }
 
     private func hold(_ text: String, against name: String) throws {

@@ -38,8 +38,8 @@ struct ReportCommandTests {
         let page = scratch.url.appending(path: "direct.md").path
         let answer = try Tool.run(command.split(separator: " ").map(String.init) + ["-o", "json", "--report", page])
         #expect(answer.status == 0, "\(answer.errors)")
-        let later = try Tool.run("report", try scratch.write("result.json", answer.output))
-        #expect(later.output == (try String(contentsOfFile: page, encoding: .utf8)) && !later.output.isEmpty)
+        let later = try SavedResult(answer.output).report
+        #expect(later == (try String(contentsOfFile: page, encoding: .utf8)) && !later.isEmpty)
     }
 
     /// What commands printed of the shipped models, and with `-o markdown`. Left out are those whose tables are shorter
@@ -52,7 +52,7 @@ struct ReportCommandTests {
         ])
     func samePage(command: String) throws {
         let answers = "Tests/CommandTests/Answers"
-        let page = try Tool.run("report", "\(answers)/\(command).json").output.split(separator: "\n")
+        let page = try SavedResult(pinned: command).report.split(separator: "\n")
         let printed = try String(contentsOfFile: "\(Tool.package.path)/\(answers)/\(command).md", encoding: .utf8)
         // Words that open a terminal's page stand elsewhere in a report; its tables are the same.
         let isOpenedAlike = !["place", "sweep", "run-pod", "run-restart", "check"].contains(command)
@@ -77,14 +77,14 @@ struct ReportCommandTests {
 
     @Test("Guesses come first, and each is halved and doubled")
     func sensitivity() throws {
-        let json = try Tool.run(ReportCommandTests.forecast + ["-o", "json", "--sensitivity", "--quiet"]).object()
+        let json = try Tool.Result(status: 0, output: SavedResult(pinned: "run-guesses").json, errors: "").object()
         let kinds = try #require(json["assumptions"] as? [[String: String]]).compactMap { $0["kind"] }
         let order = ["guess", "default", "reader", "set", "stated"]
         let ranks = try kinds.map { try #require(order.firstIndex(of: $0)) }
         #expect(ranks == ranks.sorted() && kinds.contains("guess"))
         let sensitivity = try #require(json["sensitivity"] as? [String: Any])
         let settings = try #require(sensitivity["settings"] as? [[String: Any]])
-        #expect(sensitivity["replications"] as? Int == 4 && settings.count > 2)
+        #expect(sensitivity["replications"] as? Int == 12 && settings.count > 2)
         let reaches = settings.map { setting in
             ["low", "high"].compactMap { ((setting[$0] as? [String: Any])?["difference"] as? Double)?.magnitude }
                 .max() ?? 0
@@ -96,7 +96,9 @@ struct ReportCommandTests {
     func refusals() throws {
         let scratch = try Scratch()
         let result = try scratch.write("result.json", "{\n \"format\": \"rehearse.run/v1\",}\n")
+        let damaged = try scratch.write("damaged.json", #"{"format": "rehearse.scenarios/v1", "model": 5}"#)
         for (arguments, status, words) in [
+            (["report", damaged], 1, "damaged.json:1:1: damaged rehearse.scenarios/v1 result: the field model must"),
             (["report", result], 1, "result.json:2:30: no JSON: a name in quotes is expected; give what"),
             (["report", "/nonexistent.json"], 1, "/nonexistent.json:1:1: can't be read"),
             (["report", result, "-o", "report.pdf"], 64, "FILE.html or FILE.md"),

@@ -17,11 +17,13 @@ struct ResultReportTests {
     private func report(_ arguments: [String], statuses: [Int32] = [0]) throws -> Reported {
         let result = try Tool.run(arguments + ["-o", "json"])
         #expect(statuses.contains(result.status), "\(arguments): \(result.errors)")
-        let json = try result.object()
-        let scratch = try Scratch()
-        let page = try Tool.run("report", try scratch.write("result.json", result.output))
-        #expect(page.status == 0, "\(arguments): \(page.errors)")
-        let reported = Reported(json: json, page: page.output)
+        return try report(of: SavedResult(result.output))
+    }
+
+    /// The same for a result that exists already, such as one that PinnedAnswerTests keeps up to date.
+    private func report(of result: SavedResult) throws -> Reported {
+        let json = try JSONSerialization.jsonObject(with: Data(result.json.utf8))
+        let reported = Reported(json: try #require(json as? [String: Any]), page: result.report)
         try checkEnvelope(reported)
         return reported
     }
@@ -51,13 +53,13 @@ struct ResultReportTests {
     private func checkRepetition(_ reported: Reported) throws {
         let command = try #require(reported.json["command"] as? String)
         #expect(command.hasPrefix("rehearse "))
-        let again = try Tool.shell("\"$REHEARSE\" \(command.dropFirst("rehearse ".count)) -o json")
-        let digest = (try again.object()["inputs"] as? [String: Any])?["digest"] as? String
+        let again = try Tool.shell("\"$REHEARSE\" \(command.dropFirst("rehearse ".count)) -o json").object()
+        let digest = (again["inputs"] as? [String: Any])?["digest"] as? String
         #expect(digest == (reported.json["inputs"] as? [String: Any])?["digest"] as? String)
         let members = ["answer", "points", "curves", "alternatives", "works", "rows", "clients", "probability"]
         for name in members where reported.json[name] != nil {
             let one = try #require(reported.json[name] as? NSObject)
-            #expect(one == (try again.object()[name] as? NSObject), "\(command): \(name)")
+            #expect(one == (again[name] as? NSObject), "\(command): \(name)")
         }
     }
 
@@ -97,7 +99,7 @@ struct ResultReportTests {
 
     @Test("advise: what to type is there to be copied, and what makes no difference is not called anything")
     func advise() throws {
-        let reported = try report(["advise", Tool.twoNodes, "--replications", "2"])
+        let reported = try report(of: SavedResult(pinned: "advise"))
         let measures = try reported.list("proposals").flatMap { try #require($0["measures"] as? [[String: Any]]) }
         #expect(measures.contains { $0["effect"] as? String == "none" })
         #expect(!reported.page.contains("| none |") && !reported.page.contains("| no difference shown |"))
@@ -125,11 +127,11 @@ struct ResultReportTests {
 
     @Test("capacity: the verdict, and sizes in the units of the terminal")
     func capacity() throws {
-        let command = ["capacity", Tool.twoNodes, "--replications", "2"]
-        let reported = try report(command)
+        let result = try SavedResult(pinned: "capacity")
+        let reported = try report(of: result)
         let verdict = try #require(reported.json["verdict"] as? String)
         #expect(reported.page.contains("**\(MarkdownText.escaped(verdict))**"))
-        let terminal = try Tool.run(command + ["-o", "wide"]).output
+        let terminal = result.markdown(isWide: true)
         for server in try reported.list("servers") {
             let memory = try #require(server["memory"] as? [String: Any])
             for state in try #require(memory["states"] as? [[String: Any]]) {
@@ -206,7 +208,7 @@ struct ResultReportTests {
 
     @Test("place: what is likely, and every placement")
     func place() throws {
-        let reported = try report(["place", Tool.twoNodes])
+        let reported = try report(of: SavedResult(pinned: "place"))
         #expect(reported.page.contains("a master shares a node with its own replica in 75.0 % of the cases"))
         #expect(reported.page.contains("| 12.5 % | 1/8 | node1 node2 node2 node1 node2 node1 |"))
     }
@@ -227,10 +229,7 @@ struct ResultReportTests {
 
     @Test("compare-models: the files of both")
     func compareModels() throws {
-        let reported = try report([
-            "compare-models", Tool.sixProcesses, "models/six-on-nfs", "--scenario", "kill-master", "--replications",
-            "3",
-        ])
+        let reported = try report(of: SavedResult(pinned: "compare-models"))
         let files = try #require((reported.json["inputs"] as? [String: Any])?["files"] as? [[String: String]])
         let paths = files.compactMap { $0["path"] }
         #expect(paths.contains("models/six-processes/environment.yaml"))

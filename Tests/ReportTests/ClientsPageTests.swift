@@ -9,14 +9,15 @@ struct ClientsPageTests {
             """
             {"format": "rehearse.clients/v1", "model": "m", "scenario": "kill", "horizon": 60000,
              "servers": {"count": 4, "unended": 0, "p50": 8000, "p90": 9000, "p99": 9500},
-             "clients": [\(clients)], "others": []}
+             "version": "0.1.0", "engine": "redis:7.0", "seed": 1, "replications": 4, "set": [], "complete": true,
+             "answer": "", "notes": [], "clients": [\(clients)], "others": [], \(Samples.provenance)}
             """)
         return try #require(ReportBuilder.reports(of: [result]).first)
     }
 
     private func client(_ name: String, _ access: String, _ p50: String, _ p90: String) -> String {
         """
-        {"client": "\(name)", "access": "\(access)", "measured": null,
+        {"client": "\(name)", "access": "\(access)", "summary": "", "source": "", "measured": null,
          "back": {"count": 4, "unended": 0, "p50": \(p50), "p90": \(p90), "p99": null}}
         """
     }

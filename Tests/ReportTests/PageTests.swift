@@ -142,16 +142,18 @@ struct PageTests {
             finding("w: v", "c", "u", "most clusters"),
         ]
         let text = """
-            {"format": "rehearse.check/v1", "model": "m", "findings": [\(findings.joined(separator: ","))]}
+            {"format": "rehearse.check/v1", "model": "m", "findings": [\(findings.joined(separator: ","))],
+             "version": "0.1.0", "understood": [], "assumed": [], "guessed": [], "ignored": [], "scenarios": [],
+             "scenarioErrors": []}
             """
         let result = try Samples.result(text)
-        let page = MarkdownPage([ReportBuilder.report(of: result.root)]).text
+        let page = MarkdownPage(ReportBuilder.reports(of: [result])).text
         #expect(page.contains("**m: 2 problems, 1 note**"))
         #expect(page.contains("\n- problem: a: x: y\n- problem: b: x\\\n  -&gt; z\n- note: c: w: v\\\n  -&gt; u\n"))
         let html = try HTMLPage(ReportBuilder.reports(of: [result]), gnuplot: nil).text()
         #expect(html.contains("<li>problem: b: x<br>-&gt; z</li>"))
         // A terminal that is not asked for more names what is true of most clusters.
-        let brief = ReportBuilder.report(of: result.root, in: .narrow).sections.flatMap(\.blocks)
+        let brief = try #require(result.result).report(in: .narrow).sections.flatMap(\.blocks)
         #expect(
             brief.contains(.paragraph("Also true here, as in most clusters: w. --verbose explains them.")),
             "\(brief)")
@@ -163,8 +165,8 @@ struct PageTests {
             {"stage": "failed", "words": "declared failed", "after": 4000, "before": 6000, "rank": 0.5,
              "predicted": {"share": 1, "p5": 2000, "p50": 6000, "p95": 10000}}
             """
-        let text = Samples.replay.replacing("\"timingSurprise\"", with: "\"stages\": [\(stage)], \"timingSurprise\"")
-        let report = ReportBuilder.report(of: try Samples.result(text).root, in: .narrow)
+        let text = Samples.replay.replacing("\"stages\": []", with: "\"stages\": [\(stage)]")
+        let report = try #require(try Samples.result(text).result).report(in: .narrow)
         let figures = report.sections.flatMap(\.blocks).compactMap {
             if case .figure(let figure) = $0 { figure } else { nil }
         }
@@ -207,7 +209,8 @@ struct TruthfulPageTests {
     func returned() throws {
         let text = try Samples.forecastText().replacing(
             "\"milestones\": {\"firstSuspected\": 5100, \"failed\": 6000, \"promoted\": 7000}",
-            with: "\"milestones\": {\"firstSuspected\": 5100}, \"unserved\": [[200, 9640]]")
+            with: "\"milestones\": {\"firstSuspected\": 5100}"
+        ).replacing("\"unserved\": []", with: "\"unserved\": [[200, 9640]]")
         let cases = try #require(try figures(text).first { $0.title.hasPrefix("Two cases") })
         #expect(ends(cases.chart).values.max() == 9.64)
         #expect((cases.numbers?.rows ?? []).contains { $0[1] == "every slot takes writes again" && $0[2] == "9.64 s" })
@@ -263,12 +266,15 @@ struct TruthfulPageTests {
         {"format": "rehearse.sweep/v1", "model": "m", "scenario": "s", "question": "Why?",
          "vary": {"scenario.for": ["2s", "60s"], "environment.load": ["0", "60"]},
          "meanings": {"scenario.for": "how long it hangs", "environment.load": null},
-         "baseline": "scenario.for=2s, environment.load=0", "alternatives": [ALTERNATIVES]}
+         "baseline": "scenario.for=2s, environment.load=0", "alternatives": [ALTERNATIVES],
+         "version": "0.1.0", "seed": 1, "engine": "redis:7.0", "set": [], "digest": "00ff", "complete": true,
+         \(Samples.provenance)}
         """
 
     private static func alternative(_ time: String, _ load: String, _ outage: Int) -> String {
         """
-        {"set": {"scenario.for": "\(time)", "environment.load": "\(load)"}, "replications": 9, "statistics": {
+        {"set": {"scenario.for": "\(time)", "environment.load": "\(load)"}, "replications": 9,
+         "complete": true, "expectations": [], "statistics": {
           "probabilities.promoted": {"value": 0, "interval": [0, 0.013], "unit": "share"},
           "outage.anySlot p50": {"value": \(outage), "interval": [\(outage), \(outage)], "unit": "ms"}}}
         """
@@ -304,7 +310,8 @@ struct TruthfulPageTests {
         ])
     func statisticInWords(name: String, unit: String, answer: String) throws {
         let alternatives = ["2s", "60s"].map { time in
-            "{\"set\": {\"scenario.for\": \"\(time)\"}, \"statistics\": {\"\(name)\": "
+            "{\"set\": {\"scenario.for\": \"\(time)\"}, \"replications\": 9, \"complete\": true, "
+                + "\"expectations\": [], \"statistics\": {\"\(name)\": "
                 + "{\"value\": 2, \"unit\": \"\(unit)\"}}}"
         }.joined(separator: ",")
         let text = TruthfulPageTests.sweep.replacing("ALTERNATIVES", with: alternatives)
@@ -361,8 +368,8 @@ struct DamagedResultTests {
                 let value = match.output.1
                 guard !value.hasPrefix("\"rehearse.") else { continue }
                 let damaged = text.replacingCharacters(in: value.startIndex..<value.endIndex, with: replacement)
-                let reports = ReportBuilder.reports(of: [try Samples.result(damaged)])
-                #expect(!MarkdownPage(reports).text.isEmpty)
+                let reports = Samples.reports(ofDamaged: damaged)
+                #expect(reports.isEmpty || !MarkdownPage(reports).text.isEmpty)
                 for case .figure(let figure) in reports.flatMap(\.sections).flatMap(\.blocks) {
                     #expect(!ChartScript(chart: figure.chart).text.isEmpty)
                 }

@@ -1,3 +1,5 @@
+import JSON
+import Results
 import Testing
 
 @testable import Reports
@@ -5,13 +7,15 @@ import Testing
 /// Two shards on two machines; the fault takes the master of the first.
 @Suite("Pictures of a forecast")
 struct RunPictureTests {
+    private static let healthy = #""state": "running", "clusterState": "ok", "suspectedBy": [], "failedFor": []"#
+
     /// - Parameter changes: after the fault, in the order of time.
     private static func picture(_ changes: [String]) -> String {
         """
         {"machines": [{"name": "w0"}, {"name": "w1"}],
-         "servers": [{"name": "a0", "shard": 1, "role": "master", "machine": "w0", "state": "running"},
-          {"name": "b0", "shard": 2, "role": "master", "machine": "w1", "state": "running"},
-          {"name": "c0", "shard": 3, "role": "master", "machine": "w1", "state": "running"}],
+         "servers": [{"name": "a0", "shard": 1, "role": "master", "machine": "w0", \(healthy)},
+          {"name": "b0", "shard": 2, "role": "master", "machine": "w1", \(healthy)},
+          {"name": "c0", "shard": 3, "role": "master", "machine": "w1", \(healthy)}],
          "slots": [{"slots": "0-8191", "shard": 1, "master": "a0", "clients": "OK"},
           {"slots": "8192-16383", "shard": 2, "master": "b0", "clients": "OK"}],
          "changes": [\(changes.joined(separator: ","))]}
@@ -25,22 +29,24 @@ struct RunPictureTests {
 
     private static let death = #"{"time": 0, "server": "a0", "state": "down"}"#
 
+    private func decoded<Value: Decodable>(_ text: String) throws -> Value {
+        try JSONValue(parsing: ArraySlice(text.utf8)).decoded()
+    }
+
     private func pictures(
-        _ changes: [String], changed: [String]? = nil, outage: String = "7000", rest: String = ""
+        _ changes: [String], changed: [String]? = nil, outage: Double? = 7000, remains: RunResult.Remains? = nil
     ) throws -> [ScenePicture] {
-        let change = changed.map {
-            """
-            , "bestChange": {"title": "A hook", "measure": "m", "unit": "ms", "before": {"value": 7000},
-              "after": {"value": 100}, "apply": ["x"], "outage": 100, "picture": \(RunPictureTests.picture($0))}
-            """
+        var result = try Samples.result(Samples.forecastText(), as: RunResult.self)
+        result.outage.anySlot.p50 = outage
+        result.picture = try decoded(Self.picture(changes))
+        result.remains = remains
+        result.advice.bestChange = try changed.map { changes in
+            AdvisedChange(
+                title: "A hook", measure: "m", unit: .ms, before: EstimateValue(value: 7000, interval: nil),
+                after: EstimateValue(value: 100, interval: nil), apply: ["x"], outage: Nullable(100),
+                picture: try decoded(Self.picture(changes)))
         }
-        let result = try Samples.result(
-            """
-            {"format": "rehearse.run/v1", "horizon": 60000, "replications": 9,
-             "outage": {"anySlot": {"p50": \(outage)}},
-             "picture": \(RunPictureTests.picture(changes))\(change ?? "")\(rest)}
-            """)
-        return RunPictures(root: result.root).all
+        return RunPictures(result: result).all
     }
 
     @Test("Where slots take writes all the time it is a moment at which some server is away")
@@ -71,7 +77,7 @@ struct RunPictureTests {
     func left() throws {
         let pictures = try pictures(
             [Self.death, Self.slots(0, "0-8191", nil), Self.slots(9000, "8192-16383", nil)],
-            changed: [Self.death, Self.slots(0, "0-8191", "b0")], outage: "null")
+            changed: [Self.death, Self.slots(0, "0-8191", "b0")], outage: nil)
         #expect(pictures.map(\.title)[1] == "What is left 60 s after it")
         #expect(pictures[1].text == "The median case: no slot takes writes.")
         #expect(pictures[2].text.contains("for 100 ms instead of longer than 60 s"))
@@ -81,7 +87,7 @@ struct RunPictureTests {
     func missing() throws {
         let changes = [Self.death, Self.slots(0, "0-8191", nil), Self.slots(7000, "0-8191", "b0")]
         let pictures = try pictures(
-            changes, rest: #", "remains": {"sentence": "a0 is not back.", "count": 8, "of": 8}"#)
+            changes, remains: RunResult.Remains(sentence: "a0 is not back.", count: 8, of: 8))
         #expect(pictures.map(\.title) == ["Before the fault", "What is left 60 s after it"])
     }
 
@@ -97,12 +103,10 @@ struct RunPictureTests {
 
     @Test("What was piped in goes by the name of a file")
     func piped() throws {
-        let result = try Samples.result(
-            """
-            {"format": "rehearse.run/v1", "command": "rehearse run - --seed 1", "scenario": "kill", "seed": 1,
-             "assumptions": [{"subject": "a", "value": "1", "kind": "guess"}]}
-            """)
-        let closing = ReportBuilder.report(of: result.root).closing
+        var result = try Samples.result(Samples.forecastText(), as: RunResult.self)
+        result.provenance.command = "rehearse run - --seed 1"
+        result.seed = 1
+        let closing = result.report(in: .file).closing
         #expect(
             closing == [
                 .line(

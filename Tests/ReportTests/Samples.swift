@@ -19,6 +19,26 @@ enum Samples {
         try ResultFile(name: name, bytes: Array(text.utf8))
     }
 
+    static func result<Value: Reportable>(_ text: String, as type: Value.Type) throws -> Value {
+        try #require(try result(text).result as? Value)
+    }
+
+    /// The reports of a damaged result; none if it is refused with the name of a field.
+    static func reports(ofDamaged text: String) -> [Report] {
+        do throws(ResultFile.Fault) {
+            return ReportBuilder.reports(of: [try ResultFile(name: "damaged.json", bytes: Array(text.utf8))])
+        } catch {
+            #expect(error.why.hasPrefix("the field "), "\(error)")
+            return []
+        }
+    }
+
+    /// The last fields of a result.
+    static let provenance = """
+        "command": "rehearse", "inputs": {"digest": "00ff", "files": []}, "assumptions": [], "notModelled": [],
+        "validation": {"status": "not validated against your cluster", "evidence": []}
+        """
+
     static func shippedResult(_ url: URL) throws -> ResultFile {
         try ResultFile(name: url.lastPathComponent, bytes: Array(try Data(contentsOf: url)))
     }
@@ -40,19 +60,26 @@ enum Samples {
              "seed": 7, "replications": 400, "engine": "redis:7.0", "question": \(try quoted("What of \(name)?")),
              "parameters": {"pod": \(try quoted(name))}, "set": [], "horizon": 60000,
              "probabilities": {"promoted": {"count": 300, "value": 0.75, "interval": [0.7, 0.79]},
-               "recovered": {"count": 396, "value": 0.99, "interval": [0.97, 0.997]}},
+               "recovered": {"count": 396, "value": 0.99, "interval": [0.97, 0.997]},
+               "withoutReplica": {"count": 0, "value": 0}, "withoutPod": {"count": 0, "value": 0},
+               "undrained": {"count": 0, "value": 0}},
              "outage": {"anySlot": {"unended": 4, "mean": 7000, "p50": 7000, "p90": 8000, "p95": 8500, "p99": null,
                 "intervals": {"p50": [6900, 7100], "p90": [7900, 8200], "p95": [8300, 9000], "p99": [9500, null]},
-                "distribution": [[0, 5000], [0.5, 7000], [0.9, 8000], [0.95, 8500], [0.99, null], [1, null]]}},
+                "distribution": [[0, 5000], [0.5, 7000], [0.9, 8000], [0.95, 8500], [0.99, null], [1, null]]},
+               "worstSlot": {"unended": 4, "mean": 7000, "p50": 7000, "p90": 8000, "p95": 8500, "p99": null,
+                "intervals": {}, "distribution": []}},
+             "related": [],
              "obstacles": [{"why": "a pod is stuck", "count": 4, "value": 0.01, "interval": [0.004, 0.025]}],
              "milestones": {"failed": {"count": 400, "p50": 6000, "p90": 6500, "p99": 7000,
                 "intervals": {"p50": [5900, 6100]}}},
              "cases": [{"case": "median", "replication": 17, "anySlotUnserved": 7000, "unended": false,
+                "recovered": true, "unserved": [],
                 "milestones": {"firstSuspected": 5100, "failed": 6000, "promoted": 7000}}],
              "placement": {"probability": 1, "workers": [{"name": \(try quoted(worker)), "servers": [
                 {"name": \(try quoted(name)), "shard": 1, "role": "master"},
                 {"name": "b", "shard": 1, "role": "replica"}]}]},
-             "sensitivity": {"replications": 200, "mean": 7000, "settings": [{"setting": "environment.nfs.commit",
+             "sensitivity": {"statistic": "mean", "replications": 200, "mean": 7000, "complete": true,
+                "settings": [{"setting": "environment.nfs.commit", "source": "guess",
                 "value": "6ms", "low": {"value": "3ms", "difference": -12, "interval": [-20, -4]},
                 "high": {"value": "12ms", "difference": 30, "interval": [21, 39]}}]},
              "command": \(try quoted("rehearse run \(name)")),
@@ -66,14 +93,18 @@ enum Samples {
 
     static let replay = """
         {"format": "rehearse.replay/v1", "version": "0.1.0", "verdict": "agrees", "reasons": ["no stage is off"],
+         "environment": "m", "replications": 100, "complete": true, "unreadable": 0,
          "seed": 1, "recordings": [{"path": "kill.jsonl", "engine": "redis:7.0", "nodeTimeout": 5000,
+            "masters": 1, "nodes": ["a"], "noted": true, "victims": [], "caveats": [], "pingsKnown": true,
+            "replications": 100, "missing": [], "transitions": [], "stages": [],
             "done": ["kill process 0"], "timingSurprise": 0.4, "violation": null}],
          "stages": [{"stage": "failed", "reached": 9, "expected": 8.7, "observedMedian": 6900, "predictedMedian": 6850,
-            "error": {"median": 40, "interval": [-10, 90]}, "distance": 0.2, "limit": 0.54}],
-         "transitions": [{"kind": "suspected", "count": 45, "distance": 0.1, "limit": 0.2,
+            "error": {"median": 40, "interval": [-10, 90]}, "distance": 0.2, "limit": 0.54, "compared": 9}],
+         "transitions": [{"kind": "suspected", "count": 45, "distance": 0.1, "limit": 0.2, "bands": [],
             "error": {"median": 3, "interval": [-4, 9]}}],
          "bands": [{"nominal": 0.5, "covered": 0.52, "interval": [0.4, 0.64], "count": 90},
-            {"nominal": 0.9, "covered": 0.91, "interval": [0.84, 0.95], "count": 90}]}
+            {"nominal": 0.9, "covered": 0.91, "interval": [0.84, 0.95], "count": 90}],
+         \(provenance)}
         """
 }
 

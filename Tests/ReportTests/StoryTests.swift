@@ -1,5 +1,6 @@
 import Foundation
 import FoundationXML
+import Results
 import Testing
 
 @testable import Reports
@@ -9,22 +10,24 @@ enum SampleStory {
     static func text(victim: String = "a0") -> String {
         let name = String(decoding: (try? JSONEncoder().encode(victim)) ?? Data(), as: UTF8.self)
         let fault = "\"FAULT: \(name.dropFirst().dropLast()) killed\""
+        let healthy = #""state": "running", "clusterState": "ok", "suspectedBy": [], "failedFor": []"#
         return """
             {"format": "rehearse.timeline/v1", "model": "m", "scenario": "kill", "seed": 1, "replication": 0,
              "horizon": 60000, "recovered": true, "anySlotUnserved": 7000, "elections": 1, "promotions": 1,
+             "version": "0.1.0", "missing": [],
              "before": [{"who": \(name), "line": "07c3 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-8191"}],
              "story": [
-              {"time": 0, "who": null, "text": \(fault)},
+              {"time": 0, "who": null, "text": \(fault), "clusterNodes": []},
               {"time": 5000, "who": "b1", "text": "suspects it",
                "clusterNodes": [{"before": "07c3 master", "after": "07c3 master,fail?"}]},
-              {"time": 6000, "who": "b0", "text": "counts a majority"},
-              {"time": 7000, "who": "a1", "text": "wins the election"}],
+              {"time": 6000, "who": "b0", "text": "counts a majority", "clusterNodes": []},
+              {"time": 7000, "who": "a1", "text": "wins the election", "clusterNodes": []}],
              "machines": [{"name": "w0", "zone": "x", "kind": "zone"}, {"name": "w1", "zone": "y", "kind": "zone"}],
              "servers": [
-              {"name": \(name), "shard": 1, "role": "master", "machine": "w0", "state": "running"},
-              {"name": "b0", "shard": 2, "role": "master", "machine": "w1", "state": "running"},
-              {"name": "a1", "shard": 1, "role": "replica", "machine": "w1", "state": "running"},
-              {"name": "b1", "shard": 2, "role": "replica", "machine": "w0", "state": "running"}],
+              {"name": \(name), "shard": 1, "role": "master", "machine": "w0", \(healthy)},
+              {"name": "b0", "shard": 2, "role": "master", "machine": "w1", \(healthy)},
+              {"name": "a1", "shard": 1, "role": "replica", "machine": "w1", \(healthy)},
+              {"name": "b1", "shard": 2, "role": "replica", "machine": "w0", \(healthy)}],
              "slots": [{"slots": "0-8191", "shard": 1, "master": \(name), "clients": "OK"},
               {"slots": "8192-16383", "shard": 2, "master": "b0", "clients": "OK"}],
              "changes": [
@@ -41,7 +44,9 @@ enum SampleStory {
     }
 
     static func reel(victim: String = "a0") throws -> StoryReel {
-        var builder = try #require(StoryReelBuilder(try Samples.result(text(victim: victim)).root))
+        let result = try Samples.result(text(victim: victim), as: TimelineResult.self)
+        var builder = StoryReelBuilder(
+            try #require(result.scene), before: result.before, story: result.story, horizon: 60_000)
         return builder.reel(end: "All is well.")
     }
 
@@ -131,8 +136,8 @@ struct StoryTests {
             let value = match.output.1
             for replacement in ["null", "-1e308", "\"b0\""] {
                 let damaged = text.replacingCharacters(in: value.startIndex..<value.endIndex, with: replacement)
-                let reports = ReportBuilder.reports(of: [try Samples.result(damaged)])
-                #expect(try HTMLPage(reports, gnuplot: nil).text().contains("</html>"))
+                let reports = Samples.reports(ofDamaged: damaged)
+                #expect(try reports.isEmpty || HTMLPage(reports, gnuplot: nil).text().contains("</html>"))
             }
         }
     }

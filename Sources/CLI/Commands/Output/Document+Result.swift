@@ -26,7 +26,7 @@ extension Document {
         switch self {
         case .null: return .null
         case .boolean(let value): return .boolean(value)
-        case .integer, .number, .scientific, .digits:
+        case .integer, .number, .digits:
             let digits = JSONWriter.compact(self)
             return digits == "null" ? .null : .number(digits)
         case .text(let text): return .text(text)

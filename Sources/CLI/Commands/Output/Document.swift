@@ -6,8 +6,7 @@ enum Document {
     case integer(Int)
     /// A number written with at most `decimals` digits after the point; not finite is null.
     case number(Double, decimals: Int)
-    /// A number that may be tiny, with five significant digits; not finite is null.
-    case scientific(Double)
+
     /// A number that a typed result has already written.
     case digits(String)
     case text(String)
@@ -26,7 +25,7 @@ enum Document {
     /// True if it fits one line: no objects or lists inside.
     var isScalar: Bool {
         switch self {
-        case .null, .boolean, .integer, .number, .scientific, .digits, .text: true
+        case .null, .boolean, .integer, .number, .digits, .text: true
         case .list, .object, .rows: false
         }
     }
@@ -36,7 +35,7 @@ enum Document {
         case .list(let elements): elements.isEmpty
         case .object(let entries): entries.isEmpty
         case .rows(let count, _): count == 0
-        case .null, .boolean, .integer, .number, .scientific, .digits, .text: false
+        case .null, .boolean, .integer, .number, .digits, .text: false
         }
     }
 }

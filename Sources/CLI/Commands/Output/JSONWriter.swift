@@ -50,7 +50,6 @@ struct JSONWriter {
         case .boolean(let value): value ? "true" : "false"
         case .integer(let value): String(value)
         case .number(let value, let decimals): value.isFinite ? Digits.shortest(value, decimals) : "null"
-        case .scientific(let value): value.isFinite ? Digits.scientific(value) : "null"
         case .digits(let digits): digits
         case .text(let text): quoted(text)
         case .list(let elements): "[" + elements.map(compact).joined(separator: ", ") + "]"

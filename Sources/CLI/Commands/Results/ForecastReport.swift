@@ -47,8 +47,8 @@ struct ForecastReport {
             of: model.standing.masters(model.shape).count, needsAll: model.conf.requireFullCoverage)
     }
 
-    /// The best change. If the median run is drawn, it comes with a picture of the same run, which hits the same servers,
-    /// or of another run if the median one is among the few that the change does not help.
+    /// The best change. If the median run is drawn, the change comes with a picture of the same run, which hits the
+    /// same servers, or of another run if the median one is among the few that the change does not help.
     var change: AdvisedChange? {
         var change = BestChangeReport(best: best, modelPath: modelPath, overrides: modelOverrides).change
         guard picture != nil, let median = cases.first, let trial = best?.trial else { return change }

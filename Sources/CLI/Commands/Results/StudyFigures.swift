@@ -17,10 +17,6 @@ extension Phrase {
 
 /// Figures of studies for results that have no type.
 extension Document {
-    static func interval(_ interval: Interval, scale: Double, decimals: Int) -> Document {
-        Document(encoding: Bounds(interval, scale: scale, decimals: decimals))
-    }
-
     static func share(_ share: Share) -> Document { Document(encoding: ShareValue(share)) }
 
     static func estimate(_ estimate: Estimate, scale: Double = 1, decimals: Int = 6) -> Document {

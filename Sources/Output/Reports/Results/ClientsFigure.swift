@@ -55,7 +55,7 @@ struct ClientsFigure {
     }
 
     private func seconds(_ back: DurationSummary, _ quantile: SummaryStatistic) -> Double? {
-        back[quantile].map { $0 / 1e3 }
+        back[quantile].map { max(0, $0) / 1e3 }
     }
 
     private func words(_ rows: [ClientsPage.Row]) -> String {

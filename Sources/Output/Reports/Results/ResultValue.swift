@@ -13,15 +13,8 @@ extension ResultValue {
         return member.value
     }
 
-    static var missing: ResultValue { .null }
-
     /// The members of a list, by its name or path; none if there is no such list.
     func list(_ path: String) -> [ResultValue] { self[path: path]?.elements ?? [] }
-
-    /// One of its names as people read it: a stage's, a protection's, a client's way in.
-    func words(_ name: String) -> String {
-        self["words"]?.text ?? self[name]?.text.map(ResultValue.words(for:)) ?? "?"
-    }
 
     static func words(for name: String) -> String { Amounts.words(for: name) }
 

@@ -9,7 +9,6 @@ extension ResultValue {
         EstimateValue(value: self[quantile]?.number, interval: self[path: "intervals.\(quantile)"]?.typed())
     }
 
-    var advisedChange: ResultValue? { self["bestChange"] ?? self["conditionalChange"] }
 }
 
 extension Envelope {
@@ -18,8 +17,7 @@ extension Envelope {
             version: root["version"]?.text, platform: root["platform"]?.typed(), roles: root["roles"]?.typed(),
             answer: root["answer"]?.text, command: root["command"]?.text, seed: root["seed"]?.typed(),
             replications: root["replications"]?.integer, engine: root["engine"]?.text,
-            settings: root["set"]?.texts ?? [], guessCount: root["guesses"]?.integer,
-            change: root.advisedChange?.typed(), provenance: root.typed())
+            settings: root["set"]?.texts ?? [], guessCount: root["guesses"]?.integer, provenance: root.typed())
     }
 }
 

@@ -1,0 +1,48 @@
+import Foundation
+import JSON
+import Reports
+import Results
+
+@testable import Commands
+
+/// A result's JSON, and the other forms of it, made in this process.
+struct SavedResult {
+    let json: String
+    let file: ResultFile
+
+    init(_ json: String) throws {
+        self.json = json
+        file = try ResultFile(name: "result.json", bytes: Array(json.utf8))
+    }
+
+    init(pinned name: String) throws {
+        try self.init(String(contentsOf: PinnedAnswerTests.directory.appending(path: "\(name).json"), encoding: .utf8))
+    }
+
+    /// The output of `rehearse report`.
+    var report: String { MarkdownPage(ReportBuilder.reports(of: [file])).text }
+
+    /// The output of the command with `-o markdown`.
+    func markdown(isWide: Bool = false) -> String {
+        let room: Report.Room = isWide ? .wide : .narrow
+        return Page(file.result?.report(in: room) ?? ReportBuilder.report(of: file.root, in: room)).markdown
+    }
+
+    /// The decoded result, encoded again; nil if its format has no type.
+    var encodedAgain: String? { written { JSONWriter(output: $0).write($1) } }
+
+    var yaml: String? { written { YAMLWriter(output: $0).write($1) } }
+
+    private final class Buffer: TextOutput {
+        var text = ""
+
+        func write(_ more: String) { text += more }
+    }
+
+    private func written(by write: (Buffer, Document) -> Void) -> String? {
+        guard let result = file.result else { return nil }
+        let buffer = Buffer()
+        write(buffer, Document(encoding: result))
+        return buffer.text
+    }
+}
