@@ -332,7 +332,7 @@ let package = Package(
                 "ScratchModels", "SystemModel", "Statistics", "Randomness",
             ]),
         tests("IncidentTests", ["Experiments", "ModelFile", "SystemModel", "Quantities", "Statistics"]),
-        tests("ReportTests", ["Reports", "Results", "JSON"]),
-        tests("CommandTests", ["Wording"], resources: [.copy("Answers")]),
+        tests("ReportTests", ["Reports", "Results", "JSON"], resources: [.copy("OldResults")]),
+        tests("CommandTests", ["Commands", "Reports", "Results", "JSON", "Wording"], resources: [.copy("Answers")]),
     ]
 )
