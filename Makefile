@@ -91,7 +91,7 @@ answers: dependencies
 
 ## Simulates with one seed after another until one fails, or Ctrl-C.
 soak: dependencies
-	swift build --product rehearse $(CHECKED) --scratch-path .build/soak -Xswiftc -enforce-exclusivity=checked
+	swift build --product rehearse $(CHECKED)
 	.ci/soak
 
 ## The reports under reports/, each of them alone, and their index. A result that is there is drawn, not simulated again.

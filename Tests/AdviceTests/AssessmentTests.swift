@@ -1,6 +1,7 @@
 import Assessment
 import ClusterModel
 import ModelFile
+import RedisCluster
 import Statistics
 import Survival
 import Synchronization

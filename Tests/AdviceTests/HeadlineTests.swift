@@ -52,8 +52,8 @@ import Testing
         let model = try ThreeZones().load(large[0], large[1]).model
         let before = try restart(model)
         #expect(before.anySlot.p50.value > 1e9)
-        let changes = MaintenanceChanges(model: model, rows: [before], effort: brief)
-        let best = try #require(changes.ofRestart)
+        let changes = MaintenanceChanges([before], Advisor(model, runs: brief.replications), nil)
+        let best = try #require(try changes.ofRestart())
         #expect(best.title.hasPrefix("minReadySeconds 130"))
         #expect(best.measure.before.value == before.anySlot.p50.value)
         #expect(best.measure.after.value < 0.2e9 && best.measure.effect == .better)
@@ -68,7 +68,7 @@ import Testing
         let sentence = try #require(row.remains?.sentence)
         #expect(sentence.hasPrefix("Slots 10923-16383 have no replica at the end: redis-2 stays Pending until w3"))
         #expect(sentence.contains("its volume can't leave c") && sentence.contains("anti-affinity keeps it from w6"))
-        let best = try #require(MaintenanceChanges(model: model, rows: [row], effort: effort).ofDrains)
+        let best = try #require(try MaintenanceChanges([row], Advisor(model), nil).ofDrains())
         #expect(best.title == "A spare worker in c")
         #expect(best.measure.before.value == 1 && best.measure.after.value == 0)
     }

@@ -1,3 +1,4 @@
+import Assessment
 import ClusterModel
 import Experiments
 import Statistics

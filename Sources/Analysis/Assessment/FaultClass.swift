@@ -16,7 +16,15 @@ extension ClusterState {
         let faults = faults(of: kind)
         if case .master(let what, _) = faults.first { return classesOfMasters(what) }
         guard situations.isKnown || faults.contains(where: \.isOfDomain) else { return classesOfUnplaced(faults) }
-        return grouped(faults, by: signature).map { FaultClass(members: $0, simulated: $0.map(equivalent)) }
+        guard SampleSize(model).isHuge else {
+            return grouped(faults, by: signature).map { FaultClass(members: $0, simulated: $0.map(equivalent)) }
+        }
+        // A huge cluster has time for only a few runs, so these go to the workers with the most masters.
+        let ranked = faults.map { (fault: $0, signature: signature($0)) }
+            .sorted { $0.signature.masters > $1.signature.masters }
+        return grouped(ranked, by: \.signature.withoutCounts).map { group in
+            FaultClass(members: group.map(\.fault), simulated: group.map { equivalent($0.fault) })
+        }
     }
 
     private func grouped<Element, Key: Hashable>(_ elements: [Element], by key: (Element) -> Key) -> [[Element]] {
@@ -45,6 +53,13 @@ extension ClusterState {
         /// How many of its servers have each signature.
         var servers: [ServerSignature: Int] = [:]
         var workers: [WorkerSignature: Int] = [:]
+
+        var masters: Int { servers.reduce(0) { $0 + ($1.key.isMaster ? $1.value : 0) } }
+
+        /// Only the kinds of servers and workers.
+        var withoutCounts: PlaceSignature {
+            PlaceSignature(harm: harm, servers: servers.mapValues { _ in 1 }, workers: workers.mapValues { _ in 1 })
+        }
     }
 
     private struct WorkerSignature: Hashable {

@@ -32,6 +32,9 @@ package struct SampleSize: Sendable {
     /// Runs per fault when a change is compared with the cluster as it is.
     package var comparisons: Int { isHuge ? 2 : isLarge ? 4 : 12 }
 
+    /// Runs per fault behind a figure that says what a change achieves.
+    package var runsWithFix: Int { isHuge ? comparisons : 2 * comparisons }
+
     /// Whether other node timeouts are tried by default; `tradeoff` always tries them.
     package var triesTimeouts: Bool { !isLarge }
 

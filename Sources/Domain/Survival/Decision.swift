@@ -144,6 +144,8 @@ extension ClusterState {
         if case .loseUnknownZone = fault { needs.append(.zones) }
         if case .loseDomain = fault, !model.evidence.workers.isKnown { needs.append(.zones) }
         if hasUnreadConfiguration { needs.append(.configuration) }
+        if servers.contains(where: { $0.health.origin == .unknown }) { needs.append(.replicaSync) }
+        if servers.contains(where: { $0.writeRefusal.origin == .unknown }) { needs.append(.writeHealth) }
         return needs
     }
 

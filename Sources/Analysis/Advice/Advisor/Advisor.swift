@@ -55,16 +55,16 @@ package final class Advisor {
         let (before, after) = (baseline(of: proposal), before.assessing(proposal.model))
         var judged = JudgedProposal(proposal: proposal, measures: [], after: after)
         let (kinds, comparison) = (proposal.kind.targets, Comparison(before: before, after: after, runs: runs.usual))
-        if proposal.kind.onlyMovesServers, !after.state.hasFewerFatalLosses(than: before.state) {
-            judged.measures = comparison.exactMeasures(of: kinds)
-            return judged
-        }
+        // The protocol's rules dismiss many changes without a simulation.
+        judged.measures = comparison.exactMeasures(of: kinds)
+        noteNewlyFatal(&judged, before.state)
+        let isPointless = proposal.kind.onlyMovesServers && !after.state.hasFewerFatalLosses(than: before.state)
+        if isPointless || judged.verdict == .harms && proposal.kind != .connection { return judged }
         let extra = try ExtraMeasures(model: model, effort: before.effort.with(replications: runs.usual)).of(proposal)
         judged.measures = try comparison.measures(of: kinds) + extra
         if judged.verdict == .useless, runs.most > runs.usual, judged.measures.contains(where: \.isPromising) {
             judged.measures = try Comparison(before: before, after: after, runs: runs.most).measures(of: kinds) + extra
         }
-        noteNewlyFatal(&judged, before.state)
         return judged
     }
 

@@ -56,6 +56,9 @@ struct Comparison {
                 state.estimate(state.survivalProbability(of: state.domains.map(Fault.loseDomain)))
             }
         }
+        if kinds.contains(.freeze) {
+            exact("any one master may be lost") { $0.estimate($0.survivalProbability(of: $0.faults(of: .freeze))) }
+        }
         return measures
     }
 

@@ -88,6 +88,8 @@ extension SystemModel {
         // Its masters keep their slots; ids and addresses are by server, and there are more.
         model.standing = StandingCluster()
         model.standing.slots = standing.slots
+        model.standing.unownedSlots = standing.unownedSlots
+        model.standing.renumberedSlots = standing.renumberedSlots
         switch deployment {
         case .processes(var processes):
             let hosts = max(processes.hosts.count, 1)

@@ -19,6 +19,8 @@ extension Proposals {
         guard let deployment = faults.deployment, deployment.knowsMinReadySeconds, model.shape.isReplicated else {
             return nil
         }
+        // Simulating this restart of a huge cluster takes minutes, so the hook alone is tried first.
+        guard deployment.handsOver || !SampleSize(model).isHuge else { return nil }
         // A copy begins after repl-diskless-sync-delay and a second's reconnect; ten cover both.
         let copy = model.environment.process.fullCopy.quantile(0.99) / 1e9
         let seconds = Int((min(copy + 10, 86_400) / 10).rounded(.up)) * 10

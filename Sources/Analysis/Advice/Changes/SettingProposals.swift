@@ -45,8 +45,7 @@ extension Proposals {
     ) -> Proposal {
         let source = faults.isKubernetes ? "the container's command" : "the command line"
         let files = FileChange([.directive(name: name, value: value)])
-        // The commands change the running servers, whose values override those of the files.
-        let changed = model(with: files, or: model).configured { $0.setEverywhere(name, to: value) }
+        let changed = model.configured { $0.setEverywhere(name, to: value) }
         let commands = remarks + shell.everywhere("CONFIG SET \(name) \(value)")
         return Proposal(
             kind: kind, title: title, model: changed, files: files,

@@ -13,9 +13,6 @@ package struct OverviewStudy {
     package private(set) var plan = AdvicePlan()
     package let assessment: Assessment
 
-    /// Runs per fault behind a WITH FIX figure.
-    private var runsWithFix: Int { 2 * SampleSize(assessment.model).comparisons }
-
     package init(_ assessment: Assessment) { self.assessment = assessment }
 
     /// The verdict for all faults of a kind, including the simulation if there was one.
@@ -61,9 +58,10 @@ package struct OverviewStudy {
         // Only a change of the placement or of the settings helps with the rest, and these kinds show that already.
         guard let last = steps.last, Comparison.kinds.contains(event.kind) || steps.contains(where: \.changesRestarts)
         else { return nil }
-        let few = SampleSize(assessment.model).comparisons
+        let size = SampleSize(assessment.model)
+        let few = size.comparisons
         guard let first = try result(of: event, in: last.after, runs: few), first.improves(on: event.result),
-            let final = try result(of: event, in: last.after, runs: runsWithFix), final.improves(on: event.result)
+            let final = try result(of: event, in: last.after, runs: size.runsWithFix), final.improves(on: event.result)
         else { return nil }
         var (credited, reached) = (steps.count, event.result)
         for (index, step) in steps.enumerated() where reached.hasRoomToImprove {

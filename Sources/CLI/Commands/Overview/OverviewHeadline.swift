@@ -78,7 +78,7 @@ struct OverviewHeadline {
         if aftermath.withoutKeys.value > 0 { return AftermathWords.withoutKeys }
         if result.hangs { return "a PodDisruptionBudget or a pod that is not Ready blocks it" }
         if result.obstacle == .filesLost { return "a server comes back with a new id, and does not rejoin" }
-        if let harm = event.verdict.harm { return failure(event, harm) }
+        if let harm = event.verdict.harm { return harm == .noRecovery && result.isDown ? nil : failure(event, harm) }
         guard event.kind != .freeze else { return nil }
         if aftermath.withoutReplica.value > 0.5 { return "a shard has no replica until it is back" }
         if aftermath.withoutPod.value > 0.5 { return "a pod stays Pending" }
