@@ -33,7 +33,7 @@ struct DamagedAnswerTests {
         arguments: [
             "run-restart", "run-guesses", "run-observed", "sweep", "compare-models", "rare", "timeline", "tradeoff",
             "restart",
-            "maintenance", "losses", "clients", "capacity", "replay", "place-pod",
+            "maintenance", "losses", "clients", "capacity", "replay", "place-pod", "place", "advise",
         ])
     func numbers(name: String) throws {
         let json = try SavedResult(pinned: name).json

@@ -67,7 +67,7 @@ struct PinnedAnswerTests {
         let writesMarkdown = ["overview", "diff"].contains(words[0])
         try hold(result, markdown: writesMarkdown ? printed(as: "markdown") : result.markdown(), as: command.name)
         guard Self.tables.contains(command.name) else { return }
-        try hold(try #require(result.yaml), against: "\(command.name).yaml")
+        try hold(result.yaml, against: "\(command.name).yaml")
         try hold(try printed(as: "csv"), against: "\(command.name).csv")
     }
 
@@ -103,7 +103,7 @@ struct PinnedAnswerTests {
         try hold(result.json, against: "\(name).json")
         try hold(markdown, against: "\(name).md")
 
-        #expect(result.encodedAgain.map { $0 == result.json } ?? true, "\(name).json changes when it is decoded")
+        #expect(result.encodedAgain == result.json, "\(name).json changes when it is decoded")
     }
 
     private func hold(_ text: String, against name: String) throws {

@@ -25,13 +25,13 @@ struct SavedResult {
     /// The output of the command with `-o markdown`.
     func markdown(isWide: Bool = false) -> String {
         let room: Report.Room = isWide ? .wide : .narrow
-        return Page(file.result?.report(in: room) ?? ReportBuilder.report(of: file.root, in: room)).markdown
+        return Page(file.result.report(in: room)).markdown
     }
 
-    /// The decoded result, encoded again; nil if its format has no type.
-    var encodedAgain: String? { written { JSONWriter(output: $0).write($1) } }
+    /// The decoded result, encoded again.
+    var encodedAgain: String { written { JSONWriter(output: $0).write($1) } }
 
-    var yaml: String? { written { YAMLWriter(output: $0).write($1) } }
+    var yaml: String { written { YAMLWriter(output: $0).write($1) } }
 
     private final class Buffer: TextOutput {
         var text = ""
@@ -39,10 +39,10 @@ struct SavedResult {
         func write(_ more: String) { text += more }
     }
 
-    private func written(by write: (Buffer, Document) -> Void) -> String? {
-        guard let result = file.result else { return nil }
+    private func written(by write: (Buffer, Document) -> Void) -> String {
+
         let buffer = Buffer()
-        write(buffer, Document(encoding: result))
+        write(buffer, Document(file.result))
         return buffer.text
     }
 }

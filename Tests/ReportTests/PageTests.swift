@@ -1,4 +1,5 @@
 import Foundation
+import Results
 import Testing
 
 @testable import Reports
@@ -26,12 +27,9 @@ struct PageTests {
 
     @Test("A pod that stays Pending keeps its place")
     func pendingPod() throws {
-        let result = try Samples.result(
-            """
-            {"format": "rehearse.place/v1", "model": "m", "statefulSet": "r", "placements":
-             [{"nodes": ["a", null, "b"], "probability": {"value": 1}}]}
-            """)
-        let page = MarkdownPage(ReportBuilder.reports(of: [result])).text
+        var result = try Samples.placement()
+        result.placements = [.init(nodes: ["a", nil, "b"], probability: .init(value: 1))]
+        let page = MarkdownPage([result.report(in: .file)]).text
         #expect(page.contains("Placements of r-0 to r-2") && page.contains("| a Pending b |"), "\(page)")
     }
 
@@ -153,7 +151,7 @@ struct PageTests {
         let html = try HTMLPage(ReportBuilder.reports(of: [result]), gnuplot: nil).text()
         #expect(html.contains("<li>problem: b: x<br>-&gt; z</li>"))
         // A terminal that is not asked for more names what is true of most clusters.
-        let brief = try #require(result.result).report(in: .narrow).sections.flatMap(\.blocks)
+        let brief = result.result.report(in: .narrow).sections.flatMap(\.blocks)
         #expect(
             brief.contains(.paragraph("Also true here, as in most clusters: w. --verbose explains them.")),
             "\(brief)")
@@ -166,7 +164,7 @@ struct PageTests {
              "predicted": {"share": 1, "p5": 2000, "p50": 6000, "p95": 10000}}
             """
         let text = Samples.replay.replacing("\"stages\": []", with: "\"stages\": [\(stage)]")
-        let report = try #require(try Samples.result(text).result).report(in: .narrow)
+        let report = try Samples.result(text).result.report(in: .narrow)
         let figures = report.sections.flatMap(\.blocks).compactMap {
             if case .figure(let figure) = $0 { figure } else { nil }
         }

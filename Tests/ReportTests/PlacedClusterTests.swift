@@ -1,25 +1,17 @@
+import Results
 import Testing
 
 @testable import Reports
 
 @Suite("Pictures of a placement")
 struct PlacedClusterTests {
-    private static func advice(replicaOfA machine: String) throws -> ResultValue {
-        let servers = [("a0", "w0", true, 0), ("b0", "w1", true, 1), ("c0", "w2", true, 2), ("a1", machine, false, 0)]
-            .map { #"{"server": "\#($0.0)", "machine": "\#($0.1)", "master": \#($0.2), "shard": \#($0.3)}"# }
-        return try Samples.result(
-            """
-            {"format": "rehearse.advise/v1", "placement": {"servers": [\(servers.joined(separator: ","))],
-              "slots": [{"shard": 0, "slots": "0-99"}, {"shard": 1, "slots": "100-199"},
-                {"shard": 2, "slots": "200-299"}],
-              "fullCoverage": true}}
-            """
-        ).root
-    }
-
     private func cluster(replicaOfA machine: String) throws -> PlacedCluster {
-        let root = try PlacedClusterTests.advice(replicaOfA: machine)
-        return try #require(PlacedCluster(root["placement"], servers: root.list("placement.servers"), zones: []))
+        let servers = [("a0", "w0", true, 0), ("b0", "w1", true, 1), ("c0", "w2", true, 2), ("a1", machine, false, 0)]
+            .map { AssumedPlacement.Server(server: $0.0, machine: $0.1, master: $0.2, shard: $0.3) }
+        let slots = ["0-99", "100-199", "200-299"].enumerated().map { AssumedPlacement.SlotRange(shard: $0, slots: $1) }
+        let placement = AssumedPlacement(
+            known: true, probability: 1, trials: nil, servers: servers, slots: slots, fullCoverage: true)
+        return try #require(PlacedCluster(placement, servers: servers, zones: []))
     }
 
     @Test("A replica elsewhere takes over; one beside its master does not, and the others refuse")
@@ -41,14 +33,14 @@ struct PlacedClusterTests {
 
     @Test("place draws where the pods are, without machines that hold none")
     func today() throws {
-        let result = try Samples.result(
-            """
-            {"format": "rehearse.place/v1", "model": "m", "answer": "a", "today": {"workers": [
-              {"name": "control", "servers": []},
-              {"name": "w0", "servers": [{"name": "r-0", "shard": 1, "role": "master"},
-                {"name": "r-1", "shard": 1, "role": "replica"}]}]}}
-            """)
-        let page = try HTMLPage(ReportBuilder.reports(of: [result]), gnuplot: nil).text()
+        let servers: [ServerPlacement.Server] = [
+            .init(name: "r-0", shard: 1, role: .master), .init(name: "r-1", shard: 1, role: .replica),
+        ]
+        var result = try Samples.placement()
+        result.today = ServerPlacement(
+            probability: 1, workers: [.init(name: "control", servers: []), .init(name: "w0", servers: servers)],
+            unplaced: 0)
+        let page = try HTMLPage([result.report(in: .file)], gnuplot: nil).text()
         #expect(
             page.contains("Shard 1 has its master and a replica on w0.") && page.contains("<b title=\"r-1\">r-1</b>"))
         #expect(!page.contains("control") && !page.contains("<script"))

@@ -77,12 +77,13 @@ struct ResultCodingTests {
         arguments: [
             ("run-6bb59b6", "Some slot takes no writes for"), ("restart-6bb59b6", "The master comes back same address"),
             ("maintenance-6bb59b6", "Write downtime"), ("tradeoff-6bb59b6", "false failovers a month"),
+            ("advise-6bb59b6", "it helps"), ("place-6bb59b6", "master beside own replica"),
             ("capacity-6bb59b6", "First to fill"), ("run-1b18934c", "Observed in a real incident"),
         ])
     func oldFile(name: String, words: String) throws {
         let file = try Samples.shippedResult(
             Samples.package.appending(path: "Tests/ReportTests/OldResults/\(name).json"))
-        #expect(file.result != nil)
+        #expect(!(file.result is UnknownResult))
         #expect(MarkdownPage(ReportBuilder.reports(of: [file])).text.contains(words))
     }
 
@@ -97,7 +98,7 @@ struct ResultCodingTests {
             """,
         ])
     func firstRelease(text: String) throws {
-        let result = try #require(try Samples.result(text).result)
+        let result = try Samples.result(text).result
         #expect(result.report(in: .file).title.hasPrefix("m"))
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import Results
 import Testing
 
 @testable import Reports
@@ -89,6 +90,16 @@ enum Samples {
              "notModelled": ["Memory."],
              "validation": {"status": "not validated against your cluster", "evidence": ["One trial."]}}
             """
+    }
+
+    /// A result of `place` without placements.
+    static func placement() throws -> PlaceResult {
+        try result(
+            """
+            {"format": "rehearse.place/v1", "version": "0.1.0", "model": "m", "set": [], "answer": "a",
+             "statefulSet": "r", "kubernetes": "v1.17", "exact": true, "probabilities": {}, "placements": [],
+             \(provenance)}
+            """, as: PlaceResult.self)
     }
 
     static let replay = """

@@ -14,4 +14,11 @@
 package protocol CommandResult: Codable, Sendable {
     /// The value of the `format` field, such as `rehearse.run/v1`.
     static var format: String { get }
+
+    /// The top-level lists that may be long, and are written with one element on each line.
+    static var rowLists: [String] { get }
+}
+
+extension CommandResult {
+    package static var rowLists: [String] { [] }
 }

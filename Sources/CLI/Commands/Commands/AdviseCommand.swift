@@ -41,7 +41,7 @@ struct AdviseCommand: ParsableCommand {
         }
         try patch.write(study.plan.steps.map(\.proposal), of: loaded)
         try options.finish(
-            AdviceReport(model: loaded.model, study: study, options: options, loaded: loaded).document,
+            AdviceReport(model: loaded.model, study: study, options: options, loaded: loaded).result,
             StudyEnd(isComplete: study.isComplete))
     }
 }

@@ -92,7 +92,7 @@ struct PlaceCommand: ParsableCommand {
         let report = PlacementReport(
             model: loaded.model, version: deployment.version, roster: deployment.roster, distribution: distribution,
             seed: random.seed, envelope: envelope(of: loaded, paths))
-        try output.give(report.document)
+        try output.give(report.result)
     }
 
     private func envelope(of loaded: LoadedModel, _ paths: [String]) -> ResultEnvelope {

@@ -15,22 +15,14 @@ struct AnswerOptions<Formats: OutputFormats>: ParsableArguments {
     func give(
         _ result: some Reportable, isWide: Bool = false, special: (OutputFormat, ResultStream) -> Void = { _, _ in }
     ) throws {
-        if output.format.isSpecial { print(special) } else { output.format.print(result, isWide: isWide) }
+        if output.format.isSpecial {
+            let stream = ResultStream()
+            special(output.format, stream)
+            stream.flush()
+        } else {
+            output.format.print(result, isWide: isWide)
+        }
         try reporting.writer(hasCharts: Formats.haveCharts)?.write(result)
-    }
-
-    /// The same for a result that has no type.
-    func give(
-        _ document: Document, isWide: Bool = false, special: (OutputFormat, ResultStream) -> Void = { _, _ in }
-    ) throws {
-        if output.format.isSpecial { print(special) } else { output.format.print(document, isWide: isWide) }
-        try reporting.writer(hasCharts: Formats.haveCharts)?.write(document)
-    }
-
-    private func print(_ special: (OutputFormat, ResultStream) -> Void) {
-        let stream = ResultStream()
-        special(output.format, stream)
-        stream.flush()
     }
 
     func validate() throws {
@@ -104,8 +96,6 @@ struct ReportWriter {
 
     /// The report of a result that was not read from a file: the same that its JSON gives.
     func write(_ result: some Reportable) throws { try write(reports: [result.report(in: .file)]) }
-
-    func write(_ document: Document) throws { try write(reports: [ReportBuilder.report(of: document.result)]) }
 
     func write(_ results: [ResultFile]) throws { try write(reports: ReportBuilder.reports(of: results)) }
 

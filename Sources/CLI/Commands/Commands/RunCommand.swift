@@ -96,7 +96,7 @@ struct RunCommand: ParsableCommand {
         } else {
             let result = report.result
             output.format.print(
-                samples ? report.withSamples(result) : Document(encoding: result), report: result.report)
+                samples ? report.withSamples(result) : Document(result), report: result.report)
             try writer?.write(result)
         }
         if Interruption.isRequested || !isComplete { throw ExitCode(Interruption.exitStatus) }

@@ -91,28 +91,10 @@ struct StudyOptions: ParsableArguments {
             answer: answer, notes: notes)
     }
 
-    /// The result of a study that has no type.
-    func document(
-        _ name: String, _ loaded: LoadedModel, arguments: [String] = [], scenario: String? = nil, answer: String,
-        notes: [String] = [], isComplete: Bool, _ entries: [ResultEnvelope.Entry]
-    ) -> Document {
-        let summary = summary(loaded, answer: answer, notes: notes, isComplete: isComplete)
-        return envelope(name, loaded, arguments: arguments, scenario: scenario)
-            .document(Document.entries(of: summary) + entries)
-    }
-
     /// Writes the answer, and ends with what the study's end means.
     func finish(_ result: some Reportable, _ end: StudyEnd) throws {
         try output.give(result)
-        try exit(after: end)
-    }
 
-    func finish(_ document: Document, _ end: StudyEnd) throws {
-        try output.give(document)
-        try exit(after: end)
-    }
-
-    private func exit(after end: StudyEnd) throws {
         switch end {
         case .complete: return
         case .interrupted:

@@ -34,12 +34,7 @@ extension OutputFormat {
     ///
     /// - Parameter isWide: people want to read more, whatever the form.
     func print(_ result: some Reportable, isWide: Bool = false) {
-        print(Document(encoding: result), isWide: isWide, report: result.report(in:))
-    }
-
-    /// The same for a result that has no type.
-    func print(_ document: Document, isWide: Bool = false) {
-        print(document, isWide: isWide) { ReportBuilder.report(of: document.result, in: $0) }
+        print(Document(result), isWide: isWide, report: result.report(in:))
     }
 
     /// Only one of `document` and `report` is evaluated.

@@ -57,151 +57,102 @@ struct AdviceReport {
 
 /// Described in docs/results.md.
 extension AdviceReport {
-    private typealias Entry = (key: String, value: Document)
-
-    var document: Document {
-        options.document(
-            "advise", loaded, answer: answer, isComplete: study.isComplete,
-            [
-                ("dangerous", .texts(study.losses?.fatal.map(\.name) ?? [])),
-                ("survivesAnyMachine", study.losses.map { .number($0.anySurvived, decimals: 6) } ?? .null),
-                ("dangerousZones", .texts(study.losses?.fatalDomains.map(\.name) ?? [])),
-                (
-                    "survivesAnyZone",
-                    study.losses?.anyDomainSurvived.map { .number($0, decimals: 6) } ?? .null
-                ),
-                ("placement", placement), ("machines", .list(table.machines.map(safety))),
-                ("zones", .list(table.domains.map(zone))),
-                ("servers", .list(table.servers.map(safety))), ("faults", .list(study.faults.map(trial))),
-                ("proposals", .list(study.plan.proposals.map(proposal))), ("proposed", proposed), ("rescue", rescue),
-            ])
+    var result: AdviseResult {
+        let envelope = options.envelope("advise", loaded)
+        let losses = study.losses
+        return AdviseResult(
+            header: envelope.header,
+            study: options.summary(loaded, answer: answer, notes: [], isComplete: study.isComplete),
+            dangerous: losses?.fatal.map(\.name) ?? [], survivesAnyMachine: losses?.anySurvived.finite(decimals: 6),
+            dangerousZones: losses?.fatalDomains.map(\.name) ?? [],
+            survivesAnyZone: losses?.anyDomainSurvived?.finite(decimals: 6), placement: placement,
+            machines: table.machines.map(safety), zones: table.domains.compactMap(zone),
+            servers: table.servers.map(safety),
+            faults: study.faults.map(fault), proposals: study.plan.proposals.map(proposal), proposed: proposed,
+            rescue: study.rescue.map { .init(machine: $0.machine, intervention: OperatorAction($0.intervention)) },
+            provenance: envelope.provenance)
     }
 
-    private var rescue: Document {
-        study.rescue.map { found in
-            .object([("machine", .text(found.machine)), ("intervention", found.intervention.document)])
-        } ?? .null
-    }
-
-    /// Where the servers are with the change that is advised first. They have names only if the change says which
-    /// server goes where.
-    private var proposed: Document {
-        guard let best else { return .null }
-        let situation = Situations(best.proposal.model).likeliest
-        let servers = situation.machines.indices.map { server in
-            let name = best.proposal.names.map { [("server", Document.text($0[server]))] } ?? []
-            return Document.object(
-                name + [
-                    ("machine", situation.machines[server].map { .text($0) } ?? .null),
-                    ("master", .boolean(situation.masters.contains(server))),
-                    ("shard", .integer(situation.shards.firstIndex { $0.contains(server) } ?? -1)),
-                ])
+    private func servers(of situation: Situation, name: (Int) -> String?) -> [AssumedPlacement.Server] {
+        situation.machines.indices.map { server in
+            AssumedPlacement.Server(
+                server: name(server), machine: situation.machines[server], master: situation.masters.contains(server),
+                shard: situation.shards.firstIndex { $0.contains(server) } ?? -1)
         }
-        return .object([("title", .text(best.proposal.title)), ("servers", .list(servers))])
+    }
+
+    /// The placement after the change that is advised first. Servers have names only if the change says which one
+    /// goes where.
+    private var proposed: AdviseResult.Proposed? {
+        guard let proposal = best?.proposal else { return nil }
+        let servers = servers(of: Situations(proposal.model).likeliest) { proposal.names?[$0] }
+        return AdviseResult.Proposed(title: proposal.title, servers: servers)
     }
 
     /// By the index of their shard.
-    private var slots: [Document] {
+    private var slots: [AssumedPlacement.SlotRange] {
         let parts = model.standing.layout(model.shape).parts
         return (0..<model.shape.masters).compactMap { master in
             model.standing.part(ofMaster: master).map { part in
-                .object([
-                    ("shard", .integer(master)),
-                    ("slots", .text(model.standing.slotText(of: parts[part]))),
-                ])
+                AssumedPlacement.SlotRange(shard: master, slots: model.standing.slotText(of: parts[part]))
             }
         }
     }
 
-    private var placement: Document {
-        let situation = table.situations.likeliest
-        let servers = situation.machines.indices.map { server in
-            Document.object([
-                ("server", .text(faults.name(of: server))),
-                ("machine", situation.machines[server].map { .text($0) } ?? .null),
-                ("master", .boolean(situation.masters.contains(server))),
-                ("shard", .integer(situation.shards.firstIndex { $0.contains(server) } ?? -1)),
-            ])
-        }
+    private var placement: AssumedPlacement {
+        let situations = table.situations
         // One of many equally likely placements says little.
-        let all = table.situations.all
-        let alike = table.situations.isKnown ? 1 : all.count { $0.probability > 0.9 * all[0].probability }
-        return .object(
-            [
-                ("known", .boolean(table.situations.isKnown)),
-                ("probability", .number(all[0].probability, decimals: 6)),
-                ("trials", table.situations.trials.map { .integer($0) } ?? .null), ("servers", .list(servers)),
-                ("slots", .list(slots)), ("fullCoverage", .boolean(model.conf.requireFullCoverage)),
-            ] + (alike > 1 ? [("alike", .integer(alike))] : []))
+        let all = situations.all
+        let alike = situations.isKnown ? 1 : all.count { $0.probability > 0.9 * all[0].probability }
+        return AssumedPlacement(
+            known: situations.isKnown, probability: all[0].probability.rounded(decimals: 6), trials: situations.trials,
+            servers: servers(of: situations.likeliest, name: faults.name(of:)), slots: slots,
+            fullCoverage: model.conf.requireFullCoverage, alike: alike > 1 ? alike : nil)
     }
 
-    private func texts(_ servers: [Int]) -> Document { .texts(servers.map(faults.name(of:))) }
+    private func names(_ servers: [Int]) -> [String] { servers.map(faults.name(of:)) }
 
-    private func safety(_ row: SafetyTable.Row) -> Document {
+    private func safety(_ row: SafetyTable.Row) -> PermanentLoss {
         let shards = table.situations.likeliest.shards
         let losses = study.losses.map { $0.losses + $0.domains } ?? []
         let loss = losses.first { $0.name == row.name }
-        let surprise = loss?.surprise == nil ? nil : loss
-        let verdict = loss.map { Document.entries(of: VerdictValue($0.verdict)) } ?? []
-        let entries: [Entry] = [
-            ("name", .text(row.name)), ("mastersLost", texts(row.mastersLost)),
-            ("votersLeft", .integer(row.verdict.votersLeft)), ("quorum", .integer(row.verdict.quorum)),
-            ("shardsWithoutCopy", texts(row.verdict.shardsWithoutCopy.map { shards[$0][0] })),
-            ("recovers", .boolean(row.isSurvived)),
-            (
-                "probabilities",
-                .object([
-                    ("losesMajority", .number(row.losesMajority, decimals: 6)),
-                    ("losesShard", .number(row.losesShard, decimals: 6)),
-                    ("recovers", .number(row.recovers, decimals: 6)),
-                    ("recoversAfterFailover", .number(row.recoversAfterFailover, decimals: 6)),
-                ])
-            ),
-            ("fatalAfterPromotionOf", texts(row.fatalAfter)),
-        ]
-        // Only if the simulation contradicts the rules.
-        return .object(
-            entries + verdict + (surprise.map { [("simulated", .number($0.survived.value, decimals: 6))] } ?? []))
+        let probabilities = PermanentLoss.Probabilities(
+            losesMajority: row.losesMajority.finite(decimals: 6), losesShard: row.losesShard.finite(decimals: 6),
+            recovers: row.recovers.finite(decimals: 6),
+            recoversAfterFailover: row.recoversAfterFailover.finite(decimals: 6))
+        return PermanentLoss(
+            name: row.name, mastersLost: names(row.mastersLost), votersLeft: row.verdict.votersLeft,
+            quorum: row.verdict.quorum, shardsWithoutCopy: names(row.verdict.shardsWithoutCopy.map { shards[$0][0] }),
+            recovers: row.isSurvived, probabilities: probabilities, fatalAfterPromotionOf: names(row.fatalAfter),
+            verdict: loss.map { VerdictValue($0.verdict) } ?? VerdictValue(),
+            simulated: loss?.surprise == nil ? nil : loss?.survived.value.finite(decimals: 6))
     }
 
-    /// A place whose machines are lost together, beside what is said of a machine.
-    private func zone(_ row: SafetyTable.Row) -> Document {
-        guard case .object(let entries) = safety(row), let domain = row.domain else { return .null }
-        return .object(
-            entries + [
-                ("kind", .text(domain.kind)), ("label", .text(domain.key)), ("value", .text(domain.name)),
-                ("machines", .texts(domain.machines)),
-            ])
+    private func zone(_ row: SafetyTable.Row) -> ZoneLoss? {
+        row.domain.map {
+            ZoneLoss(loss: safety(row), kind: $0.kind, label: $0.key, value: $0.name, machines: $0.machines)
+        }
     }
 
-    private func trial(_ trial: AdviceStudy.FaultRow) -> Document {
-        .object(
-            [("fault", .text(trial.fault))] + trial.aftermath.document
-                + [("outage", .durations(trial.outage)), ("why", trial.obstacle.map { .text($0) } ?? .null)])
+    private func fault(_ row: AdviceStudy.FaultRow) -> AdviseResult.Fault {
+        AdviseResult.Fault(
+            fault: row.fault, aftermath: AftermathShares(row.aftermath), outage: DurationSummary(row.outage),
+            why: row.obstacle)
     }
 
-    /// As it was tried alone; a later step also as it is once the steps before it are done.
-    private func proposal(_ judged: JudgedProposal) -> Document {
+    private func proposal(_ judged: JudgedProposal) -> ProposedChange {
         let later = judged.step.flatMap { $0 > 1 ? study.plan.steps[$0 - 1] : nil }
-        return .object(entries(judged) + (later.map { [("afterEarlierSteps", .object(entries($0)))] } ?? []))
+        return ProposedChange(alone: trial(judged), afterEarlierSteps: later.map(trial))
     }
 
-    private func entries(_ judged: JudgedProposal) -> [Entry] {
-        [
-            ("kind", .text(judged.proposal.kind.rawValue)), ("title", .text(judged.proposal.title)),
-            ("verdict", .text(verdict(judged))), ("dangerous", .texts(judged.losses.fatal.map(\.name))),
-            ("step", judged.step.map { .integer($0) } ?? .null), ("problems", .texts(judged.problems)),
-            ("tradeOff", judged.tradeOff.map { .text($0) } ?? .null),
-            (
-                "outlook",
-                .text(
-                    ([outlook(judged)]
-                        + [judged.tradeOff.map { "Trade-off: \($0)." }, judged.proposal.condition].compactMap(\.self))
-                        .joined(separator: " "))
-            ),
-            ("reservation", reservation(judged).map { .text($0) } ?? .null),
-            ("apply", .texts(judged.proposal.apply)), ("measures", .list(judged.measures.map(measure))),
-        ]
+    private func trial(_ judged: JudgedProposal) -> ChangeTrial {
+        let sentences = [outlook(judged), judged.tradeOff.map { "Trade-off: \($0)." }, judged.proposal.condition]
+        return ChangeTrial(
+            kind: judged.proposal.kind.rawValue, title: judged.proposal.title, verdict: verdict(judged),
+            advised: judged.isAdvised, dangerous: judged.losses.fatal.map(\.name), step: judged.step,
+            problems: judged.problems, tradeOff: judged.tradeOff,
+            outlook: sentences.compactMap(\.self).joined(separator: " "),
+            reservation: reservation(judged), apply: judged.proposal.apply, measures: judged.measures.map(measure))
     }
 
     private func outlook(_ judged: JudgedProposal) -> String {
@@ -235,12 +186,14 @@ extension AdviceReport {
         }
     }
 
-    private func measure(_ measure: Measure) -> Document {
-        let scale = measure.unit == .duration ? 1e-6 : 1
-        return .object([
-            ("name", .text(measure.name)), ("unit", .text(measure.unit == .duration ? "ms" : measure.unit.rawValue)),
-            ("effect", .text(measure.effect.rawValue)), ("before", .estimate(measure.before, scale: scale)),
-            ("after", .estimate(measure.after, scale: scale)),
-        ])
+    private func measure(_ measure: Measure) -> ChangeTrial.Measure {
+        let effect: ChangeTrial.Measure.Effect =
+            switch measure.effect {
+            case .better: .better
+            case .worse: .worse
+            case .none: .none
+            }
+        let (unit, before, after) = measure.inResults
+        return ChangeTrial.Measure(name: measure.name, unit: unit, effect: effect, before: before, after: after)
     }
 }

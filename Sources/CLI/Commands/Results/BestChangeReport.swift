@@ -12,18 +12,22 @@ struct BestChangeReport {
 
     var change: AdvisedChange? {
         guard let best else { return nil }
-        let measure = best.measure
-        let (unit, scale): (AdvisedChange.Unit, Double) =
-            switch measure.unit {
-            case .duration: (.ms, 1e-6)
-            case .share: (.share, 1)
-            case .amount: (.amount, 1)
-            }
+        let (unit, before, after) = best.measure.inResults
         return AdvisedChange(
             title: best.title + (best.price.map { ", at the price of \($0.asPrice)" } ?? ""),
-            measure: measure.name, unit: unit, before: EstimateValue(measure.before, scale: scale),
-            after: EstimateValue(measure.after, scale: scale), apply: best.apply,
+            measure: best.measure.name, unit: unit, before: before, after: after, apply: best.apply,
             command: best.command.map { ResultEnvelope.next($0, modelPath, overrides) })
+    }
+}
+
+extension Measure {
+    /// The unit and the two values as results have them: durations are in ms.
+    var inResults: (unit: AdvisedChange.Unit, before: EstimateValue, after: EstimateValue) {
+        switch unit {
+        case .duration: (.ms, EstimateValue(before, scale: 1e-6), EstimateValue(after, scale: 1e-6))
+        case .share: (.share, EstimateValue(before), EstimateValue(after))
+        case .amount: (.amount, EstimateValue(before), EstimateValue(after))
+        }
     }
 }
 

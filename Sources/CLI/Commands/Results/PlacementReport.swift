@@ -151,40 +151,25 @@ struct PlacementReport {
 
     // MARK: For programs
 
-    var document: Document {
-        let claims = claims.map { claim in
-            (key: claim.name, value: probability(claim.probability, claim.fraction, words: claim.text))
+    var result: PlaceResult {
+        let claims = claims.map { ($0.name, probability($0.probability, $0.fraction, words: $0.text)) }
+        let zones = (zones?.domains ?? []).map { domain in
+            PlaceResult.Zone(kind: domain.kind, label: domain.key, value: domain.name, machines: domain.machines)
         }
-        var entries: [(key: String, value: Document)] = [
-            ("model", .text(model.name)), ("set", .texts(envelope.settings)), ("answer", .text(answer)),
-            ("today", today), ("statefulSet", .text(sets)), ("kubernetes", .text(version.rawValue)),
-            ("exact", .boolean(distribution.isExact)), ("trials", distribution.trials.map { .integer($0) } ?? .null),
-            ("seed", distribution.isExact ? .null : .integer(seed)), ("probabilities", .object(claims)),
-            (
-                "zones",
-                .list(
-                    (zones?.domains ?? []).map { domain in
-                        .object([
-                            ("kind", .text(domain.kind)), ("label", .text(domain.key)), ("value", .text(domain.name)),
-                            ("machines", .texts(domain.machines)),
-                        ])
-                    })
-            ),
-            ("placements", .rows(count: distribution.outcomes.count, row: placement)),
-        ]
         // The pods of one set are called after it, in the order of their ordinals.
-        if roster.names != roster.names.indices.map({ "\(sets)-\($0)" }) {
-            entries.append(("pods", .texts(roster.names)))
-        }
-        if roster.sets[0].controller != .statefulSet {
-            entries.append(("controller", .text(roster.sets[0].controller.rawValue.lowercased())))
-        }
+        let hasUsualNames = roster.names == roster.names.indices.map { "\(sets)-\($0)" }
+        let controller = roster.sets[0].controller
         var reasons: [String] = []
         for case .pending(let reason) in distribution.outcomes.flatMap(\.assignment) where !reasons.contains(reason) {
             reasons.append(reason)
         }
-        if !reasons.isEmpty { entries.append(("pending", .texts(reasons))) }
-        return envelope.document(entries)
+        return PlaceResult(
+            header: envelope.header, model: model.name, set: envelope.settings, answer: answer, today: today,
+            statefulSet: sets, kubernetes: version.rawValue, exact: distribution.isExact, trials: distribution.trials,
+            seed: distribution.isExact ? nil : UInt64(seed), probabilities: OrderedMap(claims), zones: zones,
+            placements: distribution.outcomes.indices.map(placement), pods: hasUsualNames ? nil : roster.names,
+            controller: controller == .statefulSet ? nil : controller.rawValue.lowercased(),
+            pending: reasons.isEmpty ? nil : reasons, provenance: envelope.provenance)
     }
 
     /// The interval of a share of trials; an exact probability has none.
@@ -193,30 +178,22 @@ struct PlacementReport {
         return Proportion(Int((probability * Double(trials)).rounded()), of: trials)?.wilson()
     }
 
-    private func placement(_ index: Int) -> Document {
+    private func placement(_ index: Int) -> PlaceResult.Outcome {
         let outcome = distribution.outcomes[index]
-        // Those that wait for a place have no node either, and are more usual.
         let absent = outcome.assignment.indices.filter { outcome.assignment[$0] == .notCreated }
-        return .object(
-            [
-                ("nodes", .list(outcome.assignment.map { $0.node.map { Document.text($0) } ?? .null })),
-                ("probability", probability(outcome.probability, outcome.fraction)),
-            ] + (absent.isEmpty ? [] : [("notCreated", .list(absent.map { .integer($0) }))]))
+        return PlaceResult.Outcome(
+            nodes: outcome.assignment.map(\.node), probability: probability(outcome.probability, outcome.fraction),
+            notCreated: absent.isEmpty ? nil : absent)
     }
 
-    private var today: Document {
-        guard case .kubernetes(let deployment) = model.deployment, let pinned else { return .null }
-        return PlacementDocument.of(model, on: deployment.objects.nodes.map(\.name), pinned, probability: 1)
+    private var today: ServerPlacement? {
+        guard case .kubernetes(let deployment) = model.deployment, let pinned else { return nil }
+        return ServerPlacement(model, on: deployment.objects.nodes.map(\.name), pinned, probability: 1)
     }
 
-    private func probability(_ value: Double, _ fraction: Fraction?, words: String? = nil) -> Document {
-        var entries: [(key: String, value: Document)] = [("value", .number(value, decimals: 9))]
-        if distribution.isExact {
-            entries.append(("fraction", fraction.map { .text($0.description) } ?? .null))
-        } else if let interval = interval(value) {
-            entries.append(
-                ("interval", .list([.number(interval.low, decimals: 6), .number(interval.high, decimals: 6)])))
-        }
-        return .object(entries + (words.map { [("words", .text($0))] } ?? []))
+    private func probability(_ value: Double, _ fraction: Fraction?, words: String? = nil) -> PlaceResult.Probability {
+        PlaceResult.Probability(
+            value: value.rounded(decimals: 9), fraction: distribution.isExact ? Nullable(fraction?.description) : nil,
+            interval: interval(value).map { Bounds($0) }, words: words)
     }
 }

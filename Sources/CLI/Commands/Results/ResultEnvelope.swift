@@ -8,7 +8,6 @@ import Wording
 /// What each result says about itself beside its answer, so that a report can be made of the result alone: how to
 /// reproduce it, its assumptions, its limits and its validation.
 struct ResultEnvelope {
-    typealias Entry = (key: String, value: Document)
 
     /// `run` of `rehearse.run/v1`.
     let name: String
@@ -91,10 +90,6 @@ struct ResultEnvelope {
         return ChangeAdvice(bestChange: nil, conditionalChange: change)
     }
 
-    /// A result that has no type: the header, the command's own entries, then the provenance.
-    func document(_ entries: [Entry]) -> Document {
-        .object(Document.entries(of: header) + entries + Document.entries(of: provenance))
-    }
 }
 
 private typealias ModelAssumption = Assumption

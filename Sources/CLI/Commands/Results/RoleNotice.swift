@@ -39,8 +39,6 @@ struct RoleNotice {
         return source
     }
 
-    var entry: ResultEnvelope.Entry { ("roles", .object(Document.entries(of: source))) }
-
     var condition: RoleCondition { RoleCondition(state) }
 
     private var query: String { ServerShell(loaded.model).redis(0, "CLUSTER NODES") }

@@ -1,3 +1,4 @@
+import Results
 import SystemModel
 import Wording
 
@@ -18,28 +19,21 @@ struct PlacementMap {
     }
 
     /// A forecast's placement: machines with their servers.
-    init(placement: ResultValue) {
-        let workers = placement.list("workers").map { worker -> (name: String, servers: [Server]) in
-            let servers = worker.list("servers").map { server in
-                Server(
-                    name: server["name"]?.text ?? "?", shard: server["shard"]?.integer ?? 0,
-                    isMaster: server["role"]?.text == "master")
-            }
-            return (worker["name"]?.text ?? "?", servers)
+    init(placement: ServerPlacement) {
+        let workers = placement.workers.map { worker -> (name: String, servers: [Server]) in
+            (worker.name, worker.servers.map { Server(name: $0.name, shard: $0.shard, isMaster: $0.role == .master) })
         }
         // Machines of the control plane, and others that hold no server.
         self.workers = workers.filter { !$0.servers.isEmpty }
-        probability = placement["probability"]?.number
+        probability = placement.probability
     }
 
     /// An advice's placement: servers with their machines, shards from 0.
-    init(servers placement: ResultValue) {
+    init(servers placement: AssumedPlacement) {
         var workers: [(name: String, servers: [Server])] = []
-        for entry in placement.list("servers") {
-            guard let machine = entry["machine"]?.text else { continue }
-            let server = Server(
-                name: entry["server"]?.text ?? "?", shard: (entry["shard"]?.integer ?? -1) &+ 1,
-                isMaster: entry["master"]?.boolean == true)
+        for entry in placement.servers {
+            guard let machine = entry.machine else { continue }
+            let server = Server(name: entry.server ?? "?", shard: entry.shard + 1, isMaster: entry.master)
             if let index = workers.firstIndex(where: { $0.name == machine }) {
                 workers[index].servers.append(server)
             } else {
@@ -47,7 +41,7 @@ struct PlacementMap {
             }
         }
         self.workers = workers
-        probability = placement["known"]?.boolean == true ? nil : placement["probability"]?.number
+        probability = placement.known ? nil : placement.probability
     }
 
     var figure: Report.Picture? {

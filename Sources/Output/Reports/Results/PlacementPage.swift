@@ -1,31 +1,34 @@
+import Results
 import Wording
 
 /// Where the scheduler puts the pods (`rehearse.place/v1`) as a report.
 struct PlacementPage {
-    let root: ResultValue
+    let result: PlaceResult
     let room: Report.Room
 
     var report: Report {
         var report = Report(
-            title: "\(root["model"]?.text ?? "A model"): placement",
+            title: "\(result.model): placement",
             question:
                 "Does a master share a worker with its own replica now, and would it if the pods were recreated?",
-            answer: [root["answer"]?.text ?? "The result names no answer."])
-        Envelope(root: root).fill(&report)
+            answer: [result.answer])
+        var envelope = Envelope(result.header, result.provenance, seed: result.seed, settings: result.set)
+        envelope.answer = result.answer
+        envelope.fill(&report)
         report.opening = [heading]
-        let today = root["today"].flatMap { PlacementMap(placement: $0).figure }
+        let today = result.today.flatMap { PlacementMap(placement: $0).figure }
         report.sections = [
             Report.Section("Where the pods are now", [today].compact, isInDrawing: true),
             Report.Section(
                 "If the pods are recreated",
-                [.table([], (root["probabilities"]?.members ?? []).map(claim), left: [0, 3])], isPlain: true),
+                [.table([], result.probabilities.entries.map(claim), left: [0, 3])], isPlain: true),
             Report.Section("Placements of \(span), the likeliest first", listing),
         ].filter { !$0.isEmpty }
-        report.drawing = root["today"].flatMap(picture).map { .pictures([$0]) }
+        report.drawing = result.today.flatMap(picture).map { .pictures([$0]) }
         return report
     }
 
-    private func picture(of today: ResultValue) -> ScenePicture? {
+    private func picture(of today: ServerPlacement) -> ScenePicture? {
         let scene = ClusterScene(placement: today)
         guard !scene.servers.isEmpty else { return nil }
         return ScenePicture(
@@ -33,46 +36,44 @@ struct PlacementPage {
     }
 
     private var heading: Report.Section {
-        let sets = "\(root["controller"]?.text ?? "statefulset")/\(root["statefulSet"]?.text ?? "?")"
-        let trials = root["trials"]?.integer.map {
-            "\(Phrase.count($0, "trial")), seed \(root["seed"]?.scalar ?? "?")"
+        let sets = "\(result.controller ?? "statefulset")/\(result.statefulSet)"
+        let trials = result.trials.map { trials in
+            "\(Phrase.count(trials, "trial")), seed \(result.seed.map(String.init) ?? "?")"
         }
         return Report.Section(
             "",
             [
                 .line(
-                    lead: "\(root["model"]?.text ?? "A model"), \(sets)",
-                    ": \(Phrase.count(pods.count, "pod")), scheduler of Kubernetes \(root["kubernetes"]?.text ?? "?")"),
+                    lead: "\(result.model), \(sets)",
+                    ": \(Phrase.count(pods.count, "pod")), scheduler of Kubernetes \(result.kubernetes)"),
                 .line(trials ?? "Exact: every random choice of the scheduler and the volume binder was followed"),
-                .paragraph(root["answer"]?.text ?? ""),
+                .paragraph(result.answer),
             ])
     }
 
     // MARK: Probabilities
 
-    private func claim(_ name: String, _ share: ResultValue) -> [String] {
-        let interval = share["interval"]?.interval.map { "(95 %: \(Amounts.percents($0)))" }
-        return [share["words"]?.text ?? ResultValue.words(for: name)] + PlacementPage.cells(share) + [interval ?? ""]
+    private func claim(_ name: String, _ share: PlaceResult.Probability) -> [String] {
+        let interval = share.interval.map { "(95 %: \(Amounts.percents($0)))" }
+        return [share.words ?? Amounts.words(for: name)] + PlacementPage.cells(share) + [interval ?? ""]
     }
 
     /// In percent, and exactly where that is known.
-    private static func cells(_ probability: ResultValue?) -> [String] {
-        [probability?["value"]?.number.map(Phrase.percent) ?? "-", probability?["fraction"]?.text ?? ""]
+    private static func cells(_ probability: PlaceResult.Probability) -> [String] {
+        [Phrase.percent(probability.value), probability.fraction?.value ?? ""]
     }
 
     // MARK: Placements
 
-    private var placements: [ResultValue] { root.list("placements") }
+    private var placements: [PlaceResult.Outcome] { result.placements }
 
     /// The pods of one set are called after it.
     private var pods: [String] {
-        if let names = root["pods"]?.texts { return names }
-        let set = root["statefulSet"]?.text ?? "pod"
-        return (0..<(placements.map { $0["nodes"]?.elements.count ?? 0 }.max() ?? 0)).map { "\(set)-\($0)" }
+        result.pods ?? (0..<(placements.map(\.nodes.count).max() ?? 0)).map { "\(result.statefulSet)-\($0)" }
     }
 
     private var span: String {
-        root["pods"] == nil ? "\(pods.first ?? "-") to \(pods.last ?? "-")" : pods.joined(separator: ", ")
+        result.pods == nil ? "\(pods.first ?? "-") to \(pods.last ?? "-")" : pods.joined(separator: ", ")
     }
 
     /// Placements listed before the rest is summed up.
@@ -81,24 +82,23 @@ struct PlacementPage {
     private static let fewestTrials = 10
 
     private var listing: [Report.Block] {
-        func probability(_ placement: ResultValue) -> Double { placement[path: "probability.value"]?.number ?? 0 }
-        let least = root["trials"]?.number.map { Double(PlacementPage.fewestTrials) / $0 - 1e-9 } ?? 0
+        let least = result.trials.map { Double(PlacementPage.fewestTrials) / Double($0) - 1e-9 } ?? 0
         let shown = placements.prefix(room == .narrow ? PlacementPage.listed : placements.count).prefix {
-            probability($0) >= least
+            $0.probability.value >= least
         }
         let rows = shown.map { placement in
-            let absent = placement.list("notCreated").map(\.integer)
-            let nodes = placement.list("nodes").enumerated().map { pod, node in
-                node.text ?? (absent.contains(pod) ? "-" : "Pending")
+            let absent = placement.notCreated ?? []
+            let nodes = placement.nodes.enumerated().map { pod, node in
+                node ?? (absent.contains(pod) ? "-" : "Pending")
             }
-            return PlacementPage.cells(placement["probability"]) + [nodes.joined(separator: " ")]
+            return PlacementPage.cells(placement.probability) + [nodes.joined(separator: " ")]
         }
         let rest = placements.dropFirst(shown.count)
-        let share = rest.reduce(0) { $0 + probability($1) }
+        let share = rest.reduce(0) { $0 + $1.probability.value }
         let others =
             "  and \(Phrase.count(rest.count, "other")) with \(Phrase.percent(share)) together (-o wide lists all)"
         return (rows.isEmpty ? [] : [.table([], rows, left: [2])])
             + (rest.isEmpty ? [] : [.line(others)])
-            + (root["pending"]?.texts ?? []).map { .line("  Pending: \($0)") }
+            + (result.pending ?? []).map { .line("  Pending: \($0)") }
     }
 }

@@ -32,7 +32,7 @@ package struct ReportIndex {
 
     /// The model's name, if all reports are about the same model.
     private var subject: String {
-        let models = Set(results.compactMap { $0.root["model"]?.text })
+        let models = Set(results.compactMap(\.model))
         guard models.count == 1, let model = models.first else { return "Each report answers one question." }
         return "Each report answers one question about \(MarkdownText.escaped(model))."
     }

@@ -64,3 +64,20 @@ extension RunResult: Reportable {
 extension CapacityResult: Reportable {
     package func report(in room: Report.Room) -> Report { CapacityPage(result: self, room: room).report }
 }
+
+extension AdviseResult: Reportable {
+    package func report(in room: Report.Room) -> Report { AdvicePage(result: self).report }
+}
+
+extension PlaceResult: Reportable {
+    package func report(in room: Report.Room) -> Report { PlacementPage(result: self, room: room).report }
+}
+
+extension UnknownResult: Reportable {
+    package func report(in room: Report.Room) -> Report {
+        let answer = answer ?? "This version of rehearse has no page for \(format ?? "it")."
+        var report = Report(title: model ?? "A result", question: question, answer: [answer])
+        Envelope(version: version, command: command, provenance: provenance).fill(&report)
+        return report
+    }
+}

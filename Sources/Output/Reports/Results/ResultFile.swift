@@ -5,11 +5,10 @@ import Results
 package struct ResultFile: Sendable {
     /// The name that messages use.
     package let name: String
-    package let root: ResultValue
-    /// `rehearse.run/v1`.
-    package let format: String
-    /// Nil if the format has no type.
-    package let result: (any Reportable)?
+    /// The name of the model, if the result is about one.
+    let model: String?
+    /// An `UnknownResult` if this version does not know the format.
+    package let result: any Reportable
 
     /// Why a text is no result; line and column count from 1.
     package struct Fault: Error, Equatable {
@@ -22,22 +21,25 @@ package struct ResultFile: Sendable {
 
     package init(name: String, bytes: [UInt8]) throws(Fault) {
         self.name = name
+        let root: JSONValue
         do {
-            root = try ResultValue(parsing: bytes[...])
+            root = try JSONValue(parsing: bytes[...])
         } catch {
             let (line, column) = ResultFile.position(ofByte: error.column - 1, in: bytes)
             throw Fault(
                 line: line, column: column, what: "no JSON", why: error.what,
                 instead: "give what a command printed with -o json")
         }
-        guard let format = root["format"]?.text, format.hasPrefix("rehearse.") else {
+        guard let common = try? root.decoded(as: UnknownResult.self), let format = common.format,
+            format.hasPrefix("rehearse.")
+        else {
             throw Fault(
                 line: 1, column: 1, what: "no result", why: "its \"format\" does not begin with rehearse.",
                 instead: "give what a command printed with -o json")
         }
-        self.format = format
+        model = common.model
         do throws(FieldError) {
-            result = try ResultFile.decode(root, format: format)
+            result = try ResultFile.decode(root, format: format) ?? common
         } catch {
             throw Fault(
                 line: 1, column: 1, what: "damaged \(format) result", why: error.description,

@@ -192,7 +192,7 @@ struct RunFigures {
 
     var placement: Report.Picture? {
         guard let placement = result.placement else { return nil }
-        return PlacementMap(placement: ResultValue(encoding: placement)).figure
+        return PlacementMap(placement: placement).figure
     }
 
     // MARK: Sensitivity

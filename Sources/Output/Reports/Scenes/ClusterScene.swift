@@ -1,3 +1,5 @@
+import Results
+
 /// The placement and roles at one moment, as a picture shows them.
 package struct ClusterScene: Sendable, Equatable {
     struct Machine: Sendable, Equatable {
@@ -9,7 +11,7 @@ package struct ClusterScene: Sendable, Equatable {
     }
 
     struct Server: Sendable, Equatable {
-        enum State: String { case running, loading, frozen, down }
+        typealias State = Scene.ServerState
 
         var name: String
         /// From 1.

@@ -1,3 +1,4 @@
+import Results
 import SystemModel
 import Wording
 
@@ -10,35 +11,28 @@ struct PlacedCluster {
 
     /// Nil for a result that does not know the slots, or no server.
     ///
-    /// - Parameters:
-    ///   - placement: with `slots` and `fullCoverage`.
-    ///   - servers: with `machine`, `master` and `shard` from 0; they may have no names.
-    ///   - zones: with their `machines`.
-    init?(_ placement: ResultValue?, servers: [ResultValue], zones: [ResultValue]) {
-        guard let placement, !placement.list("slots").isEmpty, !servers.isEmpty else { return nil }
-        needsEverySlot = placement["fullCoverage"]?.boolean != false
+    /// - Parameter servers: the placement's own, or those of a proposal.
+    init?(_ placement: AssumedPlacement, servers: [AssumedPlacement.Server], zones: [ZoneLoss]) {
+        guard let slots = placement.slots, !slots.isEmpty, !servers.isEmpty else { return nil }
+        needsEverySlot = placement.fullCoverage != false
         for server in servers {
-            let machine = server["machine"]?.text.map { name in
+            let machine = server.machine.map { name in
                 scene.machines.firstIndex { $0.name == name } ?? add(name, zones)
             }
             scene.servers.append(
                 ClusterScene.Server(
-                    name: server["server"]?.text ?? "", shard: (server["shard"]?.integer ?? 0) &+ 1,
-                    isMaster: server["master"]?.boolean == true, machine: machine))
+                    name: server.server ?? "", shard: server.shard + 1, isMaster: server.master, machine: machine))
         }
         scene.sortMachines()
-        scene.slots = placement.list("slots").map { part in
-            ClusterScene.Slots(
-                range: part["slots"]?.text ?? "?", shard: (part["shard"]?.integer ?? 0) &+ 1, master: nil, reply: "")
-        }
+        scene.slots = slots.map { ClusterScene.Slots(range: $0.slots, shard: $0.shard + 1, master: nil, reply: "") }
         settle()
     }
 
-    private mutating func add(_ machine: String, _ zones: [ResultValue]) -> Int {
+    private mutating func add(_ machine: String, _ zones: [ZoneLoss]) -> Int {
         // Use only the first kind of domain: racks and others follow zones, and divide the same machines.
-        let kind = zones.first?["kind"]?.text
-        let zone = zones.first { $0["kind"]?.text == kind && $0["machines"]?.texts.contains(machine) == true }
-        scene.machines.append(ClusterScene.Machine(name: machine, zone: zone?["name"]?.text))
+        let kind = zones.first?.kind
+        let zone = zones.first { $0.kind == kind && $0.machines.contains(machine) }
+        scene.machines.append(ClusterScene.Machine(name: machine, zone: zone?.loss.name))
         return scene.machines.count - 1
     }
 

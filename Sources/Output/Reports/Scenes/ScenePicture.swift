@@ -1,3 +1,5 @@
+import Results
+
 /// A cluster that stands still, with what is to be seen in it.
 package struct ScenePicture: Sendable, Equatable {
     var title: String
@@ -21,14 +23,14 @@ package struct ScenePicture: Sendable, Equatable {
 
 extension ClusterScene {
     /// A placement as machines with their servers; those that hold none are left out.
-    init(placement: ResultValue) {
-        for worker in placement.list("workers") where !worker.list("servers").isEmpty {
-            machines.append(Machine(name: worker["name"]?.text ?? "?"))
-            for server in worker.list("servers") {
+    init(placement: ServerPlacement) {
+        for worker in placement.workers where !worker.servers.isEmpty {
+            machines.append(Machine(name: worker.name))
+            for server in worker.servers {
                 servers.append(
                     Server(
-                        name: server["name"]?.text ?? "?", shard: server["shard"]?.integer ?? 1,
-                        isMaster: server["role"]?.text == "master", machine: machines.count - 1))
+                        name: server.name, shard: server.shard, isMaster: server.role == .master,
+                        machine: machines.count - 1))
             }
         }
     }

@@ -26,7 +26,7 @@ struct SceneReader {
         func observers(_ names: [String]) -> Set<Int> { Set(names.compactMap { servers[$0] }) }
         return ClusterScene.Server(
             name: server.name, shard: server.shard, isMaster: server.role == .master,
-            machine: server.machine.flatMap { machines[$0] }, state: .init(server.state),
+            machine: server.machine.flatMap { machines[$0] }, state: server.state,
             saysOk: server.clusterState == .ok,
             suspectedBy: observers(server.suspectedBy), failedFor: observers(server.failedFor))
     }
@@ -38,7 +38,7 @@ struct SceneReader {
         switch change.event {
         case .state(let name, let state):
             // Its view of the other servers starts or stops counting.
-            return update(name) { $0.state = .init(state) }.isEmpty
+            return update(name) { $0.state = state }.isEmpty
                 ? [] : Set(scene.servers.indices.map(ScenePart.server))
         case .opinion(let name, let opinion, let observer):
             guard let observer = servers[observer] else { return [] }
@@ -85,17 +85,5 @@ struct SceneReader {
         case .off: "without power"
         case .cutOff: "cut off"
         }
-    }
-}
-
-extension ClusterScene.Server.State {
-    fileprivate init(_ state: Scene.ServerState) {
-        self =
-            switch state {
-            case .running: .running
-            case .loading: .loading
-            case .frozen: .frozen
-            case .down: .down
-            }
     }
 }

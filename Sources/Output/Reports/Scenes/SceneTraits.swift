@@ -1,3 +1,4 @@
+import Results
 import Wording
 
 /// What a picture is made of.

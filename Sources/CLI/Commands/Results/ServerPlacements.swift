@@ -21,10 +21,3 @@ extension ServerPlacement {
             probability: probability.rounded(decimals: 6), workers: workers, unplaced: servers.count { $0 == nil })
     }
 }
-
-/// The same for results that have no type.
-enum PlacementDocument {
-    static func of(_ model: SystemModel, on machines: [String], _ servers: [String?], probability: Double) -> Document {
-        Document(encoding: ServerPlacement(model, on: machines, servers, probability: probability))
-    }
-}
