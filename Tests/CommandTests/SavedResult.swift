@@ -42,7 +42,11 @@ struct SavedResult {
     private func written(by write: (Buffer, Document) -> Void) -> String {
 
         let buffer = Buffer()
-        write(buffer, Document(file.result))
+        write(buffer, file.result.document)
         return buffer.text
     }
+}
+
+extension CommandResult {
+    fileprivate var document: Document { Document(self) }
 }
