@@ -27,7 +27,7 @@ struct ProcessorTests {
     @Test("By how much sooner is simulated")
     func helps() throws {
         let judged = try Self.judged(loading: 60e9, then: 6e9)
-        let measure = try #require(judged.measures.last)
+        let measure = try #require(judged.measures.first { $0.name.hasPrefix("a deleted master's pod has its data") })
         #expect(measure.effect == .better && measure.before.value - measure.after.value > 40e9)
         #expect(judged.isWorthTelling)
     }

@@ -53,7 +53,7 @@ struct TrueCluster {
     }
 
     private mutating func place(_ random: inout RandomStream) {
-        let zoneCount = [1, 2, 3, 3, masters][random.below(5)]
+        let zoneCount = [1, 2, 3, masters, masters, masters][random.below(6)]
         let style = random.below(3)
         hasAntiAffinity = style == 0
         let workers = hasAntiAffinity ? servers.count : style == 1 ? masters : 2 + random.below(4)
@@ -64,6 +64,7 @@ struct TrueCluster {
             // The second style is tidy: a master on each worker, and its replicas on the next ones.
             let choices = [index, (shard + seats[shard]) % workers, random.below(workers)]
             servers[index].worker = choices[style]
+            if hasAntiAffinity { zones[index] = (shard + seats[shard]) % zoneCount }
             seats[shard] += 1
         }
     }

@@ -152,7 +152,8 @@ extension TrueCluster {
             info: {role: \(server.isMaster ? "master" : "slave, \(link)"), used_memory: "9000000", maxmemory: "\(limit)",
               maxmemory_policy: noeviction, rdb_last_bgsave_status: ok, aof_last_write_status: ok}
             config: {cluster-node-timeout: "1000", appendonly: "yes", cluster-allow-replica-migration: "no",
-              maxmemory: "\(limit)", maxmemory-policy: noeviction,
+              maxmemory: "\(limit)", maxmemory-policy: noeviction, save: "",
+              cluster-require-full-coverage: "yes", cluster-replica-validity-factor: "10",
               min-replicas-to-write: "\(server.trouble == .needsReplica ? 1 : minReplicas)",
               cluster-replica-no-failover: "\(server.trouble == .noFailover ? "yes" : "no")"}
             """
