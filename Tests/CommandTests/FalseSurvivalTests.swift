@@ -15,23 +15,24 @@ struct FalseSurvivalTests {
         #expect(commands?.first?.contains(" --field-selector spec.nodeName=node1 --force") == true)
     }
 
-    @Test("A loss that is fatal in some placements is the headline, though its median ends")
+    @Test("A loss that is fatal in some placements is the headline")
     func sometimesFatal() throws {
         let scratch = try Scratch()
         let dump = try scratch.write("dump.yaml", ClusterDump(workers: 3, hasPods: false).text)
         let result = try Tool.run([dump, "--fail-on", "lose-worker:1h", "--seed", "2"] + Self.few(3))
         let text = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        #expect(result.status == 2 && text.contains("no end in "), "\(result.output)")
+        #expect(result.status == 2 && text.contains("% of the placements"), "\(result.output)")
         #expect(!text.contains("writes come back by themselves") && !text.contains("survives all"))
     }
 
-    @Test("Without CLUSTER NODES an OK is marked and undecided, and a failure is still one")
+    @Test("Without CLUSTER NODES nothing is OK, and a failure is still one")
     func assumedRoles() throws {
         let scratch = try Scratch()
         let dump = try scratch.write("dump.yaml", ClusterDump(workers: 6).text)
         let open = try Tool.run([dump, "--fail-on", "kill-master"] + Self.few(2))
         #expect(
-            open.status == 3 && open.output.contains("\nOK*   ") && !open.output.contains("\nOK  "), "\(open.output)")
+            open.status == 3 && open.output.contains("\n?     undecided") && !open.output.contains("\nOK  "),
+            "\(open.output)")
         #expect(try Tool.run([dump, "--fail-on", "kill-master:1s"] + Self.few(2)).status == 2)
     }
 

@@ -66,11 +66,17 @@ struct GateTests {
         #expect(try status == 3 && Self.needs(answer) == ["zones"])
     }
 
+    @Test("Volumes of an unknown class may be on NFS")
+    func unknownStorage() throws {
+        let (status, answer) = try Self.ask(Self.safe, "--fail-on", "nfs-stall")
+        #expect(try status == 3 && Self.needs(answer) == ["storage"])
+    }
+
     @Test("CLUSTER NODES that matches no pod still says that no master has a replica")
     func sixMasters() throws {
         let masters = (0..<6).map { number in
-            "\(String(repeating: "\(number + 1)", count: 40)) 10.9.0.\(number + 1):6379@16379 master - 0 1 \(number + 1) "
-                + "connected \(16384 * number / 6)-\(16384 * (number + 1) / 6 - 1)\n"
+            "\(String(repeating: "\(number + 1)", count: 40)) 10.9.0.\(number + 1):6379@16379 master - "
+                + "0 1 \(number + 1) connected \(16384 * number / 6)-\(16384 * (number + 1) / 6 - 1)\n"
         }
         let files = [ClusterDump(workers: 6, hasPods: false).text, masters.joined()]
         let (status, answer) = try Self.ask(files, "--fail-on", "lose-worker:1h")

@@ -108,7 +108,7 @@ struct ServerReportTests {
         (silent.address, silent.error) = ("192.0.2.5:6379", "timed out")
         for report in [silent, Six.report(4, config: nil), Six.report(4, info: ["role": "master"])] {
             let loaded = try read([4: report])
-            #expect(loaded.verdict(losingServer: 0) == .undecided(needs: [.configuration]))
+            #expect(loaded.verdict(losingServer: 0).needs.contains(.configuration))
             #expect(loaded.model.evidence.unreadConfiguration.first?.hasPrefix("192.0.2.5:6379 ") == true)
         }
         let failed = try read([4: silent], ["nodes.txt": Six.listing([4: Six.line(4, "slave,fail")])])

@@ -23,12 +23,13 @@ extension ClusterState {
 
     /// The worst verdict of all faults of a kind, by the protocol's rules alone.
     package func verdict(of kind: FaultKind) -> Verdict {
-        Verdict.worst(of: faults(of: kind).map { verdict(of: $0) }) ?? verdictWithoutFaults
+        Verdict.worst(of: faults(of: kind).map { verdict(of: $0) }) ?? verdictWithoutFaults(of: kind)
     }
 
     /// The verdict for a kind of fault that can't happen to this cluster as the input describes it.
-    private var verdictWithoutFaults: Verdict {
+    private func verdictWithoutFaults(of kind: FaultKind) -> Verdict {
         if isDownAlready { return .fails(.downAlready) }
+        if kind == .storageStall, kubernetes?.hasUnknownStorage == true { return .undecided(needs: [.storage]) }
         let mayBePods = kubernetes == nil && !model.evidence.placement.isKnown
         return mayBePods ? .undecided(needs: [.manifests]) : .survives(Proof(assumptions: []))
     }
@@ -93,7 +94,7 @@ extension ClusterState {
     private func isCertain(_ harm: Harm, of fault: Fault) -> Bool {
         // Settings decide these two harms.
         if hasUnreadConfiguration, harm == .writesRefused || harm == .keysLost { return false }
-        if case .master = fault { return knowsRoles || model.servers.down.isEmpty && model.hinderedReplicas.isEmpty }
+        if case .master = fault { return knowsRoles || areServersAlike }
         switch (knowsRoles, knowsPlacement) {
         case (true, true): return true
         // The cluster does not exist yet, and the scheduler may well create it this way.
@@ -158,8 +159,16 @@ extension ClusterState {
             return !worst.isSafe || worst.masters > mostMastersSimulated(like: fault)
         // The order in which masters and replicas restart decides the total downtime.
         case .rollingRestart: return true
-        // A pod that is down or not in sync may be any master's only replica.
-        case .master, .restartAll, .storageStall: return servers.contains { $0.health.value != .ready }
+        case .master, .restartAll, .storageStall: return !areServersAlike
+        }
+    }
+
+    /// Otherwise the roles matter: a server that is down or has its own settings may be any master's only replica.
+    private var areServersAlike: Bool {
+        servers.indices.allSatisfy { number in
+            let server = servers[number]
+            return server.health.value == .ready && server.writeRefusal.value == nil
+                && server.blockingImports.value.isEmpty && model.servers[number].directives.isEmpty
         }
     }
 
@@ -176,6 +185,13 @@ extension ClusterState {
         let situation = situations.likeliest
         let places = faults(of: fault.kind).compactMap(\.workers)
         return places.map { situation.masters.count(where: isOn($0, in: situation)) }.max() ?? 0
+    }
+}
+
+extension KubernetesDeployment {
+    /// The readers give a StorageClass that the input lacks the provisioner "unknown".
+    fileprivate var hasUnknownStorage: Bool {
+        objects.persistentVolumes.isEmpty && objects.storageClasses.contains { $0.provisioner == "unknown" }
     }
 }
 

@@ -68,6 +68,8 @@ package enum MissingEvidence: String, Sendable, CaseIterable {
     case zones
     /// The servers have a configuration that could not be read.
     case configuration
+    /// Whether the volumes are on NFS.
+    case storage
     /// The servers may be pods, and the event depends on their manifests.
     case manifests
     /// The downtime is too close to its limit for the runs that were made.

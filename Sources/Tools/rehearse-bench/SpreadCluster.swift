@@ -42,7 +42,9 @@ struct SpreadCluster {
     private func node(_ number: Int) -> String {
         """
         kind: Node
-        metadata: {name: w\(number), labels: {kubernetes.io/hostname: w\(number), topology.kubernetes.io/zone: z\(number % 3)}}
+        metadata:
+          name: w\(number)
+          labels: {kubernetes.io/hostname: w\(number), topology.kubernetes.io/zone: z\(number % 3)}
         status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}}
         """
     }

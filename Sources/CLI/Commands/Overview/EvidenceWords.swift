@@ -46,6 +46,7 @@ struct EvidenceWords {
         case .zones: "the zone of \(workersWithoutZone)"
         case .configuration:
             "the servers' configuration" + (model.evidence.unreadConfiguration.first.map { " (\($0))" } ?? "")
+        case .storage: "whether the volumes are on NFS"
         case .manifests: "the manifests, if these servers are pods"
         case .moreRuns: "on which side of the limit the downtime's p99 is"
         case .settings: "the servers' settings"
@@ -63,7 +64,7 @@ struct EvidenceWords {
         case .writeHealth: "memory and disks have room"
         case .slotMigrations: "no slot is being migrated"
         case .separateHosts: "each address is a separate host"
-        case .roles, .replicaCount, .placement, .zones, .configuration, .manifests, .moreRuns: nil
+        case .roles, .replicaCount, .placement, .zones, .configuration, .storage, .manifests, .moreRuns: nil
         }
     }
 
@@ -76,9 +77,11 @@ struct EvidenceWords {
     private func command(_ missing: MissingEvidence) -> String? {
         switch missing {
         case .roles, .replicaCount: rolesCommand ?? askingServers
-        case .placement, .manifests: askingKubernetes
+        case .placement where state.kubernetes != nil, .manifests: askingKubernetes
+        case .storage: "kubectl get storageclass,pv -o yaml > storage.yaml    # and pass that file too"
         case .zones: addingZones
-        case .separateHosts: "\(askingKubernetes)    # if they are pods; else list them under hosts in environment.yaml"
+        case .placement, .separateHosts:
+            "\(askingKubernetes)    # if they are pods; else add --set cluster.addresses=hosts"
         case .configuration, .settings, .replicaSync, .writeHealth, .slotMigrations: askingServers
         case .moreRuns: nil
         }
@@ -98,7 +101,7 @@ struct EvidenceWords {
         guard state.kubernetes != nil else {
             guard model.evidence.placement != .unknown else { return askingKubernetes }
             return
-                "rehearse check CLUSTER --starter > environment.yaml    # add zone: NAME to each host, and pass the file"
+                "rehearse check CLUSTER --starter > environment.yaml    # add zone: NAME to each host; pass it too"
         }
         guard model.evidence.workers.isKnown, let worker = state.workersWithoutZone.first else {
             return "kubectl get nodes -o yaml > nodes.yaml    # and pass that file too"

@@ -32,9 +32,10 @@ extension OverviewReport {
         guard let result = requirement.worst else {
             return requirement.verdict.isSurvival ? "does not apply to this cluster" : unknown
         }
+        let tail = result.downtime.p99.value
         let downtime =
-            "downtime p99 \(result.downtime.p99.value.isFinite ? Phrase.duration(result.downtime.p99.value) : "has no end")"
-            + " in \(Phrase.count(result.trials.count, "run"))"
+            "downtime p99 \(tail.isFinite ? Phrase.duration(tail) : "has no end") in "
+            + Phrase.count(result.trials.count, "run")
         let names = result.faults.compactMap(state.subject)
         let subject =
             names.isEmpty

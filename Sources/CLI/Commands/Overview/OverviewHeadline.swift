@@ -25,7 +25,7 @@ struct OverviewHeadline {
         let events = study.events
         guard let first = events.first else { return "no event was simulated" }
         if first.status == .down {
-            return "\(condition(first))if \(first.words), \(scope(first)) \(duration(first))"
+            return "\(condition(first))if \(first.words), \(scope(first)) \(duration(first))\(extent(first))"
         }
         // A median that ends says nothing of the other half.
         if let risky = events.max(by: { $0.result.endless < $1.result.endless }), risky.result.endless > 0 {
@@ -60,6 +60,13 @@ struct OverviewHeadline {
         let isIsolated = [.addressesLost, .neverFormed].contains(event.result.obstacle)
         let isAll = harm == .noQuorum || isIsolated || state.model.conf.requireFullCoverage && harm != .writesRefused
         return isAll ? "all writes stop" : "some slots refuse writes"
+    }
+
+    /// Says so if the scheduler may also place the pods safely.
+    private func extent(_ event: OverviewEvent) -> String {
+        guard !state.situations.isKnown else { return "" }
+        let survival = state.survivalProbability(of: event.result.faults)
+        return survival > 0 && survival < 1 - 1e-9 ? ", in \(Phrase.percent(1 - survival)) of the placements" : ""
     }
 
     private func duration(_ event: OverviewEvent) -> String {

@@ -40,8 +40,8 @@ struct PresentOutage {
         let subject = masters(refusing.map(\.id))
         switch refusing.first?.writeRefusal.value {
         case .uncoveredSlots:
-            return
-                "all writes are refused now: \(Phrase.count(state.model.standing.unownedSlots, "slot")) without a master"
+            let slots = Phrase.count(state.model.standing.unownedSlots, "slot")
+            return "all writes are refused now: \(slots) without a master"
         case .outOfMemory: return "some slots refuse writes now: \(subject) over maxmemory (OOM)"
         case .cannotSave: return "some slots refuse writes now: \(subject) unable to save (MISCONF)"
         case nil:
