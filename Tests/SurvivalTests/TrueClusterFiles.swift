@@ -150,7 +150,8 @@ extension TrueCluster {
         return head + """
             node: "\(line(pod, isOwn: true))"
             info: {role: \(server.isMaster ? "master" : "slave, \(link)"), used_memory: "9000000",
-              maxmemory: "\(limit)", maxmemory_policy: noeviction, rdb_last_bgsave_status: ok, aof_last_write_status: ok}
+              maxmemory: "\(limit)", maxmemory_policy: noeviction, rdb_last_bgsave_status: ok,
+              aof_last_write_status: ok}
             config: {cluster-node-timeout: "1000", appendonly: "yes", cluster-allow-replica-migration: "no",
               maxmemory: "\(limit)", maxmemory-policy: noeviction, save: "",
               cluster-require-full-coverage: "yes", cluster-replica-validity-factor: "10",

@@ -30,6 +30,8 @@ extension ClusterState {
     private func verdictWithoutFaults(of kind: FaultKind) -> Verdict {
         if isDownAlready { return .fails(.downAlready) }
         if kind == .storageStall, kubernetes?.hasUnknownStorage == true { return .undecided(needs: [.storage]) }
+        // No worker can take a pod, so it is unknown where they run, if they run at all.
+        if kubernetes != nil, kind.dependsOnPlacement { return .undecided(needs: [.placement]) }
         let mayBePods = kubernetes == nil && !model.evidence.placement.isKnown
         return mayBePods ? .undecided(needs: [.manifests]) : .survives(Proof(assumptions: []))
     }
@@ -98,11 +100,16 @@ extension ClusterState {
         switch (knowsRoles, knowsPlacement) {
         case (true, true): return true
         // The cluster does not exist yet, and the scheduler may well create it this way.
-        case (false, false): return true
-        case (true, false): return hasIrreplaceableMaster || hasTooFew(fault)
+        case (false, false) where !exists: return true
+        case (_, false):
+            let knowsShape = knowsRoles || model.evidence.roles.knowsReplicas
+            return knowsShape && hasIrreplaceableMaster || hasTooFew(fault)
         case (false, true): return losesWholeShard(fault) || harm == .noQuorum && hasTooFew(fault)
         }
     }
+
+    /// Only a cluster that has been created has an epoch.
+    private var exists: Bool { model.standing.currentEpoch != nil }
 
     /// The loss of some master alone is harmful, so that of its worker is too, wherever it runs.
     private var hasIrreplaceableMaster: Bool {
@@ -145,6 +152,7 @@ extension ClusterState {
         if case .loseUnknownZone = fault { needs.append(.zones) }
         if case .loseDomain = fault, !model.evidence.workers.isKnown { needs.append(.zones) }
         if hasUnreadConfiguration { needs.append(.configuration) }
+        if fault == .rollingRestart, kubernetes?.restartsEveryPod == false { needs.append(.restartProcedure) }
         if servers.contains(where: { $0.health.origin == .unknown }) { needs.append(.replicaSync) }
         if servers.contains(where: { $0.writeRefusal.origin == .unknown }) { needs.append(.writeHealth) }
         return needs
@@ -189,6 +197,17 @@ extension ClusterState {
 }
 
 extension KubernetesDeployment {
+    /// `kubectl rollout restart` replaces no pod under OnDelete, and none below a partition.
+    fileprivate var restartsEveryPod: Bool {
+        roster.sets.allSatisfy { set in
+            switch set.updateStrategy {
+            case .onDelete: false
+            case .recreate: true
+            case .rollingUpdate(let partition): partition <= 0
+            }
+        }
+    }
+
     /// The readers give a StorageClass that the input lacks the provisioner "unknown".
     fileprivate var hasUnknownStorage: Bool {
         objects.persistentVolumes.isEmpty && objects.storageClasses.contains { $0.provisioner == "unknown" }

@@ -68,6 +68,8 @@ package enum MissingEvidence: String, Sendable, CaseIterable {
     case zones
     /// The servers have a configuration that could not be read.
     case configuration
+    /// How the pods are restarted, if `kubectl rollout restart` leaves some of them alone.
+    case restartProcedure
     /// Whether the volumes are on NFS.
     case storage
     /// The servers may be pods, and the event depends on their manifests.

@@ -147,7 +147,10 @@ package final class Advisor {
         // The commands must match the roles after the earlier steps.
         guard let again = advisor.proposals.first(where: { $0.kind == wanted.proposal.kind }), again.insteadOf == nil
         else { return nil }
-        return try advisor.judge(again)
+        var judged = try advisor.judge(again)
+        // The reader knows only the original files, so the earlier steps are not in this check.
+        if judged.isAdvised, !again.files.isEmpty { judged.problems += reader?(again.files)?.problems() ?? [] }
+        return judged
     }
 
     /// The best of some changes that harms nothing else; nil if there is none.

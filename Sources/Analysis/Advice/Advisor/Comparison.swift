@@ -11,11 +11,11 @@ struct Comparison {
     let runs: Int
 
     /// The kinds of fault on which every change is compared before it is advised.
-    static let kinds: [FaultKind] = [.loseWorker, .loseZone, .deletePod, .freeze, .rollingRestart, .drain]
+    static let kinds: [FaultKind] = [.loseWorker, .loseZone, .deletePod, .freeze, .crash, .rollingRestart, .drain]
 
     func measures(of kinds: [FaultKind]) throws(Interrupted) -> [Measure] {
         var measures = exactMeasures(of: kinds)
-        for kind in Self.kinds where kinds.contains(kind) && (kind != .loseZone || hasDomains) {
+        for kind in Self.kinds where kinds.contains(kind) && isDistinct(kind) {
             let (now, then) = (try before.results(of: kind, runs: runs), try after.results(of: kind, runs: runs))
             guard !now.isEmpty, !then.isEmpty else { continue }
             switch kind {
@@ -26,6 +26,11 @@ struct Comparison {
             }
         }
         return measures
+    }
+
+    /// A zone with one worker is that worker, and a bare process that crashes stays away like one that hangs.
+    private func isDistinct(_ kind: FaultKind) -> Bool {
+        kind == .loseZone ? hasDomains : kind != .crash || isKubernetes
     }
 
     private var hasDomains: Bool { !before.state.domains.isEmpty && !after.state.domains.isEmpty }
@@ -81,6 +86,7 @@ struct Comparison {
         let (fault, subject) =
             switch kind {
             case .deletePod: ("a master's pod is deleted", "a deleted master")
+            case .crash: ("a master crashes", "a master that crashes")
             case _ where isKubernetes: ("a master hangs", "a master that hangs")
             default: ("a master dies", "a dead master")
             }

@@ -46,6 +46,7 @@ struct EvidenceWords {
         case .zones: "the zone of \(workersWithoutZone)"
         case .configuration:
             "the servers' configuration" + (model.evidence.unreadConfiguration.first.map { " (\($0))" } ?? "")
+        case .restartProcedure: "how the pods are restarted, since updateStrategy is OnDelete or has a partition"
         case .storage: "whether the volumes are on NFS"
         case .manifests: "the manifests, if these servers are pods"
         case .moreRuns: "on which side of the limit the downtime's p99 is"
@@ -64,7 +65,9 @@ struct EvidenceWords {
         case .writeHealth: "memory and disks have room"
         case .slotMigrations: "no slot is being migrated"
         case .separateHosts: "each address is a separate host"
-        case .roles, .replicaCount, .placement, .zones, .configuration, .storage, .manifests, .moreRuns: nil
+        case .roles, .replicaCount, .placement, .zones, .configuration, .restartProcedure, .storage, .manifests,
+            .moreRuns:
+            nil
         }
     }
 
@@ -83,7 +86,7 @@ struct EvidenceWords {
         case .placement, .separateHosts:
             "\(askingKubernetes)    # if they are pods; else add --set cluster.addresses=hosts"
         case .configuration, .settings, .replicaSync, .writeHealth, .slotMigrations: askingServers
-        case .moreRuns: nil
+        case .restartProcedure, .moreRuns: nil
         }
     }
 

@@ -37,9 +37,10 @@ struct OverviewHeadline {
         }
         let count = [1: "this event", 2: "both events"][events.count] ?? "all \(events.count) events"
         let prefix = events.lazy.map(condition).first { !$0.isEmpty } ?? ""
-        guard events.contains(where: { $0.status == .warn }) else { return "\(prefix)survives \(count)" }
+        let zones = study.verdict(of: .loseZone).needs.contains(.zones) ? "; the loss of a zone is undecided" : ""
+        guard events.contains(where: { $0.status == .warn }) else { return "\(prefix)survives \(count)\(zones)" }
         return "\(prefix)writes come back by themselves after \(count); longest downtime: \(first.words) "
-            + "(\(Phrase.duration(first.result.downtime.p50.value)))"
+            + "(\(Phrase.duration(first.result.downtime.p50.value)))\(zones)"
     }
 
     /// The rules find a harm in some of the scheduler's placements that no run has drawn.

@@ -43,7 +43,9 @@ struct OverviewSurvey {
         let overrides = options.system.overrides + (names.map { ["environment.redis.statefulSet=\($0)"] } ?? [])
         var teller = WarningTeller()
         let loaded = try teller.readToRun(options.system.paths, overrides)
-        let (state, size) = (ClusterState(loaded.model, isStrict: isStrict), SampleSize(loaded.model))
+        let limits = limits(of: loaded)
+        let state = ClusterState(Self.model(of: loaded, given: limits), isStrict: isStrict)
+        let size = SampleSize(loaded.model)
         let options = options.suited(to: loaded.model)
         let name = sets?.joined(separator: "+")
         var look = FirstLook(state, name: name ?? loaded.model.name, options: options, isSlow: size.isHuge)
@@ -52,7 +54,7 @@ struct OverviewSurvey {
             "overview", arguments: options.system.paths, loaded: loaded, scenario: nil, settings: overrides)
         return options.study(total: expectedRuns(size)) { effort in
             var report = OverviewReport(
-                loaded: loaded, name: name, envelope: envelope, growth: growth(of: loaded),
+                loaded: loaded, name: name, envelope: envelope, growth: limits.min { $0.factor < $1.factor },
                 study: OverviewStudy(Assessment(state, effort)))
             report.isComplete = (try? complete(&report, overrides)) != nil
             return report
@@ -90,11 +92,23 @@ struct OverviewSurvey {
         return chosen.compactMap { client in study.rows.first { $0.client.name == client.name } }
     }
 
-    private func growth(of loaded: LoadedModel) -> LimitForecast? {
-        guard let demand = loaded.demand, let directives = try? loaded.sizingDirectives() else { return nil }
+    /// A workload that does not fit into `maxmemory` contradicts the assumption that the servers take writes.
+    private static func model(of loaded: LoadedModel, given limits: [LimitForecast]) -> SystemModel {
+        var model = loaded.model
+        guard limits.contains(where: { $0.limit.name == "memory.maxmemory" && $0.factor < 1 }),
+            (try? loaded.sizingDirectives())?.maxMemoryPolicy == "noeviction"
+        else { return model }
+        for server in 0..<model.shape.nodes where model.servers[server].writeRefusal.origin == .assumed {
+            model.servers[server].writeRefusal.origin = .unknown
+        }
+        return model
+    }
+
+    private func limits(of loaded: LoadedModel) -> [LimitForecast] {
+        guard let demand = loaded.demand, let directives = try? loaded.sizingDirectives() else { return [] }
         let capacity = CapacityModel(
             loaded.model, directives: directives, volumeBytes: loaded.dataVolumeBytes, demand: demand)
-        return LimitForecast.all(of: capacity).min { $0.factor < $1.factor }
+        return LimitForecast.all(of: capacity)
     }
 
     func result(of reports: [OverviewReport]) -> OverviewResult {

@@ -133,6 +133,10 @@ package enum ModelReader {
         }
         notes += reader.notes
         model.servers = reader.servers
+        // Even if it matches no pod, CLUSTER NODES shows that the cluster exists.
+        if let epoch = directory.listing?.standing.currentEpoch, model.standing.currentEpoch == nil, !file.isResized {
+            model.standing.currentEpoch = max(epoch, model.standing.currentEpoch(shape))
+        }
         let facts = ServerFactsReader(model, directory, reader.structure, conf: reader.conf) { server in
             reader.setConfigurations[deployment.roster.seats[server].set]
         }

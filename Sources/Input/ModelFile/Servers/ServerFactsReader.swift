@@ -1,3 +1,4 @@
+import Kubernetes
 import RedisCluster
 import SavedText
 import SystemModel
@@ -47,6 +48,8 @@ struct ServerFactsReader {
         readMigrations()
         dropRedundantDirectives()
         readListingDoubts()
+        readBrokenLinks(structure.listed)
+        readOutdatedPods()
         recordUnknowns()
     }
 
@@ -126,6 +129,30 @@ struct ServerFactsReader {
         guard model.standing.unownedSlots > 0, !isKnown else { return }
         model.conf.requireFullCoverage = false
         markUnread("some slots have no master, and the input does not show \(coverage)")
+    }
+
+    /// A broken link shows up to a node timeout before `fail?` does.
+    private mutating func readBrokenLinks(_ listed: [Int: ClusterView.Node]) {
+        guard let listing, listed.values.contains(where: { $0.isConnected && !$0.flags.has(.myself) }) else { return }
+        let silent = servers.filter { server in
+            listed[server]?.isConnected == false && model.servers[server].health == Fact(.ready, .assumed)
+        }
+        doubt(
+            silent, "CLUSTER NODES shows \(model.names(of: silent)) as disconnected", at: listing.place,
+            instead: "save CLUSTER NODES again, or ask every server")
+    }
+
+    /// Until a change is rolled out, a pod runs another command than its template has.
+    private mutating func readOutdatedPods() {
+        guard case .kubernetes(let deployment) = model.deployment else { return }
+        for server in servers where model.servers[server].configuration != .server {
+            let (name, template) = (deployment.roster.name(of: server), deployment.container(of: server))
+            let pod = deployment.objects.pods.first { $0.name == name && $0.namespace == deployment.roster.namespace }
+            guard let own = pod?.spec.containers.first(where: { $0.name == template.name }), !own.words.isEmpty,
+                own.words != template.words
+            else { continue }
+            unread[server, default: []].append("pod \(name) runs another command than its template")
+        }
     }
 
     private mutating func markUnread(_ clause: String) {

@@ -73,10 +73,10 @@ package struct OverviewDifference {
         func kind(_ cluster: ClusterOverview) -> ClusterOverview.Kind? { cluster.verdicts?.first { $0.id == id } }
         guard let before = kind(old), let after = kind(new), before.remark != nil || after.remark != nil,
             let (from, to) = before.verdict.verdict.flatMap({ from in after.verdict.verdict.map { (from, $0) } }),
-            from != to
+            let isWorse = to.isWorse(than: from)
         else { return nil }
         return Change(
-            id: id, words: id, verdict: to.severity > from.severity ? .worse : .better,
+            id: id, words: id, verdict: isWorse ? .worse : .better,
             before: before.remark ?? from.rawValue, after: after.remark ?? to.rawValue)
     }
 
@@ -89,8 +89,10 @@ package struct OverviewDifference {
         guard (before == nil ? old : new).verdicts?.first(where: { $0.id == event.id })?.simulated != false else {
             return nil
         }
+        // Without a usable worker nothing can happen, but only because no pod runs.
+        let isWorse = before == nil || new.machines == 0
         return Change(
-            id: event.id, words: subject(event), verdict: before == nil ? .worse : .better,
+            id: event.id, words: subject(event), verdict: isWorse ? .worse : .better,
             before: before.map(words) ?? "can't happen", after: after.map(words) ?? "can't happen",
             undecided: event.isUndecided)
     }
@@ -114,8 +116,9 @@ package struct OverviewDifference {
         }
         func lacksReplica(_ event: Event) -> Bool { event.withoutReplica.value ?? 0 > 0.5 }
         if (old.status == .down) != (new.status == .down) { return new.status == .down }
-        if let before = old.verdict.verdict, let after = new.verdict.verdict, before != after {
-            return after.severity > before.severity
+        if let before = old.verdict.verdict, let after = new.verdict.verdict, let isWorse = after.isWorse(than: before)
+        {
+            return isWorse
         }
         let (from, to) = (old.downtime.p50 ?? 0, new.downtime.p50 ?? 0)
         let haveEnds = old.ends == .alone && new.ends == .alone
@@ -139,7 +142,12 @@ package struct OverviewDifference {
 }
 
 extension VerdictValue.Outcome {
-    fileprivate var severity: Int {
+    /// Nil if it is the same, or if a failure has only become unknown: less evidence is no improvement.
+    fileprivate func isWorse(than old: Self) -> Bool? {
+        self == old || self == .undecided && old == .fails ? nil : severity > old.severity
+    }
+
+    private var severity: Int {
         switch self {
         case .survives: 0
         case .undecided: 1

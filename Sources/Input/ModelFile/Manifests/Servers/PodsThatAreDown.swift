@@ -15,11 +15,13 @@ struct PodsThatAreDown {
             let name = roster.name(of: number)
             guard
                 let pod = manifests.objects.pods.first(where: { $0.name == name && $0.namespace == roster.namespace }),
-                let status = manifests.source("Pod", roster.namespace, name)?.node["status"]
+                let source = manifests.source("Pod", roster.namespace, name)?.node, let status = source["status"]
             else { continue }
             let container = containers[roster.seats[number].set].name
             if let why = Self.reason(pod, status, container, manifests.objects.nodes) {
                 pods.append((number, why))
+            } else if source["metadata"]?["deletionTimestamp"]?.text?.contains("T") == true {
+                pods.append((number, "Terminating"))
             } else if Self.status(of: container, in: status)?["ready"]?.text == "false" {
                 notReady.append(number)
             }
