@@ -19,7 +19,7 @@ struct InterruptionTests {
         let result = try Tool.interrupt(
             after: 2,
             [
-                "run", Tool.sixProcesses, "kill-master", "--set", "cluster.masters=250", "--jobs", "1", "-o", "csv",
+                "run", Tool.sixProcesses, "kill-master", "--set", "cluster.masters=180", "--jobs", "1", "-o", "csv",
                 "--quiet",
             ])
         #expect(result.status == 130)

@@ -38,16 +38,6 @@ package struct Effort: Sendable {
         self.onProgress = onProgress
     }
 
-    /// Maps the elements until `body` returns nil, which means that it was interrupted.
-    package func untilStopped<Element, Result>(_ elements: [Element], _ body: (Element) -> Result?) -> [Result] {
-        var results: [Result] = []
-        for element in elements {
-            guard let result = body(element) else { break }
-            results.append(result)
-        }
-        return results
-    }
-
     /// The outcomes of a case's replications; nil if interrupted.
     package func outcomes(_ model: SystemModel, _ scenario: Scenario, count: Int? = nil) -> [Outcome]? {
         map(model, scenario, count: count) { simulation, index in simulation.replicate(index) }

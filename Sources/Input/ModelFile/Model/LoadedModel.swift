@@ -39,11 +39,6 @@ package struct LoadedModel: Sendable {
 
     /// Findings that need information which the model does not keep.
     package let readersFindings: [Finding]
-    /// The names of masters that own slots and that CLUSTER NODES shows not to answer.
-    package var silentMasters: [String] {
-        (0..<model.shape.masters).filter { model.servers[$0].health == Fact(.down, .server) }
-            .map(model.name(ofProcess:))
-    }
     /// Where the lines are that findings are about.
     package let places: FindingPlaces
     /// Names of the directives that are set explicitly.

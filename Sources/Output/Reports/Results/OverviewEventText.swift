@@ -36,8 +36,16 @@ extension ClusterOverview.Event {
         return "[\(fix.step)] \(Self.time(left))"
     }
 
-    /// Results of earlier releases have only the operator's action.
-    var thenColumn: String { consequence ?? then.map { $0.title.prefix(1).lowercased() + $0.title.dropFirst() } ?? "" }
+    var thenColumn: String { consequence ?? consequenceInOldResult }
+
+    /// Results of earlier releases have no sentence, so the most serious consequences are read from their numbers.
+    private var consequenceInOldResult: String {
+        if ends == .alone, downtime.unended > 0 {
+            return "\(Phrase.percent(Double(downtime.unended) / Double(downtime.count))) of runs never recover"
+        }
+        if let title = then?.title { return title.prefix(1).lowercased() + title.dropFirst() }
+        return withoutKeys?.value ?? 0 > 0 ? AftermathWords.withoutKeys : ""
+    }
 }
 
 extension ClusterOverview.Fix {
