@@ -1,3 +1,4 @@
+import Assessment
 import RedisCluster
 import SystemModel
 import Wording
@@ -31,10 +32,18 @@ extension Proposals {
             full.isEmpty
             ? "Let \(spoken(unsaved)) save to disk again" : "Raise maxmemory on \(spoken(full)), or delete keys"
         let commands =
-            full.flatMap {
-                [shell.redis($0, "INFO memory"), "# set maxmemory above used_memory, if the host has room"]
-            }
-            + unsaved.flatMap { [shell.redis($0, "INFO persistence"), "# its log says why the last write failed"] }
+            (full.isEmpty ? [] : raisingMaxmemory(of: full))
+            + unsaved.map { "# find out from its log why \(faults.name(of: $0)) can't save, and fix that" }
         return Proposal(kind: .connection, title: title, model: repaired, commands: commands)
+    }
+
+    private func raisingMaxmemory(of servers: [Int]) -> [String] {
+        let commands = servers.map { server in
+            let needed =
+                shell.redis(server, "INFO memory") + " | awk -F: '/^used_memory:/ {printf \"%.0f\", $2 * 1.25}'"
+            return shell.redis(server, "CONFIG SET maxmemory \"$(\(needed))\"")
+        }
+        return ["# first check that there is room for 25 % more than used_memory"] + commands
+            + ["# set the same in redis.conf, or a restart undoes it"]
     }
 }
