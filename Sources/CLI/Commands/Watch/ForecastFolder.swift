@@ -41,6 +41,10 @@ struct ForecastFolder {
 
     /// An undecided loss has no metric, because any value would claim more than is known.
     private static func losses(_ all: [ClusterOverview.Loss]) -> [FatalNow.Loss] {
-        all.filter { $0.verdict.verdict != .undecided }.map { FatalNow.Loss(name: $0.name, survival: $0.survival) }
+        all.filter { $0.verdict.verdict != .undecided }.map { loss in
+            // Writes may resume although the loss is not survived, for example without the keys.
+            let isMisleading = loss.verdict.verdict == .fails && loss.survival == 1
+            return FatalNow.Loss(name: loss.name, survival: isMisleading ? 0 : loss.survival)
+        }
     }
 }

@@ -115,7 +115,7 @@ package struct ClusterOverview: Codable, Sendable {
     package struct Loss: Codable, Sendable {
         package var name: String
         @Inline package var verdict: VerdictValue
-        /// The probability that all slots take writes again.
+        /// The probability that all slots take writes again, with their keys.
         package var survival: Double
 
         package init(name: String, verdict: VerdictValue, survival: Double) {
