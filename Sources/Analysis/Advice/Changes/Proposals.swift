@@ -31,13 +31,13 @@ struct Proposals {
         let repair = Repair(model)?.proposal
         // If the servers can't form a cluster, no other change helps.
         if let repair, model.defect?.separatesServers == true { return [repair] }
-        let mends = [runningServers, workingReplicas, finishedMigrations, acceptedWrites].compactMap(\.self)
+        let repairs = [runningServers, workingReplicas, finishedMigrations, acceptedWrites].compactMap(\.self)
         // Replicas are not rearranged or added while some can't take their roles.
         let placing =
-            mends.isEmpty
+            repairs.isEmpty
             ? ofRoles + [zoneSpread, setPerShard, requiredAntiAffinity].compactMap(\.self) + anotherWorker
                 + [lacksPods ? nil : anotherReplica].compactMap(\.self)
-            : mends + (finishedMigrations == nil ? ofRoles.filter { $0.kind == .mastersElsewhere } : [])
+            : repairs + (finishedMigrations == nil ? ofRoles.filter { $0.kind == .mastersElsewhere } : [])
         return [repair, failoverAllowed, OwnClaims(model, homes)?.proposal(reader)].compactMap(\.self) + placing
             + [handOver, dataBeforeNext, disruptionBudget, spareWorker].compactMap(\.self)
             + [lazyFlush, minReplicas, processor?.proposal].compactMap(\.self)

@@ -7,12 +7,12 @@ struct Repair {
     /// Nil if nothing does.
     init?(_ model: SystemModel) {
         guard let defect = model.defect else { return nil }
-        var mended = model
-        mended.defect = nil
+        var repaired = model
+        repaired.defect = nil
         for (replica, hindrance) in model.hinderedReplicas where defect == .refusedReplicas {
-            if hindrance.isOnlyStaleData || hindrance == .outOfSync { mended.servers[replica].health.value = .ready }
+            if hindrance.isOnlyStaleData || hindrance == .outOfSync { repaired.servers[replica].health.value = .ready }
         }
-        proposal = Proposal(kind: .connection, title: defect.remedy, model: mended, commands: defect.lines)
+        proposal = Proposal(kind: .connection, title: defect.remedy, model: repaired, commands: defect.lines)
     }
 }
 

@@ -22,15 +22,16 @@ extension Proposals {
     }
 
     /// A master that was replaced comes back as a replica. If several could replace it, the worst one is assumed.
-    private func running(_ servers: [Int], in mended: SystemModel, commands: [String]) -> Proposal {
-        let whole = Situations(mended).likeliest
+    private func running(_ servers: [Int], in repaired: SystemModel, commands: [String]) -> Proposal {
+        let whole = Situations(repaired).likeliest
         let ways = situations.all.map { way in
             way.situation.masters.filter { !whole.masters.contains($0) }.reduce(whole) { $0.promoting($1) }
         }
         func fatal(_ way: Situation) -> Int { faults.machines.count { !way.losing(machine: $0).recovers } }
         let after = ways.max { fatal($0) < fatal($1) }.flatMap { $0 == whole ? nil : $0 }
         return Proposal(
-            kind: .connection, title: "Get \(spoken(servers)) running again", model: after.map(mended.placed) ?? mended,
+            kind: .connection, title: "Get \(spoken(servers)) running again",
+            model: after.map(repaired.placed) ?? repaired,
             commands: commands, names: after.map(names(in:)))
     }
 
@@ -48,14 +49,14 @@ extension Proposals {
         func servers(_ hindrances: Hindrance...) -> [Int] {
             hindered.filter { hindrances.contains($0.value) }.keys.sorted()
         }
-        var mended = model
+        var repaired = model
         for replica in hindered.keys {
-            mended.servers[replica].health = Fact(.ready, .option)
-            mended.servers[replica].directives["cluster-replica-no-failover"] = nil
+            repaired.servers[replica].health = Fact(.ready, .option)
+            repaired.servers[replica].directives["cluster-replica-no-failover"] = nil
         }
         // Those that follow nobody yet were given a master without regard to where they run.
         let (unlisted, empty) = (servers(.notAdded), servers(.emptyMaster))
-        let situation = Situations(mended).likeliest
+        let situation = Situations(repaired).likeliest
         let isFree = !(unlisted + empty).isEmpty && situations.isKnown
         let apart = isFree ? Rearrangement(separating: situation, domains: faults.domains) : nil
         func master(_ server: Int) -> Int {
@@ -72,7 +73,7 @@ extension Proposals {
         let role = hindered.count == 1 ? "a replica" : "replicas"
         return Proposal(
             kind: .connection, title: "Make \(spoken(hindered.keys.sorted())) \(role) that can take over",
-            model: apart.map { mended.placed($0.result) } ?? mended,
+            model: apart.map { repaired.placed($0.result) } ?? repaired,
             commands: commands + ["# when all replicas are in sync, run rehearse advise again"],
             names: apart.map { names(in: $0.result) })
     }
