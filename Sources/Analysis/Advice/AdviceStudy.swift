@@ -20,7 +20,7 @@ package struct AdviceStudy {
 
     package let state: ClusterState
     package let table: SafetyTable
-    /// Each worker and zone lost for good, each server lost, and the storage away.
+    /// One row for each permanent loss of a worker or zone, each loss of a server, and a storage outage.
     package private(set) var faults: [FaultRow] = []
     /// Nil if interrupted before they were simulated.
     package private(set) var losses: MachineLosses?

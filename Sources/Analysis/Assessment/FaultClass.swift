@@ -5,7 +5,7 @@ import SystemModel
 /// Faults that are expected to have the same result, such as the losses of workers that each hold one master and one
 /// replica. They share one series of runs, which takes them in turn.
 package struct FaultClass: Sendable {
-    /// The faults that it stands for.
+    /// The faults in this class.
     package let members: [Fault]
     /// The faults that the runs inflict: the members, or something equivalent.
     let simulated: [Fault]
@@ -104,7 +104,7 @@ extension ClusterState {
         return "\(record.health.value) \(record.writeRefusal.value as Any) \(directives)"
     }
 
-    /// Each run draws its own placement, so one fault stands for all.
+    /// Each run draws its own placement, so simulating one fault covers all of them.
     private func classesOfUnplaced(_ faults: [Fault]) -> [FaultClass] {
         guard let first = faults.first else { return [] }
         guard first.workers != nil else { return [FaultClass(members: faults, simulated: faults)] }

@@ -46,7 +46,7 @@ package struct MaintenanceGoal: Sendable {
     /// Each set's strategy spares all of its pods.
     package var isNobodyReplaced: Bool { !isDrain && podsToRestart.isEmpty }
 
-    /// What rolling updates replace: nothing under OnDelete, and nothing below a partition.
+    /// The pods that a rolling update replaces: none under OnDelete, and none below a partition.
     private var podsToRestart: [Int] {
         deployment.roster.seats.indices.filter { pod in
             switch deployment.roster.set(of: pod).updateStrategy {

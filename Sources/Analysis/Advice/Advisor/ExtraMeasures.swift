@@ -63,7 +63,7 @@ struct ExtraMeasures {
     private func returns(_ proposal: Proposal) -> [Measure]? {
         func time(_ model: SystemModel) -> Durations? {
             var deletion = StandardFaults(model).lose(.masters(count: 1), named: "a master")
-            // What comes back loads its data, and then a copy of the new master's.
+            // The restarted server loads its own data, and then a full copy from the new master.
             let process = model.environment.process
             deletion.horizon += Int64(2 * (process.loading.quantile(0.99) + process.fullCopy.quantile(0.99)))
             return effort.outcomes(model, deletion).flatMap { outcomes in

@@ -54,7 +54,7 @@ extension Proposals {
             repaired.servers[replica].health = Fact(.ready, .option)
             repaired.servers[replica].directives["cluster-replica-no-failover"] = nil
         }
-        // Those that follow nobody yet were given a master without regard to where they run.
+        // Servers that are not replicas yet were assigned a master regardless of their worker.
         let (unlisted, empty) = (servers(.notAdded), servers(.emptyMaster))
         let situation = Situations(repaired).likeliest
         let isFree = !(unlisted + empty).isEmpty && situations.isKnown

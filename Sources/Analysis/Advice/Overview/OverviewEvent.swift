@@ -24,7 +24,7 @@ package struct OverviewEvent: Sendable {
     package let result: FaultResult
     /// The worst verdict among its faults.
     package let verdict: Verdict
-    /// The workers, zones or masters that it stands for, with the worst first; empty if it has no subject.
+    /// The workers, zones or masters that this event covers, worst first; empty if it has no subject.
     package let subjects: [String]
     /// The subjects that no run simulated, because they are like others that were.
     package let notSimulated: Int
@@ -49,7 +49,7 @@ package struct OverviewEvent: Sendable {
         if result.isDown { return .down }
         if let harm = verdict.harm { return harm.stopsWrites && result.endless == 0 ? .down : .warn }
         let (tail, aftermath) = (result.downtime.p99.value, result.aftermath)
-        // A server that hangs for good is missing by definition.
+        // A frozen server is expected to stay missing, so that alone is no reason to warn.
         let isMissing = kind != .freeze && (aftermath.withoutReplica.value > 0.5 || aftermath.withoutPod.value > 0.5)
         if result.trials.contains(where: { $0.harm != nil }) || tail > 1.1 * limit || isMissing { return .warn }
         guard verdict.isSurvival else { return .unknown }

@@ -73,7 +73,7 @@ package struct OverviewStudy {
         return OverviewEvent.Fix(step: credited, result: final)
     }
 
-    /// The worst result, in a changed cluster, of the faults that an event stands for.
+    /// The worst result of an event's faults in a changed cluster.
     private func result(of event: OverviewEvent, in changed: Assessment, runs: Int) throws(Interrupted) -> FaultResult?
     {
         let all = try changed.results(of: event.kind, runs: runs)

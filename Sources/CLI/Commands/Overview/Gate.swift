@@ -70,7 +70,7 @@ struct Gate {
 
     /// The kinds of fault whose events show its results, in the overview's order.
     func kinds(in state: ClusterState) -> [FaultKind] {
-        // Without zones of several workers, the workers' events stand for the zones'.
+        // If no zone has several workers, losing a zone is the same as losing a worker.
         let asked = conditions.map { $0.kind == .loseZone && state.domains.isEmpty ? .loseWorker : $0.kind }
         return FaultKind.allCases.filter(asked.contains)
     }

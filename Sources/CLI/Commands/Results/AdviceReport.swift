@@ -8,7 +8,7 @@ import Survival
 import SystemModel
 import Wording
 
-/// What `advise` says.
+/// The output of `advise`.
 struct AdviceReport {
     let model: SystemModel
     let study: AdviceStudy
@@ -19,10 +19,10 @@ struct AdviceReport {
     private var table: SafetyTable { study.table }
     private var state: ClusterState { study.state }
 
-    /// What is advised first.
+    /// The first recommended change.
     private var best: JudgedProposal? { study.plan.proposals.first(where: \.isAdvised) }
 
-    /// What has to be true besides for the advice to hold.
+    /// The assumption about roles that the advice depends on.
     private var onlyIf: String? { RoleCondition(state).forAdvice }
 
     // MARK: The answer

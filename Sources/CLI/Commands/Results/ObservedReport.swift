@@ -5,7 +5,7 @@ import Statistics
 import SystemModel
 import Wording
 
-/// What was observed of a real case, beside the forecast.
+/// Compares the observations of a real incident with the forecast.
 struct ObservedReport {
     let source: String
     let checks: [ObservedCheck]
