@@ -10,7 +10,7 @@ let layers: [String: [String]] = [
     "Domain": ["RedisCluster", "Kubernetes", "SystemModel", "Survival"],
     "Input": ["SavedText", "ContainerScripts", "ModelFile", "Dataset"],
     "Simulation": ["ClusterModel", "Clients", "Experiments"],
-    "Analysis": ["Assessment", "Advice", "Findings", "Capacity", "Replay"],
+    "Analysis": ["Assessment", "Availability", "Advice", "Findings", "Capacity", "Replay"],
     "Live": [
         "RESP", "RedisClient", "LiveCluster", "LiveModel", "LiveCapacity", "Recording", "FlightRecorder",
         "StatusServer", "RequestTap", "Lab",
@@ -163,13 +163,20 @@ let package = Package(
                 "Experiments", "ClusterModel", "Survival", "SystemModel", "Statistics", "DiscreteEvent", "RedisCluster",
                 "Kubernetes",
             ]),
+        // Years of failures and maintenance, one after another on the same cluster.
+        hot(
+            "Availability",
+            [
+                "Assessment", "ClusterModel", "Survival", "SystemModel", "Statistics", "DiscreteEvent", "RedisCluster",
+                "Kubernetes", "Randomness",
+            ]),
         // Questions with one answer: what to change, which timeout, who is back when.
         // It looks at each replication, which is a second of `losses`: the whole build would wait half a minute for it.
         seldom(
             "Advice",
             [
                 "Clients", "Experiments", "ClusterModel", "SystemModel", "Quantities", "Statistics", "DiscreteEvent",
-                "RedisCluster", "Kubernetes", "Randomness", "Wording", "Survival", "Assessment",
+                "RedisCluster", "Kubernetes", "Randomness", "Wording", "Survival", "Assessment", "Availability",
             ]),
         // Bytes in, values out: RESP2 and RESP3. No I/O.
         busy("RESP"),
@@ -232,7 +239,7 @@ let package = Package(
             "Commands",
             [
                 "YAML", "Wording", "JSON", "Reports", "RESP", "RedisClient", "Recording", "FlightRecorder",
-                "StatusServer", "Results", "Survival", "Assessment",
+                "StatusServer", "Results", "Survival", "Assessment", "Availability",
                 "LiveCluster", "Lab", "Replay",
                 "Advice", "Clients", "LiveModel", "LiveCapacity", "Dataset", "Findings", "Capacity", "ModelFile",
                 "SavedText", "Experiments",

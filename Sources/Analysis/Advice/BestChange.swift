@@ -5,11 +5,11 @@ package import SystemModel
 /// The one change that helps a question's figure most: tried, with the figure before and after.
 package struct BestChange: Sendable {
     /// What to do, as a headline.
-    package let title: String
+    package internal(set) var title: String
     /// The figure that the question is about.
     package let measure: Measure
     /// Commands or YAML, as they are typed.
-    package let apply: [String]
+    package internal(set) var apply: [String]
     /// The command that says more, such as what it costs; nil if the answer itself does.
     package let command: String?
     /// Set if the change was simulated on the question's own scenario.

@@ -1,5 +1,7 @@
+package import Assessment
 package import ClusterModel
 import Experiments
+import Survival
 import Synchronization
 package import SystemModel
 
@@ -27,6 +29,7 @@ package final class LastLooks: Sendable {
         var seen: Endings.Seen
         var unserved: [Range<Int64>]
         var restartsEnded: Int64?
+        var situations: (first: Situation, last: Situation?)
     }
 
     package init(_ model: SystemModel, _ scenario: Scenario) {
@@ -44,7 +47,8 @@ package final class LastLooks: Sendable {
         if index < LastLooks.most {
             let end = End(
                 seen: Endings.Seen(simulation, machines: machines),
-                unserved: ExampleCase.unserved(simulation, outcome), restartsEnded: simulation.restartsEnded)
+                unserved: ExampleCase.unserved(simulation, outcome), restartsEnded: simulation.restartsEnded,
+                situations: (simulation.firstSituation, simulation.lastSituation))
             observations.withLock { $0.ends[index] = end }
         }
         guard !outcome.recovered || !outcome.missing.isEmpty else { return }
@@ -62,6 +66,8 @@ package final class LastLooks: Sendable {
     }
 
     package var endings: Endings? { Endings(ends.map(\.seen), model) }
+
+    package var drift: Drift? { Drift(ends.map(\.situations), in: ClusterState(model)) }
 
     /// How long the first rolling restart of bare servers took.
     package var restart: WorkLength? { WorkLength(scenario, restartsEnded: ends.map(\.restartsEnded)) }

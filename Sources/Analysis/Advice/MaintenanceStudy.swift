@@ -51,6 +51,7 @@ package struct MaintenanceStudy: Sendable {
         package let end: End
         /// The drained worker had no pod in any replication.
         package let movesNobody: Bool
+        package let drift: Drift?
     }
 
     package let rows: [Row]
@@ -63,9 +64,12 @@ package struct MaintenanceStudy: Sendable {
         let faults = StandardFaults(model)
         let hasSeveralSets = (faults.deployment?.roster.sets.count ?? 0) > 1
         let restarts: [Work] = hasSeveralSets ? [.rollingRestart, .restartInTurn] : [.rollingRestart]
+        let upgrades: [Work] = SampleSize(model).isLarge ? [] : [.upgrade(workers: faults.occupied)]
         // The controller asks no budget before it deletes: a rolling restart is the same with one.
         let budgets = faults.deployment?.isBudgeted == true ? [false] : [false, true]
-        let works = restarts.map { ($0, [false]) } + faults.occupied.map { (.drain(workers: [$0]), budgets) }
+        let works =
+            restarts.map { ($0, [false]) } + faults.occupied.map { (.drain(workers: [$0]), budgets) }
+            + upgrades.map { ($0, [false]) }
         // Masters whose own hook hands over do so in any case.
         let hooks = faults.deployment?.handsOver == true ? [false] : [false, true]
         return works.flatMap { work, budgets in
@@ -99,7 +103,7 @@ package struct MaintenanceStudy: Sendable {
         if work.failoverFirst { steps.insert(Scenario.Step(at: 0, action: .handOverBeforeStop), at: 0) }
         let scenario = Scenario(
             name: work.work.name, question: work.work.name, parameters: [], timeline: steps,
-            horizon: Maintenance.longestHorizon(model))
+            horizon: Maintenance.longestHorizon(model) + work.work.waitingTime(model))
         guard let results = watch(changed, scenario, goal, effort) else { return nil }
         guard let anySlot = Durations(results.map(\.outcome.anySlotOutage)),
             let worst = Durations(results.map(\.outcome.worstSlotOutage)),
@@ -117,7 +121,8 @@ package struct MaintenanceStudy: Sendable {
             length: goal.isNobodyReplaced ? nil : Durations(results.map { $0.doneAt.map(Double.init) ?? .infinity }),
             remains: EndState(results.map(\.remains)),
             end: goal.isNobodyReplaced ? .nobodyReplaced : done.count > 0 ? .done : isStuck ? .never : .underWay,
-            movesNobody: goal.isDrain && results.allSatisfy { $0.outcome.victims.isEmpty && $0.isDone })
+            movesNobody: goal.isDrain && results.allSatisfy { $0.outcome.victims.isEmpty && $0.isDone },
+            drift: Drift(results.map(\.situations), in: ClusterState(model)))
     }
 
     /// The result of one replication of a restart or drain.
@@ -131,6 +136,7 @@ package struct MaintenanceStudy: Sendable {
         var isOver: Bool
         /// Set for the first replications only.
         var remains: String?
+        var situations: (first: Situation, last: Situation?)
     }
 
     /// Runs every replication until it is over.
@@ -152,7 +158,8 @@ package struct MaintenanceStudy: Sendable {
                 outcome: outcome, byPod: charges(changes, pods: simulation.processCount, until: horizon),
                 caused: caused, isDone: goal.isReached(outcome, simulation), doneAt: watch.doneAt,
                 isOver: watch.hasSeenEnough,
-                remains: index < EndState.looks ? reader.sentence(simulation, outcome) : nil)
+                remains: index < EndState.looks ? reader.sentence(simulation, outcome) : nil,
+                situations: (simulation.firstSituation, simulation.lastSituation))
         }
     }
 
@@ -183,6 +190,7 @@ extension Maintenance {
         switch self {
         case .rollingRestart: "rolling restart"
         case .restartInTurn: "rolling restart of one StatefulSet after another"
+        case .upgrade: "upgrade of all workers"
         case .drain(let workers): "drain of \(EndStateReader.list(workers))"
         }
     }

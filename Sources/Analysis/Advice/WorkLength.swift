@@ -48,6 +48,8 @@ package struct WorkLength: Sendable {
             case .rollingRestart(let inTurn):
                 let work = inTurn ? MaintenanceStudy.Work.restartInTurn : .rollingRestart
                 return (MaintenanceGoal(work: work, deployment: deployment), step.at)
+            case .upgradeWorkers(let target, _):
+                return (MaintenanceGoal(work: .upgrade(workers: target.machines), deployment: deployment), step.at)
             case .drain(let target) where !target.machines.isEmpty && !isCalledOff(target.machines, scenario):
                 return (MaintenanceGoal(work: .drain(workers: target.machines), deployment: deployment), step.at)
             default: break
@@ -68,16 +70,17 @@ package struct WorkLength: Sendable {
     package static func watchedToTheEnd(_ scenario: Scenario, _ model: SystemModel, _ effort: Effort) -> Scenario {
         guard let (goal, start) = goal(model, scenario) else { return scenario }
         var scenario = scenario
-        let turn = PodTurn(model, goal.deployment)
+        let waiting = goal.isUpgrade ? model.environment.operations.timePerWorker : 0
+        let longestTurn = PodTurn(model, goal.deployment).longest + waiting
         let settling = StandardFaults(model).horizon
-        scenario.horizon = max(scenario.horizon, start + Maintenance.horizon(model))
+        scenario.horizon = max(scenario.horizon, start + Maintenance.horizon(model) + goal.work.waitingTime(model))
         // A few replications check that the horizon is long enough; the figures come from all of them.
         for _ in 0..<3 {
             let horizon = scenario.horizon
             let areOver = effort.map(model, scenario, count: 4) { simulation, index -> Bool in
                 var watch = WorkWatch(goal)
                 _ = simulation.replicate(index, observedBy: &watch, from: start - 1)
-                return watch.doneAt.map { $0 + settling <= horizon } ?? (horizon - watch.changedAt >= turn.longest)
+                return watch.doneAt.map { $0 + settling <= horizon } ?? (horizon - watch.changedAt >= longestTurn)
             }
             if areOver?.allSatisfy(\.self) ?? true { break }
             scenario.horizon *= 2

@@ -40,6 +40,11 @@ package final class Assessment {
         try store.trials(of: faults.simulated, count: count)
     }
 
+    /// The first runs of one fault.
+    package func trials(of fault: Fault, count: Int) throws(Interrupted) -> [Trial] {
+        try store.trials(of: [fault], count: count)
+    }
+
     /// The results of a kind of fault, each sampled until it is known well enough to show. Empty if the cluster has no
     /// such fault.
     package func results(of kind: FaultKind) throws(Interrupted) -> [FaultResult] {
@@ -69,8 +74,11 @@ package final class Assessment {
     private func coverage(of faults: FaultClass) -> Int { SampleSize(model).isHuge ? 1 : faults.simulated.count }
 
     private func mostRuns(of faults: FaultClass, wanted: Int) -> Int {
-        guard faults.members[0] == .rollingRestart, !effort.isFixed else { return max(wanted, coverage(of: faults)) }
-        return min(wanted, SampleSize(model).rollingRestarts)
+        switch faults.members[0].kind {
+        case .rollingRestart where !effort.isFixed: min(wanted, SampleSize(model).rollingRestarts)
+        case .upgradeWorkers where !effort.isFixed: min(wanted, SampleSize(model).upgrades)
+        default: max(wanted, coverage(of: faults))
+        }
     }
 
     private func sample(_ faults: FaultClass) throws(Interrupted) -> [Trial] {

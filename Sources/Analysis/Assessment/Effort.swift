@@ -38,6 +38,8 @@ package struct Effort: Sendable {
         self.onProgress = onProgress
     }
 
+    package var isInterrupted: Bool { shouldStop() }
+
     /// The outcomes of a case's replications; nil if interrupted.
     package func outcomes(_ model: SystemModel, _ scenario: Scenario, count: Int? = nil) -> [Outcome]? {
         map(model, scenario, count: count) { simulation, index in simulation.replicate(index) }

@@ -112,7 +112,7 @@ extension ClusterState {
             // Sums of exact probabilities differ in their last digits.
             faults.map { ($0, score($0)) }.max { $0.1 + 1e-9 < $1.1 } ?? (first, 0)
         }
-        guard first.kind != .drain else {
+        guard !first.kind.isPlanned else {
             let likeliest = best { fault in
                 situations.probability { way in way.masters.contains { way.machines[$0] == fault.workers?.first } }
             }

@@ -10,13 +10,22 @@ package enum Maintenance: Sendable, Equatable {
     case restartInTurn
     /// One worker, or all of a zone at once.
     case drain(workers: [String])
+    /// Drains workers one after another.
+    case upgrade(workers: [String])
 
     package var action: Action {
         switch self {
         case .rollingRestart: .rollingRestart()
         case .restartInTurn: .rollingRestart(inTurn: true)
         case .drain(let workers): .drain(.union(workers.map { .node($0) }))
+        case .upgrade(let workers): .upgradeWorkers(.union(workers.map { .node($0) }), nil)
         }
+    }
+
+    /// The time in which an upgrade waits for its workers, ns.
+    package func waitingTime(_ model: SystemModel) -> Int64 {
+        guard case .upgrade(let workers) = self else { return 0 }
+        return Int64(workers.count) * model.environment.operations.timePerWorker
     }
 
     /// The expected duration, ns: the pods' turns in sequence, at least a minute each, plus time to recover.
@@ -43,8 +52,10 @@ package struct MaintenanceGoal: Sendable {
 
     package var isDrain: Bool { if case .drain = work { true } else { false } }
 
+    package var isUpgrade: Bool { if case .upgrade = work { true } else { false } }
+
     /// Each set's strategy spares all of its pods.
-    package var isNobodyReplaced: Bool { !isDrain && podsToRestart.isEmpty }
+    package var isNobodyReplaced: Bool { !isDrain && !isUpgrade && podsToRestart.isEmpty }
 
     /// The pods that a rolling update replaces: none under OnDelete, and none below a partition.
     private var podsToRestart: [Int] {
@@ -65,6 +76,7 @@ package struct MaintenanceGoal: Sendable {
 
     /// At the horizon a restart waits for no pod, or no pod is left on the drained worker.
     package func isReached(_ outcome: Outcome, _ simulation: ClusterSimulation) -> Bool {
+        if isUpgrade { return !simulation.isUpgradingWorkers }
         guard case .drain(let names) = work else {
             return !isNobodyReplaced && !outcome.missing.contains(.pod)
                 && podsToRestart.allSatisfy(outcome.victims.contains)

@@ -26,6 +26,9 @@ package struct SampleSize: Sendable {
     /// Runs of a rolling restart, each of which restarts every server.
     var rollingRestarts: Int { isHuge ? 1 : isLarge ? 6 : replications }
 
+    /// Runs of an upgrade, each of which drains every worker.
+    var upgrades: Int { isLarge ? 1 : servers <= 12 ? 12 : 6 }
+
     /// Runs that are watched to the end, to see whether anything changes after the cluster has settled.
     package var looks: Int { isHuge ? 1 : isLarge ? 2 : 4 }
 

@@ -1,5 +1,6 @@
 package import ClusterModel
 package import Survival
+package import SystemModel
 
 /// The result of one simulated run of a fault.
 package struct Trial: Sendable {
@@ -14,6 +15,8 @@ package struct Trial: Sendable {
     package let restoredAt: Int64?
     /// Something that matters happened after the run would normally have ended.
     let changedLate: Bool
+    /// The placement and roles before the fault, and once all servers are back; see `ClusterSimulation.lastSituation`.
+    package let situations: (first: Situation, last: Situation?)
 
     /// The time in which some slot had no master that takes writes, ns; infinite if that did not end.
     package var downtime: Double { outcome.anySlotOutage }

@@ -41,38 +41,54 @@ final class TrialStore {
             }
         }
         let patience = 2 * standard.horizon
-        let horizon = goals[0] == nil ? patience + Self.replacementTime : Maintenance.longestHorizon(model)
-        let scenarios = faults.map { standard.scenario($0.kind.rawValue, $0.action, horizon: horizon) }
+        let horizon =
+            goals[0].map { Maintenance.longestHorizon(model) + $0.work.waitingTime(model) } ?? patience
+            + Self.replacementTime
+        let scenarios = faults.map { standard.scenario(of: $0, horizon: horizon) }
         let workWatches = goals.map { $0.map { WorkWatch($0, settling: model) } }
         let jobs = (first..<count).map { Effort.Job(scenario: $0 % faults.count, run: $0) }
         let trials = effort.map(model, scenarios, jobs: jobs) { simulation, run in
             let member = run % faults.count
+            simulation.skipsIdleUpgradeTime = true
             if var watch = workWatches[member], let goal = goals[member] {
                 let outcome = simulation.replicate(run, observedBy: &watch, from: -1)
                 return Trial(
                     fault: faults[member], outcome: outcome,
                     isDone: goal.isNobodyReplaced || goal.isReached(outcome, simulation), isFinal: true,
-                    restoredAt: nil, changedLate: false)
+                    restoredAt: nil, changedLate: false,
+                    situations: (simulation.firstSituation, simulation.lastSituation))
             }
             var watch = SettleWatch(scenarios[member], patience: patience, waitsForKubernetes: waits)
             let outcome = simulation.replicate(run, observedBy: &watch, from: 0)
             return Trial(
                 fault: faults[member], outcome: outcome, isDone: true, isFinal: waits || !simulation.mayRestartServers,
-                restoredAt: watch.restoredAt, changedLate: watch.hasChangedLate(outcome))
+                restoredAt: watch.restoredAt, changedLate: watch.hasChangedLate(outcome),
+                situations: (simulation.firstSituation, simulation.lastSituation))
         }
         guard let trials else { throw Interrupted() }
         series[faults, default: []] += trials
     }
 }
 
+extension StandardFaults {
+    package func scenario(of fault: Fault, horizon: Int64) -> Scenario {
+        var steps = [Scenario.Step(at: 0, action: fault.action)]
+        if case .spotInterruption(let worker) = fault {
+            steps.append(Scenario.Step(at: model.spotNotice, action: .crashNode(.node(worker), duration: nil)))
+        }
+        return scenario(fault.kind.rawValue, fault.kind.rawValue, steps, horizon: horizon + (steps.last?.at ?? 0))
+    }
+}
+
 extension Fault {
-    /// The scenario step that inflicts it.
-    package var action: Action {
+    /// The first scenario step that inflicts it.
+    fileprivate var action: Action {
         switch self {
         case .loseWorker(let worker), .loseUnknownZone(let worker): .crashNode(.node(worker), duration: nil)
         case .loseWorkerOfMaster: .crashNode(.workerOf(.masters(count: 1)), duration: nil)
         case .loseDomain(let domain): .crashNode(.union(domain.machines.map { .node($0) }), duration: nil)
-        case .drain(let worker): Maintenance.drain(workers: [worker]).action
+        case .drain(let worker), .spotInterruption(let worker): Maintenance.drain(workers: [worker]).action
+        case .upgrade(let workers): Maintenance.upgrade(workers: workers).action
         case .master(let what, let master): what.action(on: master.map(Target.process) ?? .masters(count: 1))
         case .restartAll: .deletePod(.all, graceSeconds: nil)
         case .rollingRestart: Maintenance.rollingRestart.action
@@ -81,8 +97,12 @@ extension Fault {
     }
 
     fileprivate var maintenance: Maintenance? {
-        if case .drain(let worker) = self { return .drain(workers: [worker]) }
-        return self == .rollingRestart ? .rollingRestart : nil
+        switch self {
+        case .drain(let worker): .drain(workers: [worker])
+        case .upgrade(let workers): .upgrade(workers: workers)
+        case .rollingRestart: .rollingRestart
+        default: nil
+        }
     }
 }
 

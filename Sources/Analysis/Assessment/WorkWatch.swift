@@ -2,7 +2,7 @@ package import ClusterModel
 import DiscreteEvent
 package import SystemModel
 
-/// Detects the end of a rolling restart or a drain by polling the pods once a second.
+/// Detects the end of a rolling restart, a drain or an upgrade by polling the pods once a second.
 package struct WorkWatch: WorldObserver {
     private let goal: MaintenanceGoal
     /// The pods to be replaced or moved.
@@ -33,7 +33,8 @@ package struct WorkWatch: WorldObserver {
     package init(_ goal: MaintenanceGoal, settling model: SystemModel) {
         let settling = StandardFaults(model).horizon + Int64(model.environment.process.fullCopy.quantile(0.99))
         self.goal = goal
-        patience = (max(settling, PodTurn(model, goal.deployment).longest), settling)
+        let waiting = goal.isUpgrade ? model.environment.operations.timePerWorker : 0
+        patience = (max(settling, PodTurn(model, goal.deployment).longest) + waiting, settling)
     }
 
     package mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64? {
@@ -48,7 +49,9 @@ package struct WorkWatch: WorldObserver {
             return max(time + 1, 0)
         }
         if views != latest { (latest, changedAt) = (views, time) }
-        if doneAt == nil, pods.allSatisfy(isReplaced) { doneAt = time }
+        if doneAt == nil, goal.isUpgrade ? time > 0 && !world.isUpgradingWorkers : pods.allSatisfy(isReplaced) {
+            doneAt = time
+        }
         hasSeenEnough = isOver(at: time, world)
         return time + SettleWatch.interval
     }

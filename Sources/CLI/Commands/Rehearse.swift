@@ -25,7 +25,7 @@ struct Rehearse: ParsableCommand {
             Nothing is touched.
 
             YOUR OWN CLUSTER
-              kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb -n MINE -o yaml > my.yaml
+              kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj -n MINE -o yaml > my.yaml
               rehearse run my.yaml                        # a master dies
               rehearse scenarios my.yaml                  # what else can be asked
               redis-cli cluster nodes | rehearse run -    # without Kubernetes
@@ -51,7 +51,8 @@ struct Rehearse: ParsableCommand {
             CommandGroup(
                 name: "Look at your cluster",
                 subcommands: [
-                    OverviewCommand.self, DiffCommand.self, CheckCommand.self, ScenariosCommand.self, PlaceCommand.self,
+                    OverviewCommand.self, AvailabilityCommand.self, DiffCommand.self, CheckCommand.self,
+                    ScenariosCommand.self, PlaceCommand.self,
                 ]),
             CommandGroup(
                 name: "Ask what happens",

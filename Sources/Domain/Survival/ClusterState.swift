@@ -92,6 +92,12 @@ package struct ClusterState: Sendable {
         return workers.filter(held.contains)
     }
 
+    /// The workers that are labelled as spot; all workers if none is.
+    package var interruptibleWorkers: [String] {
+        let labelled = Set(model.spotWorkers)
+        return labelled.isEmpty ? workers : workers.filter(labelled.contains)
+    }
+
     /// Occupied workers whose zone the input does not show.
     package var workersWithoutZone: [String] {
         let labelled = model.evidence.workers.isKnown ? Set(zones.flatMap(\.machines)) : []
@@ -122,6 +128,9 @@ package struct ClusterState: Sendable {
                 .map(Fault.loseDomain) + workersWithoutZone.map(Fault.loseUnknownZone)
         case .loseWorker: return occupiedWorkers.map(Fault.loseWorker)
         case .drain: return occupiedWorkers.map(Fault.drain)
+        case .upgradeWorkers: return occupiedWorkers.isEmpty ? [] : [.upgrade(workers)]
+        case .spotInterruption:
+            return occupiedWorkers.filter(interruptibleWorkers.contains).map(Fault.spotInterruption)
         case .restartAll: return [.restartAll]
         case .rollingRestart: return [.rollingRestart]
         case .storageStall: return model.isOnNFS ? [.storageStall] : []

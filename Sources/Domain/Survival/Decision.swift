@@ -31,7 +31,9 @@ extension ClusterState {
         if isDownAlready { return .fails(.downAlready) }
         if kind == .storageStall, kubernetes?.hasUnknownStorage == true { return .undecided(needs: [.storage]) }
         // No worker can take a pod, so it is unknown where they run, if they run at all.
-        if kubernetes != nil, kind.dependsOnPlacement { return .undecided(needs: [.placement]) }
+        if kubernetes != nil, kind.dependsOnPlacement, occupiedWorkers.isEmpty || !knowsPlacement {
+            return .undecided(needs: [.placement])
+        }
         let mayBePods = kubernetes == nil && !model.evidence.placement.isKnown
         return mayBePods ? .undecided(needs: [.manifests]) : .survives(Proof(assumptions: []))
     }
@@ -65,7 +67,7 @@ extension ClusterState {
         case .master(let what, let master) where isPermanent(what):
             let masters = master.map { [$0] } ?? situation.masters
             return masters.lazy.compactMap { lost in harm(in: situation) { $0 == lost } }.first
-        case .master, .drain, .restartAll, .rollingRestart, .storageStall: return nil
+        case .master, .drain, .upgrade, .spotInterruption, .restartAll, .rollingRestart, .storageStall: return nil
         }
     }
 
@@ -161,12 +163,12 @@ extension ClusterState {
     private func dependsOnStructure(_ fault: Fault) -> Bool {
         if knowsRoles, knowsPlacement { return false }
         switch fault {
-        case .loseWorker, .loseWorkerOfMaster, .loseDomain, .loseUnknownZone, .drain:
+        case .loseWorker, .loseWorkerOfMaster, .loseDomain, .loseUnknownZone, .drain, .spotInterruption:
             let worst = WorstCase(self, exposures: exposures(to: fault))
             // More masters at once take longer to replace, so the simulation must have covered as many.
             return !worst.isSafe || worst.masters > mostMastersSimulated(like: fault)
         // The order in which masters and replicas restart decides the total downtime.
-        case .rollingRestart: return true
+        case .rollingRestart, .upgrade: return true
         case .master, .restartAll, .storageStall: return !areServersAlike
         }
     }
@@ -215,5 +217,7 @@ extension KubernetesDeployment {
 }
 
 extension FaultKind {
-    fileprivate var dependsOnPlacement: Bool { [.loseZone, .loseWorker, .drain].contains(self) }
+    fileprivate var dependsOnPlacement: Bool {
+        [.loseZone, .loseWorker, .drain, .upgradeWorkers, .spotInterruption].contains(self)
+    }
 }

@@ -11,6 +11,10 @@ package enum Fault: Sendable, Hashable {
     /// The zone of a worker that has no zone label is lost.
     case loseUnknownZone(of: String)
     case drain(String)
+    /// These workers are drained one after another, and upgraded or replaced.
+    case upgrade([String])
+    /// A worker is drained, and shut down at a deadline whether or not it is empty.
+    case spotInterruption(String)
     /// Something happens to one master, given by its number; nil picks one at random.
     case master(MasterFault, Int?)
     /// All pods are deleted at once.
@@ -28,6 +32,8 @@ package enum Fault: Sendable, Hashable {
         case .loseWorker, .loseWorkerOfMaster: .loseWorker
         case .loseDomain, .loseUnknownZone: .loseZone
         case .drain: .drain
+        case .upgrade: .upgradeWorkers
+        case .spotInterruption: .spotInterruption
         case .master(.deletePod, _): .deletePod
         case .master(.freeze, _): .freeze
         case .master(.crash, _): .crash
@@ -41,9 +47,10 @@ package enum Fault: Sendable, Hashable {
     /// The workers that it is known to hit; nil if it does not hit workers by name.
     package var workers: [String]? {
         switch self {
-        case .loseWorker(let worker), .loseUnknownZone(let worker), .drain(let worker): [worker]
+        case .loseWorker(let worker), .loseUnknownZone(let worker), .drain(let worker), .spotInterruption(let worker):
+            [worker]
         case .loseDomain(let domain): domain.machines
-        case .loseWorkerOfMaster, .master, .restartAll, .rollingRestart, .storageStall: nil
+        case .loseWorkerOfMaster, .master, .restartAll, .rollingRestart, .storageStall, .upgrade: nil
         }
     }
 
@@ -62,13 +69,17 @@ package enum FaultKind: String, Sendable, CaseIterable {
     case rollingRestart = "rolling-restart"
     case storageStall = "nfs-stall"
     case drain
+    case upgradeWorkers = "upgrade-workers"
+    case spotInterruption = "spot-interruption"
     case deletePod = "delete-master"
     case freeze = "freeze-master"
     case crash = "kill-master"
     case outOfMemory = "out-of-memory"
 
     /// Planned maintenance, which should cause almost no downtime.
-    package var isPlanned: Bool { [.rollingRestart, .drain, .deletePod].contains(self) }
+    package var isPlanned: Bool {
+        [.rollingRestart, .drain, .upgradeWorkers, .spotInterruption, .deletePod].contains(self)
+    }
 
     /// The failed component stays away, and writes may resume when it returns.
     package var isLasting: Bool { [.loseZone, .loseWorker, .freeze].contains(self) }

@@ -9,6 +9,7 @@ package struct Environment: Sendable {
     package var nfs = NFS()
     package var kubernetes = KubernetesTimings()
     package var disturbances = Disturbances()
+    package var operations = Operations()
     /// Writes per second and master; 0 is idle.
     package var load: Double = 0
     /// Where each number came from, for `check` and for reports.

@@ -91,6 +91,8 @@ package enum Action: Sendable, Equatable {
     case restartServers(atOnce: Int, downtime: Int64, handsOver: Bool)
     /// `kubectl drain`: the workers are cordoned, and their pods evicted as far as disruption budgets allow.
     case drain(Target)
+    /// The workers are drained one after another; nil takes the model's strategy.
+    case upgradeWorkers(Target, UpgradeStrategy?)
     /// `kubectl uncordon`: the workers take pods again.
     case uncordon(Target)
     /// `kubectl taint nodes NODE node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`.

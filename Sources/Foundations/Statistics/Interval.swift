@@ -22,4 +22,7 @@ package struct Estimate: Sendable, Equatable {
         self.value = value
         self.interval = interval
     }
+
+    /// A value that is known.
+    package init(exactly value: Double) { self.init(value: value, interval: Interval(low: value, high: value)) }
 }

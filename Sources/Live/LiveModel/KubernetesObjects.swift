@@ -1,6 +1,7 @@
 import Foundation
 package import LiveCluster
 import RedisCluster
+import SystemModel
 
 /// What kubectl lists of the cluster around the servers, as a file of a model. Secrets are not asked for, and what else
 /// looks like one is replaced.
@@ -62,6 +63,10 @@ package struct KubernetesObjects: Sendable {
                 // list each kind separately.
                 for kind in ofNamespace.split(separator: ",") { add(String(kind), place) }
             }
+            // Only the failback job is listed, because other CronJobs may hold secrets. Without the right to list it,
+            // the forecast is merely more cautious.
+            let component = "app.kubernetes.io/component=\(FailbackJob.component)"
+            items += (try? list("cronjobs.batch", place + ["--selector", component])) ?? []
             for kind in ofCluster { add(kind, []) }
             return KubernetesObjects(items, problems, servers: servers)
         } catch let error as LiveClusterError {

@@ -29,6 +29,8 @@ package final class ClusterSimulation {
     let underLoad: Bool
     /// Nil begins at a random moment of the cluster's life.
     package var beginning: Beginning?
+    /// An upgrade of workers goes on as soon as the cluster has settled. The downtime is the same, but it ends sooner.
+    package var skipsIdleUpgradeTime = false
 
     // Time
     var events: EventList<Event>

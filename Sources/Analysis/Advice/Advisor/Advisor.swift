@@ -11,9 +11,11 @@ import Wording
 /// the others too.
 package final class Advisor {
     package let before: Assessment
-    private let homes: [ServerHome]
+    /// Nil if changes are not ranked by the downtime that they save in a year.
+    package let year: YearOutlook?
+    let homes: [ServerHome]
     private let processor: MoreProcessor?
-    private let reader: ChangeReader?
+    let reader: ChangeReader?
     /// Runs per fault in a comparison, and in one whose result is promising but not yet proven.
     private let runs: (usual: Int, most: Int)
 
@@ -24,14 +26,15 @@ package final class Advisor {
     ///   - runs: per fault in a comparison. By default it does not depend on the effort, so that all commands agree.
     package init(
         _ before: Assessment, homes: [ServerHome] = [], processor: MoreProcessor? = nil, reader: ChangeReader? = nil,
-        runs: Int? = nil
+        runs: Int? = nil, year: YearOutlook? = nil
     ) {
+        self.year = year
         (self.before, self.homes, self.processor, self.reader) = (before, homes, processor, reader)
         let size = SampleSize(before.model)
         self.runs = (runs ?? size.comparisons, runs ?? (size.isLarge ? 1 : 4) * size.comparisons)
     }
 
-    private var model: SystemModel { before.model }
+    var model: SystemModel { before.model }
 
     /// Everything that could be changed, whether or not it helps.
     package var proposals: [Proposal] {
@@ -47,11 +50,30 @@ package final class Advisor {
 
     /// Compares a proposal on all faults, even if it helps with none of them.
     func judgeOnAll(_ proposal: Proposal) throws(Interrupted) -> JudgedProposal {
-        let judged = JudgedProposal(proposal: proposal, measures: [], after: before.assessing(proposal.model))
-        return try compare(judged, on: Comparison.kinds)
+        try withFailbackIfNeeded(proposal) { proposal throws(Interrupted) in
+            let judged = JudgedProposal(proposal: proposal, measures: [], after: before.assessing(proposal.model))
+            return try compare(judged, on: Comparison.kinds)
+        }
     }
 
-    private func judgeOnTargets(_ proposal: Proposal) throws(Interrupted) -> JudgedProposal {
+    /// A change that would let maintenance undo today's safety is judged together with the failback job.
+    func judgeOnTargets(_ proposal: Proposal) throws(Interrupted) -> JudgedProposal {
+        var judged = try withFailbackIfNeeded(proposal, judge: compareOnTargets)
+        if proposal.insteadOf == nil { judged.year = year?.after(proposal.kind, judged.after) }
+        return judged
+    }
+
+    private func withFailbackIfNeeded(
+        _ proposal: Proposal, judge: (Proposal) throws(Interrupted) -> JudgedProposal
+    ) throws(Interrupted) -> JudgedProposal {
+        let judged = try judge(proposal)
+        guard judged.prices.contains(where: \.isOfDrift), let job = FailbackProposal(before.state) else {
+            return judged
+        }
+        return try judge(job.added(to: proposal))
+    }
+
+    private func compareOnTargets(_ proposal: Proposal) throws(Interrupted) -> JudgedProposal {
         let (before, after) = (baseline(of: proposal), before.assessing(proposal.model))
         var judged = JudgedProposal(proposal: proposal, measures: [], after: after)
         let (kinds, comparison) = (proposal.kind.targets, Comparison(before: before, after: after, runs: runs.usual))
@@ -70,12 +92,12 @@ package final class Advisor {
 
     private func baseline(of proposal: Proposal) -> Assessment { proposal.insteadOf.map(before.assessing) ?? before }
 
-    private func complete(_ judged: JudgedProposal) throws(Interrupted) -> JudgedProposal {
+    func complete(_ judged: JudgedProposal) throws(Interrupted) -> JudgedProposal {
         guard judged.isAdvised, !judged.isComplete, judged.proposal.insteadOf == nil else { return judged }
         return try compare(judged, on: Comparison.kinds.filter { !judged.proposal.kind.targets.contains($0) })
     }
 
-    private func compare(_ judged: JudgedProposal, on kinds: [FaultKind]) throws(Interrupted) -> JudgedProposal {
+    func compare(_ judged: JudgedProposal, on kinds: [FaultKind]) throws(Interrupted) -> JudgedProposal {
         var judged = judged
         judged.measures += try Comparison(before: before, after: judged.after, runs: runs.usual).measures(of: kinds)
         noteNewlyFatal(&judged, before.state)
@@ -107,52 +129,6 @@ package final class Advisor {
         }
     }
 
-    // MARK: A plan
-
-    /// The changes to make, in order. Each later one is judged again on top of the earlier ones, and dropped if it
-    /// gains nothing there.
-    ///
-    /// - Parameter judgingAll: the alternatives are compared on all faults too, so that they can be shown.
-    package func plan(judgingAll: Bool = false) throws(Interrupted) -> AdvicePlan {
-        var candidates: [JudgedProposal] = []
-        for proposal in proposals { candidates.append(try judgeOnTargets(proposal)) }
-        if let timeout = try TimeoutAdvice(before, reader: reader).judged() { candidates.append(timeout) }
-        candidates = candidates.bestFirst.filter(\.isWorthTelling)
-        var steps: [JudgedProposal] = []
-        for index in candidates.indices where candidates[index].isAdvised {
-            guard steps.count < SampleSize(model).steps, steps.first?.proposal.insteadOf == nil else { break }
-            if steps.isEmpty { candidates[index] = try complete(candidates[index]) }
-            guard var step = steps.isEmpty ? candidates[index] : try next(candidates[index], after: steps),
-                step.isAdvised
-            else { continue }
-            (step.step, candidates[index].step) = (steps.count + 1, steps.count + 1)
-            steps.append(step)
-        }
-        for index in candidates.indices where judgingAll { candidates[index] = try complete(candidates[index]) }
-        return AdvicePlan(steps: steps, candidates: candidates)
-    }
-
-    private func next(_ wanted: JudgedProposal, after steps: [JudgedProposal]) throws(Interrupted) -> JudgedProposal? {
-        guard let last = steps.last else { return nil }
-        let advisor = Advisor(last.after, homes: homes)
-        guard wanted.proposal.kind != .nodeTimeout else {
-            var proposal = wanted.proposal
-            proposal.model = last.after.model.configured {
-                $0.setEverywhere("cluster-node-timeout", to: "\(wanted.proposal.model.conf.nodeTimeout)")
-            }
-            let measured = JudgedProposal(
-                proposal: proposal, measures: wanted.measures, after: last.after.assessing(proposal.model))
-            return try advisor.complete(measured)
-        }
-        // The commands must match the roles after the earlier steps.
-        guard let again = advisor.proposals.first(where: { $0.kind == wanted.proposal.kind }), again.insteadOf == nil
-        else { return nil }
-        var judged = try advisor.judge(again)
-        // The reader knows only the original files, so the earlier steps are not in this check.
-        if judged.isAdvised, !again.files.isEmpty { judged.problems += reader?(again.files)?.problems() ?? [] }
-        return judged
-    }
-
     /// The best of some changes that harms nothing else; nil if there is none.
     ///
     /// - Parameters:
@@ -166,26 +142,13 @@ package final class Advisor {
             let proposal = left.remove(at: index).0
             let judged = needsGain ? try judge(proposal) : try judgeOnAll(proposal)
             guard needsGain ? judged.isAdvised : judged.verdict != .harms else { continue }
-            (best.price, best.proposal) = (judged.prices.first, proposal)
+            (best.price, best.proposal) = (judged.prices.first, judged.proposal)
+            if judged.proposal.title != proposal.title {
+                (best.title, best.apply) = (judged.proposal.title, judged.proposal.apply)
+            }
             return best
         }
         return nil
-    }
-}
-
-/// The advisor's recommendation.
-package struct AdvicePlan {
-    /// Each step, judged with the earlier steps applied.
-    package private(set) var steps: [JudgedProposal] = []
-    /// Every proposal, judged alone: the steps in order, then the alternatives, then those that don't help.
-    package private(set) var proposals: [JudgedProposal] = []
-
-    package init() {}
-
-    init(steps: [JudgedProposal], candidates: [JudgedProposal]) {
-        self.steps = steps
-        let others = candidates.filter { $0.step == nil }
-        proposals = candidates.filter { $0.step != nil } + others.filter(\.isAdvised) + others.filter { !$0.isAdvised }
     }
 }
 
@@ -222,6 +185,7 @@ extension Proposal.Kind {
         case .lazyFlush: [.deletePod, .rollingRestart]
         case .disruptionBudget: [.drain]
         case .spareWorker: [.loseWorker, .loseZone, .drain]
+        case .failback, .hostnameSpread, .workerPerPod: []
         }
     }
 
@@ -232,5 +196,11 @@ extension Proposal.Kind {
     fileprivate var isFree: Bool { self == .mastersElsewhere || self == .replicasElsewhere }
 
     /// It can only help by making fewer losses fatal, which the protocol's rules decide without a simulation.
-    fileprivate var onlyMovesServers: Bool { targets == [.loseWorker, .loseZone] }
+    var onlyMovesServers: Bool { targets == [.loseWorker, .loseZone] }
+
+    /// It changes where servers run or which of them are masters.
+    var changesLayout: Bool { onlyMovesServers || self == .anotherReplica }
+
+    /// It is only proposed to keep a cluster safe over time.
+    var isAgainstDrift: Bool { targets.isEmpty }
 }

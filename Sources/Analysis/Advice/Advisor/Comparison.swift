@@ -18,6 +18,7 @@ struct Comparison {
         for kind in Self.kinds where kinds.contains(kind) && isDistinct(kind) {
             let (now, then) = (try before.results(of: kind, runs: runs), try after.results(of: kind, runs: runs))
             guard !now.isEmpty, !then.isEmpty else { continue }
+            measures += driftMeasures(kind, now, then)
             switch kind {
             case .loseWorker, .loseZone: measures += ofLosses(kind, now, then)
             case .rollingRestart: measures += ofRestart(now[0], then[0])

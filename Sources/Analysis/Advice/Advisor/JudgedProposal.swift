@@ -16,6 +16,13 @@ package struct JudgedProposal {
     package internal(set) var step: Int?
     /// It was also compared on the faults that it is not meant for.
     var isComplete = false
+    /// The year with the change; nil if it is not forecast.
+    package internal(set) var year: YearOutlook?
+    /// Seconds of downtime that it saves in a year, by which it is ranked.
+    var saving = 0.0
+
+    /// It is advised because it keeps the cluster safe over time.
+    var isCure: Bool { measures.contains { $0.restsOn == "rates" } }
 
     package enum Verdict: String, Sendable {
         case helps

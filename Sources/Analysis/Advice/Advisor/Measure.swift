@@ -28,6 +28,8 @@ package struct Measure: Sendable {
     package let after: Estimate
     /// The 95 % interval of after minus before, from runs that share their random numbers; nil if they don't.
     var pairedDifference: Interval?
+    /// It is the probability that maintenance leaves a fatal worker or zone behind.
+    var isOfDrift = false
     /// The workers whose drain it is about, if it is the probability that the drain finishes.
     package private(set) var drainedWorkers: [String] = []
 
@@ -98,9 +100,4 @@ extension Measure {
         guard drains.count > 1, let worst = drains.min(by: { $0.after.value < $1.after.value }) else { return [] }
         return [drainFinishes(drains.flatMap(\.drainedWorkers), before: worst.before, after: worst.after)]
     }
-}
-
-extension Estimate {
-    /// A value that is known.
-    package init(exactly value: Double) { self.init(value: value, interval: Interval(low: value, high: value)) }
 }

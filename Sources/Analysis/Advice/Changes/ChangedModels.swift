@@ -1,45 +1,15 @@
+import Assessment
 import DiscreteEvent
-package import Kubernetes
+import Kubernetes
 package import SystemModel
 
 /// Modified copies of a model, on which proposals are simulated.
 extension SystemModel {
-    /// The same cluster in another situation. Servers are numbered by role, masters first: a server that takes
-    /// another's role gets that number, but keeps its name, its ordinal and its files.
-    package func placed(_ situation: Situation) -> SystemModel {
-        var model = self
-        var left = (0..<shape.nodes).filter { !situation.cast(in: shape).contains($0) }[...]
-        let order = situation.cast(in: shape).enumerated().map { $0.element ?? left.popFirst() ?? $0.offset }
-        func ordered<Value>(_ values: [Value]) -> [Value] {
-            order.allSatisfy(values.indices.contains) ? order.map { values[$0] } : values
-        }
-        // A replica that is never promoted, or a failed process, has no machine in a situation but stays where it is.
-        let staying = Set(hinderedReplicas.keys).union(servers.down)
-        let machines = ordered(
-            situation.machines.enumerated().map { staying.contains($0.offset) ? machine(of: $0.offset) : $0.element })
-        model.servers = servers.reordered(order)
-        model.standing.nodeIDs = standing.nodeIDs.map(ordered)
-        model.standing.addresses = standing.addresses.map(ordered)
-        model.standing.endpoints = standing.endpoints.map(ordered)
-        switch deployment {
-        case .processes(var processes):
-            processes.placement = machines.map { name in name.flatMap { processes.hosts.firstIndex(of: $0) } ?? 0 }
-            processes.names = (0..<shape.nodes).map { processes.name(of: order[$0]) }
-            model.deployment = .processes(processes)
-        case .kubernetes(var kubernetes):
-            let seats = kubernetes.roster.seats
-            kubernetes.changeRoster { $0 = PodRoster($0.sets, order: order.map { seats[$0] }) }
-            kubernetes.placement = machines
-            model.deployment = .kubernetes(kubernetes)
-        }
-        return model
-    }
-
-    private func machine(of server: Int) -> String? {
-        switch deployment {
-        case .processes(let processes): processes.hosts[processes.placement[server]]
-        case .kubernetes(let kubernetes): kubernetes.placement?[server]
-        }
+    /// With a change in every set of the servers; the pods stay where they are.
+    func changingSets(_ change: (inout StatefulSet) -> Void) -> SystemModel {
+        guard case .kubernetes(var kubernetes) = deployment else { return self }
+        kubernetes.changeRoster { $0.changeSets(change) }
+        return configured { $0.deployment = .kubernetes(kubernetes) }
     }
 
     /// With different scheduler rules; all pods are scheduled again.
@@ -48,15 +18,6 @@ extension SystemModel {
         var model = self
         kubernetes.placement = nil
         change(&kubernetes)
-        model.deployment = .kubernetes(kubernetes)
-        return model
-    }
-
-    /// With other disruption budgets; the pods stay where they are.
-    package func budgeted(_ budgets: [PodDisruptionBudget]) -> SystemModel {
-        guard case .kubernetes(var kubernetes) = deployment else { return self }
-        var model = self
-        kubernetes.objects.podDisruptionBudgets = budgets
         model.deployment = .kubernetes(kubernetes)
         return model
     }
@@ -106,18 +67,6 @@ extension SystemModel {
             model.deployment = .kubernetes(kubernetes)
         }
         return model
-    }
-}
-
-extension Situation {
-    /// Which server takes the place of each server of a cluster of that shape, so that its shards are those of the
-    /// situation.
-    func cast(in shape: ClusterShape) -> [Int?] {
-        var cast = [Int?](repeating: nil, count: shape.nodes)
-        for (index, shard) in shards.enumerated() where index < shape.masters {
-            for (place, server) in zip([index] + shape.replicas(of: index), shard) { cast[place] = server }
-        }
-        return cast
     }
 }
 

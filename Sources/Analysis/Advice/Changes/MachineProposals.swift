@@ -1,5 +1,6 @@
 import Assessment
 import Kubernetes
+import Survival
 import SystemModel
 import Wording
 
@@ -9,9 +10,9 @@ extension Proposals {
         // With two zones, one always holds the majority.
         let zones = faults.domains.filter { $0.key == faults.domains.first?.key }
         let zone = zones.count == 2 ? zones.first : zoneOfTwoWorkers
+        // An existing worker that is empty is cheaper than a new one.
+        if zones.count != 2, let empty = emptyWorker { return [empty] }
         guard faults.isKubernetes, faults.machines.count < 3 || zone != nil else { return [] }
-        // An existing worker that is cordoned and empty is cheaper than a new one.
-        if let idle = idleWorker, zones.count != 2 { return [idle].compactMap(\.self) }
         let name = newWorker(besides: [])
         let grown = model.withAnotherWorker(named: name, alone: zone?.key)
         let place = zone.map { ", in a third \($0.kind)" } ?? ""
@@ -76,37 +77,41 @@ extension Proposals {
             + (place.isEmpty ? "" : " (a cloud sets the zone label; elsewhere use kubectl label node)")
     }
 
-    /// A cordoned worker without any of the pods.
-    private var idleWorker: Proposal?? {
-        guard let deployment = faults.deployment, let placement = deployment.placement else { return nil }
-        let idle = deployment.objects.nodes.first { $0.unschedulable && !placement.contains($0.name) }
-        guard let idle else { return nil }
-        let opened = model.configured { model in
-            guard case .kubernetes(var kubernetes) = model.deployment else { return }
-            for index in kubernetes.objects.nodes.indices where kubernetes.objects.nodes[index].name == idle.name {
-                kubernetes.objects.nodes[index].unschedulable = false
-                // Kubernetes adds this taint while a node is cordoned.
-                kubernetes.objects.nodes[index].taints.removeAll { $0.key == "node.kubernetes.io/unschedulable" }
-            }
-            model.deployment = .kubernetes(kubernetes)
+    /// Moves replicas to a worker that has none of the pods, such as the last one of a round of drains.
+    private var emptyWorker: Proposal? {
+        guard let deployment = faults.deployment, let placement = deployment.placement,
+            state.survivalProbability(of: state.faults(of: .loseWorker) + state.domains.map(Fault.loseDomain)) < 1
+        else { return nil }
+        let empty = deployment.objects.nodes.filter { node in
+            !placement.contains(node.name) && (node.unschedulable || faults.machines.contains(node.name))
         }
-        guard StandardFaults(opened).machines.contains(idle.name) else { return nil }
-        return .some(
-            relocation(
-                to: idle.name, "Use \(idle.name), which is cordoned,", in: opened,
-                ["kubectl uncordon \(Phrase.shellQuoted(idle.name))"]))
+        // One worker stands for all those of its zone.
+        var tried: [KubernetesNode] = []
+        for node in empty
+        where !tried.contains(where: { ($0.zone, $0.unschedulable) == (node.zone, node.unschedulable) }) {
+            tried.append(node)
+            let (state, preparation) =
+                node.unschedulable ? ("cordoned", ["kubectl uncordon \(Phrase.shellQuoted(node.name))"]) : ("empty", [])
+            let title = "Use \(node.name), which is \(state),"
+            if let found = relocation(to: node.name, title, in: model.uncordoning(node.name), preparation) {
+                return found
+            }
+        }
+        return nil
     }
 
     private func relocation(
         to worker: String, _ title: String, in grown: SystemModel, _ join: [String]
     ) -> Proposal? {
-        guard case .kubernetes(let deployment) = grown.deployment,
-            let node = deployment.objects.nodes.first(where: { $0.name == worker }),
-            deployment.objects.persistentVolumes.allSatisfy({ volume in
-                volume.nodeAffinity.map { $0.contains { $0.matches(node) } } ?? true
-            }),
+        guard case .kubernetes(let deployment) = grown.deployment else { return nil }
+        let (now, study) = (situations.likeliest, deployment.placementStudy)
+        let places = now.machines.map { $0.map(Placement.node) ?? .notCreated }
+        let movable = now.replicas.filter { pod in
+            study.recreate(pod: pod, given: places).nodes.contains { $0.node == worker && $0.feasible }
+        }
+        guard
             let plan = Relocation(
-                of: situations.likeliest, to: worker, among: faults.machines + [worker],
+                of: now, moving: movable, to: worker, among: state.occupiedWorkers + [worker],
                 domains: deployment.faultDomains)
         else { return nil }
         let others = StandardFaults(grown).machines.filter { $0 != worker }.map(Phrase.shellQuoted)
@@ -175,6 +180,16 @@ extension Proposals {
 }
 
 extension SystemModel {
+    fileprivate func uncordoning(_ worker: String) -> SystemModel {
+        guard case .kubernetes(var kubernetes) = deployment,
+            let index = kubernetes.objects.nodes.firstIndex(where: { $0.name == worker })
+        else { return self }
+        kubernetes.objects.nodes[index].unschedulable = false
+        // Kubernetes adds this taint while a node is cordoned.
+        kubernetes.objects.nodes[index].taints.removeAll { $0.key == "node.kubernetes.io/unschedulable" }
+        return configured { $0.deployment = .kubernetes(kubernetes) }
+    }
+
     /// Whether some pod, were it deleted alone, would find no node again.
     fileprivate var strandsPods: Bool {
         guard case .kubernetes(let deployment) = deployment, let placement = deployment.placement else { return false }

@@ -27,13 +27,7 @@ extension Proposals {
         guard deployment.roster.sets.contains(where: { $0.minReadySeconds < seconds }) else { return nil }
         let hook = deployment.handsOver ? FileChange() : HandOverHook.change(for: model)
         let files = FileChange([.workload([.init("minReadySeconds", .plain("\(seconds)"))])]) + hook
-        let changed = model.configured { model in
-            guard case .kubernetes(var deployment) = model.deployment else { return }
-            deployment.changeRoster { roster in
-                roster.changeSets { $0.minReadySeconds = max($0.minReadySeconds, seconds) }
-            }
-            model.deployment = .kubernetes(deployment)
-        }
+        let changed = model.changingSets { $0.minReadySeconds = max($0.minReadySeconds, seconds) }
         let title = "minReadySeconds \(seconds), so that each replica has its data before the next pod stops"
         return Proposal(
             kind: .dataBeforeNext, title: hook.isEmpty ? title : "\(title), and a \(HandOverHook.inWords)",

@@ -14,15 +14,7 @@ extension Proposals {
             roster.sets.allSatisfy({ $0.template.spec.affinity.podAnti.required.isEmpty })
         else { return nil }
         let files = FileChange([.pod([.init("affinity", Self.required(term))])])
-        let changed = model(
-            with: files,
-            or: model.configured { model in
-                guard case .kubernetes(var deployment) = model.deployment else { return }
-                deployment.changeRoster { roster in
-                    roster.changeSets { $0.template.spec.affinity.podAnti.required = [term] }
-                }
-                model.deployment = .kubernetes(deployment)
-            })
+        let changed = model(with: files, or: model.changingSets { $0.template.spec.affinity.podAnti.required = [term] })
         return Proposal(
             kind: .requiredAntiAffinity, title: "Required anti-affinity: no two pods on one worker",
             model: changed.rolledOut, files: files)

@@ -6,7 +6,7 @@ package struct Proposal: Sendable {
     package enum Kind: String, Sendable, CaseIterable {
         case replicasElsewhere, mastersElsewhere, anotherWorker, anotherWorkerThenReplicas, requiredAntiAffinity
         case setPerShard, anotherReplica, zoneSpread, connection, ownClaims, nodeTimeout, minReplicas, disruptionBudget
-        case moreProcessor, handOver, dataBeforeNext, spareWorker, lazyFlush
+        case moreProcessor, handOver, dataBeforeNext, spareWorker, lazyFlush, failback, hostnameSpread, workerPerPod
     }
 
     /// The line among the commands that `filesAfterCommands` makes needless.
@@ -26,7 +26,7 @@ package struct Proposal: Sendable {
     /// The commands to run as well, in order.
     package let commands: [String]
     /// The baseline for the comparison, if it is not the unchanged model.
-    var insteadOf: SystemModel?
+    package internal(set) var insteadOf: SystemModel?
     /// The servers' names in the changed model; nil if they are not renumbered.
     package var names: [String]?
     /// The condition under which it helps, in a sentence; nil if there is none.

@@ -18,17 +18,19 @@ struct Relocation: Sendable, Equatable {
     /// nothing is gained.
     ///
     /// - Parameters:
+    ///   - movable: the replicas that can run on the new machine; by default all.
     ///   - machines: all that can take servers, the new one among them.
     ///   - domains: the zones that they are in; a new one is worth a server even where machines have but one each.
     init?(
-        of situation: Situation, to machine: String, among machines: [String], domains: [FaultDomain] = [],
+        of situation: Situation, moving movable: [Int]? = nil, to machine: String, among machines: [String],
+        domains: [FaultDomain] = [],
         limit: Int = 500
     ) {
         func fatal(_ situation: Situation) -> Int {
             machines.count { !situation.losing(machine: $0).recovers }
                 + domains.count { !situation.losing($0).recovers }
         }
-        let replicas = situation.replicas
+        let replicas = movable ?? situation.replicas
         let even = situation.machines.count / max(1, machines.count)
         let share = min(domains.isEmpty ? even : max(1, even), replicas.count)
         guard share > 0 else { return nil }

@@ -11,20 +11,9 @@ extension Proposals {
         else { return nil }
         let constraint = TopologySpreadConstraint(
             maxSkew: 1, topologyKey: first.key, labelSelector: roster.selector)
-        let item: Fragment = [
-            "maxSkew": 1, "topologyKey": .string(first.key), "whenUnsatisfiable": "DoNotSchedule",
-            "labelSelector": roster.selector.fragment,
-        ]
-        let files = FileChange([.podItem("topologySpreadConstraints", item)])
+        let files = FileChange([.podItem("topologySpreadConstraints", constraint.fragment)])
         let changed = model(
-            with: files,
-            or: model.configured { model in
-                guard case .kubernetes(var kubernetes) = model.deployment else { return }
-                kubernetes.changeRoster { roster in
-                    roster.changeSets { $0.template.spec.topologySpreadConstraints.append(constraint) }
-                }
-                model.deployment = .kubernetes(kubernetes)
-            }
+            with: files, or: model.changingSets { $0.template.spec.topologySpreadConstraints.append(constraint) }
         ).rolledOut
         let settled = Situations(changed).likeliest
         guard !settled.machines.contains(nil) else { return nil }
@@ -38,7 +27,7 @@ extension Proposals {
             names: situations.isKnown ? nil : anyPods)
     }
 
-    private func isSpread(_ roster: PodRoster, over key: String) -> Bool {
+    func isSpread(_ roster: PodRoster, over key: String) -> Bool {
         roster.sets.contains { set in
             set.template.spec.topologySpreadConstraints.contains {
                 $0.topologyKey == key && $0.whenUnsatisfiable == .doNotSchedule

@@ -13,21 +13,9 @@ extension LabelSelector {
         }
         return .map(entries)
     }
-
-    /// As `kubectl -l` takes it.
-    var option: String {
-        (matchLabels.entries.map { "\($0.key)=\($0.value)" } + matchExpressions.map(\.option)).joined(separator: ",")
-    }
 }
 
 extension LabelRequirement {
-    fileprivate var option: String {
-        guard values.isEmpty else {
-            return "\(key) \(self.operator.rawValue.lowercased()) (\(values.joined(separator: ",")))"
-        }
-        return self.operator == .exists ? key : "!\(key)"
-    }
-
     fileprivate var fragment: Fragment {
         let values: [Fragment.Entry] =
             self.values.isEmpty ? [] : [.init("values", .list(self.values.map { .string($0) }))]

@@ -17,6 +17,9 @@ struct EventGrouping {
         case .loseZone: !state.domains.isEmpty
         // Bare processes on a single host are a test setup.
         case .loseWorker: isKubernetes || state.workers.count > 1
+        // An upgrade of a huge cluster takes minutes to simulate.
+        case .upgradeWorkers: !SampleSize(state.model).isHuge
+        case .spotInterruption: state.model.rate(of: .spotInterruption).value > 0
         default: true
         }
     }
@@ -42,7 +45,8 @@ struct EventGrouping {
             return OverviewEvent(
                 words: words(faults, worst, total: total, isLast: isLast), result: worst, verdict: verdict,
                 subjects: subjects(faults, worst), notSimulated: state.situations.isKnown ? skipped : 0, total: total,
-                limit: assessment.usualLimit(of: worst.kind))
+                limit: assessment.usualLimit(of: worst.kind),
+                drift: Drift(group.flatMap(\.trials).map(\.situations), in: state))
         }
     }
 
@@ -58,11 +62,13 @@ struct EventGrouping {
         switch faults[0] {
         case .restartAll: return "all pods restart at once"
         case .rollingRestart: return "rolling restart, in total"
+        case .upgrade: return "workers are upgraded, in total"
         case .storageStall: return "NFS hangs for 30 s"
         case .master(let what, _): return words(what, faults, total: total, isLast: isLast)
         case .loseDomain(let domain): return words(domain.kind, "dies", faults, total: total, isLast: isLast)
-        case .loseWorker, .loseWorkerOfMaster, .loseUnknownZone, .drain:
-            let (noun, verb) = (isKubernetes ? "worker" : "host", worst.kind == .drain ? "is drained" : "dies")
+        case .loseWorker, .loseWorkerOfMaster, .loseUnknownZone, .drain, .spotInterruption:
+            let verbs: [FaultKind: String] = [.drain: "is drained", .spotInterruption: "is reclaimed"]
+            let (noun, verb) = (isKubernetes ? "worker" : "host", verbs[worst.kind] ?? "dies")
             guard state.situations.isKnown || total == 1 else {
                 return worst.trials[0].fault == .loseWorkerOfMaster ? "a master's \(noun) \(verb)" : "a \(noun) \(verb)"
             }

@@ -32,6 +32,8 @@ package struct OverviewEvent: Sendable {
     package let total: Int
     /// The usual downtime limit, ns.
     package let limit: Double
+    /// The worker or zone that the event makes fatal to lose.
+    package let drift: Drift?
     /// The operator's action that ends the downtime, if it does not end by itself.
     package internal(set) var rescue: Intervention?
     package internal(set) var fix: Fix?
@@ -52,6 +54,8 @@ package struct OverviewEvent: Sendable {
         // A frozen server is expected to stay missing, so that alone is no reason to warn.
         let isMissing = kind != .freeze && (aftermath.withoutReplica.value > 0.5 || aftermath.withoutPod.value > 0.5)
         if result.trials.contains(where: { $0.harm != nil }) || tail > 1.1 * limit || isMissing { return .warn }
+        // Failures can't be avoided, but maintenance should leave the cluster as safe as it was.
+        if kind.isPlanned, drift?.isLasting == true { return .warn }
         guard verdict.isSurvival else { return .unknown }
         return tail > 0.9 * limit ? .close : .ok
     }

@@ -34,10 +34,10 @@ package struct OverviewStudy {
     /// Finds the operator's action for each event whose downtime does not end by itself.
     package mutating func findRescues() throws(Interrupted) {
         let model = assessment.model
-        for (index, event) in events.enumerated() where event.result.isDown && !event.result.hangs {
+        for (index, event) in events.enumerated()
+        where event.result.isDown && !event.result.hangs && event.kind != .upgradeWorkers {
             let faults = StandardFaults(model)
-            let scenario = faults.scenario(
-                event.words, event.result.trials[0].fault.action, horizon: 2 * faults.horizon)
+            let scenario = faults.scenario(of: event.result.trials[0].fault, horizon: 2 * faults.horizon)
             events[index].rescue = try InterventionSearch(model, scenario).find(
                 insteadOf: event.result.aftermath.recovered.value, most: SampleSize(model).comparisons,
                 assessment.effort)
@@ -56,7 +56,8 @@ package struct OverviewStudy {
     /// The figures are those after the last step, because a later step may take back what an earlier one gained.
     private func fix(_ event: OverviewEvent, _ steps: [JudgedProposal]) throws(Interrupted) -> OverviewEvent.Fix? {
         // Only a change of the placement or of the settings helps with the rest, and these kinds show that already.
-        guard let last = steps.last, Comparison.kinds.contains(event.kind) || steps.contains(where: \.changesRestarts)
+        let isCompared = Comparison.kinds.contains(event.kind) || event.kind.isPlanned
+        guard let last = steps.last, isCompared || steps.contains(where: \.changesRestarts)
         else { return nil }
         let size = SampleSize(assessment.model)
         let few = size.comparisons

@@ -37,7 +37,10 @@ struct AdviseCommand: ParsableCommand {
         let total = (6 + size.lostServers.count) * options.replications + 150 * size.comparisons
         let study = options.study(total: total) { effort in
             let assessment = Assessment(ClusterState(loaded.model), effort)
-            return AdviceStudy(Advisor(assessment, homes: loaded.homes, processor: processor, reader: reader))
+            return AdviceStudy(
+                Advisor(
+                    assessment, homes: loaded.homes, processor: processor, reader: reader, year: YearOutlook(assessment)
+                ))
         }
         try patch.write(study.plan.steps.map(\.proposal), of: loaded)
         try options.finish(

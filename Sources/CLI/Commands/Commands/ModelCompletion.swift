@@ -22,7 +22,7 @@ enum ModelCompletion {
         let guesses = loaded?.guessed.map(\.subject).filter { $0.contains(".") }.map { "environment.\($0)" } ?? []
         let keys =
             Override.keys + RedisDirective.all.map(\.name)
-            + guesses + parameters(typed, loaded).map { "scenario.\($0)" }
+            + guesses + Operations.keys + parameters(typed, loaded).map { "scenario.\($0)" }
             + (typed.dropFirst().first == "capacity" ? demands.map { "demand.\($0)" } : [])
         return keys.map { "\($0)=" }
     }

@@ -88,6 +88,7 @@ struct PatchFolder {
             for (name, text) in loaded.ownScenarioTexts where places[name] == nil {
                 try write(text, to: "\(partial)/scenarios/\(URL(filePath: name).lastPathComponent)", like: name)
             }
+            for (name, text) in changed.added { try write(text, to: "\(partial)/\(name)", like: nil) }
             let left = changed.unwritten.map {
                 "# no file has a place for it, write it where your servers read it: \($0)"
             }
@@ -105,7 +106,7 @@ struct PatchFolder {
             Console.error("--patch \(path): it can't be written: \(error.localizedDescription)")
             throw ExitCode(ResultStream.writeFailure)
         }
-        let names = changed.texts.keys.map { places[$0] ?? $0 }.sorted()
+        let names = (changed.texts.keys.map { places[$0] ?? $0 } + changed.added.keys).sorted()
         Console.error(
             "\(path): \(names.isEmpty ? "no file changes" : "changed: \(names.joined(separator: ", "))")"
                 + (commands.isEmpty

@@ -124,6 +124,7 @@ struct RunCommand: ParsableCommand {
         let rows = (0..<min(table.count, RunCommand.looks)).map { table[$0] }
         report.remains = looks.remains
         report.end = looks.endings
+        report.drift = looks.drift
         report.cases = ExampleCase.all(of: table, model, scenario, seed: UInt64(seed), known: looks.unserved)
         report.work = looks.restart ?? WorkLength(model, scenario, most: table.count, effort)
         let ends = rows.map { row in

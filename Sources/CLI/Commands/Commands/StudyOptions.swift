@@ -31,6 +31,9 @@ struct StudyOptions: ParsableArguments {
         set { wantedReplications = newValue }
     }
 
+    /// The user has chosen the number of runs.
+    var hasReplications: Bool { wantedReplications != nil }
+
     @OptionGroup var random: RandomOptions
 
     @OptionGroup var workers: WorkerOptions

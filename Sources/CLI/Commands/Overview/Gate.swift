@@ -3,6 +3,7 @@ import ArgumentParser
 import Assessment
 import Foundation
 import ModelFile
+import Results
 import SavedText
 import Survival
 import SystemModel
@@ -16,6 +17,11 @@ struct Gate {
     }
 
     private(set) var conditions: [Condition] = []
+    /// The availabilities that a year must reach, as fractions.
+    private(set) var availabilityTargets: [Double] = []
+
+    private var count: Int { conditions.count + availabilityTargets.count }
+    var isEmpty: Bool { count == 0 }
 
     init() {}
 
@@ -23,13 +29,13 @@ struct Gate {
     ///   - text: `lose-worker:15s,drain`
     ///   - file: of such conditions, one a line; what follows `#` is a comment.
     init(_ text: String?, file: String?) throws {
-        for part in text?.split(separator: ",") ?? [] {
-            conditions.append(try Gate.condition(String(part), .start(of: "--fail-on")))
-        }
+        // A comma between digits is a decimal comma.
+        let list = text?.replacing(/([0-9]),([0-9])/) { "\($0.1).\($0.2)" }
+        for part in list?.split(separator: ",") ?? [] { try add(String(part), .start(of: "--fail-on")) }
         // An empty variable in a pipeline must not make the gate pass.
-        if text != nil, conditions.isEmpty { throw ValidationError("--fail-on names no event, as in lose-worker:15s") }
+        if text != nil, isEmpty { throw ValidationError("--fail-on names no event, as in lose-worker:15s") }
         guard let file else { return }
-        let before = conditions.count
+        let before = count
         guard let source = try? SourceFile.read(named: file) else {
             throw ValidationError("--policy \(file): it can't be read")
         }
@@ -37,19 +43,31 @@ struct Gate {
             // The file may be written as YAML: with document markers, as a list, or with quotes.
             let words = line.prefix { $0 != "#" }.filter { !"\"'".contains($0) }.drop { $0.isWhitespace || $0 == "-" }
             guard words.contains(where: { !$0.isWhitespace && $0 != "." }) else { continue }
-            conditions.append(try Gate.condition(String(words), .file(file, line: index + 1, column: 1)))
+            try add(String(words), .file(file, line: index + 1, column: 1))
         }
-        if conditions.count == before {
+        if count == before {
             throw ValidationError("--policy \(file): it has no condition, as in lose-worker: 15s")
         }
     }
 
-    private static func condition(_ text: String, _ place: Place) throws -> Condition {
+    private mutating func add(_ text: String, _ place: Place) throws {
         let parts = text.split(separator: ":", maxSplits: 1).map { $0.trimmingCharacters(in: .whitespaces) }
             .filter { !$0.isEmpty }
+        guard parts.first == AvailabilityGate.id else { return conditions.append(try Gate.condition(parts, place)) }
+        guard parts.count > 1, let target = AvailabilityTarget.fraction(parts[1]) else {
+            throw ModelError([
+                Diagnostic(
+                    at: place, "\(parts.count > 1 ? PrintableText.line(of: parts[1]) : "nothing") as the availability",
+                    AvailabilityTarget.expectation, instead: "write availability:99.95%")
+            ])
+        }
+        availabilityTargets.append(target)
+    }
+
+    private static func condition(_ parts: [String], _ place: Place) throws -> Condition {
         let name = parts.first ?? ""
         guard let kind = FaultKind(rawValue: name == "lose-host" ? "lose-worker" : name) else {
-            let names = FaultKind.allCases.map(\.rawValue)
+            let names = FaultKind.allCases.map(\.rawValue) + [AvailabilityGate.id]
             let hint = Suggestion.nearest(to: name, among: names).map { "did you mean \"\($0)\"? " } ?? ""
             throw ModelError([
                 Diagnostic(
@@ -84,11 +102,8 @@ struct Gate {
     }
 
     /// Exits with 2 if a condition fails, and with 3 if none does but one is undecided.
-    static func check(_ results: [RequirementResult]) throws {
-        switch Verdict.worst(of: results.map(\.verdict)) {
-        case .fails: throw ExitCode(ExpectationStatus.missed)
-        case .undecided: throw ExitCode(ExpectationStatus.undecided)
-        case .survives, nil: break
-        }
+    static func check(_ conditions: [OverviewResult.Condition]) throws {
+        if conditions.contains(where: { $0.verdict == .failed }) { throw ExitCode(ExpectationStatus.missed) }
+        if conditions.contains(where: { $0.verdict == .undecided }) { throw ExitCode(ExpectationStatus.undecided) }
     }
 }

@@ -1,5 +1,6 @@
 import Advice
 import Assessment
+import Availability
 import Results
 import Statistics
 import Survival
@@ -7,8 +8,20 @@ import SystemModel
 import Wording
 
 /// The lines of a gate.
-extension OverviewReport {
-    var conditions: [OverviewResult.Condition] {
+struct GateReport {
+    let state: ClusterState
+    let cluster: String
+    let evidence: EvidenceWords
+
+    /// - Parameter year: nil if the cluster has no meaningful year.
+    func conditions(_ requirements: [RequirementResult], targets: [Double], year: AvailabilityStudy?) -> [OverviewResult
+        .Condition]
+    {
+        conditions(requirements)
+            + targets.map(AvailabilityGate(state: state, study: year, cluster: cluster, evidence: evidence).condition)
+    }
+
+    private func conditions(_ requirements: [RequirementResult]) -> [OverviewResult.Condition] {
         requirements.map { requirement in
             let outcome: OverviewResult.Condition.Outcome =
                 switch requirement.verdict {
@@ -26,7 +39,6 @@ extension OverviewReport {
     }
 
     private func finding(_ requirement: RequirementResult) -> String {
-        let state = study.assessment.state
         let unknown = "unknown: " + requirement.verdict.needs.map { evidence.gap($0).text }.joined(separator: "; ")
         if requirement.verdict == .fails(.downAlready), let outage = PresentOutage(state) { return outage.clause }
         guard let result = requirement.worst else {

@@ -28,23 +28,12 @@ struct OverviewCommand: ParsableCommand {
             "The application's client library; repeatable. By default some of each kind.", valueName: "preset"))
     var clients: [String] = []
 
-    @Option(
-        name: .customLong("fail-on"),
-        help: ArgumentHelp(
-            "Exit with 2 if one of these events is not survived or exceeds its limit. Comma-separated, each with "
-                + "an optional downtime limit, as in lose-worker:15s,drain.", valueName: "events"))
-    var failOn: String?
-
-    @Option(help: ArgumentHelp("A file of such conditions, one a line: lose-worker: 15s", valueName: "file"))
-    var policy: String?
+    @OptionGroup var gate: GateOptions
 
     @Option(
         help: ArgumentHelp(
             "Repeat until the median downtime of each event has this precision, as in 5%.", valueName: "width"))
     var precision: String?
-
-    @Flag(help: "Assume nothing: if the input does not show the servers' health and settings, verdicts are undecided.")
-    var strict = false
 
     @Flag(help: "Skip the fixes and the client libraries. With --fail-on or --policy, simulate only the gate's events.")
     var noAdvice = false
@@ -72,9 +61,11 @@ struct OverviewCommand: ParsableCommand {
 
     func run() throws {
         try options.system.refuseScenario()
-        let gate = try Gate(failOn, file: policy)
-        let scope: OverviewSurvey.Scope = !noAdvice ? .everything : gate.conditions.isEmpty ? .events : .gate
-        var survey = OverviewSurvey(options: options, scope: scope, gate: gate, isStrict: strict, clients: clients)
+        let conditions = try gate.read()
+        let scope: OverviewSurvey.Scope = !noAdvice ? .everything : conditions.isEmpty ? .events : .gate
+        var survey = OverviewSurvey(
+            options: options, scope: scope, gate: conditions, isStrict: gate.strict, counts: try gate.eventCounts(),
+            clients: clients)
         if patch.folder != nil, survey.choices.count > 1 {
             throw ValidationError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
         }
@@ -93,7 +84,7 @@ struct OverviewCommand: ParsableCommand {
             Console.error("interrupted: the page covers only what was simulated so far")
             throw ExitCode(Interruption.exitStatus)
         }
-        try Gate.check(reports.flatMap(\.requirements))
+        try Gate.check(reports.flatMap(\.conditions))
     }
 
     private func show(_ result: OverviewResult) throws {

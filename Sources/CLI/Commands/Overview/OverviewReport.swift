@@ -1,5 +1,6 @@
 import Advice
 import Assessment
+import Availability
 import Capacity
 import Clients
 import Kubernetes
@@ -21,7 +22,15 @@ struct OverviewReport {
     var study: OverviewStudy
     var applications: [ClientStudy.Row] = []
     var requirements: [RequirementResult] = []
+    var year: YearForecast?
+    /// The gate's availability targets, and the forecast that they are compared with.
+    var availability: (targets: [Double], study: AvailabilityStudy?) = ([], nil)
     var isComplete = false
+
+    var conditions: [OverviewResult.Condition] {
+        GateReport(state: state, cluster: cluster, evidence: evidence)
+            .conditions(requirements, targets: availability.targets, year: availability.study)
+    }
 
     private var model: SystemModel { loaded.model }
     private var state: ClusterState { study.assessment.state }
@@ -52,12 +61,12 @@ struct OverviewReport {
             name: cluster, headline: headline.text, platform: state.kubernetes == nil ? .processes : .kubernetes,
             roles: envelope.header.roles ?? RoleSource(source: model.evidence.roles.source.rawValue),
             counts: counts(kinds), masters: model.shape.masters, servers: model.shape.nodes,
-            machines: state.usableWorkers.count, events: study.events.map(event), fixes: fixes,
+            machines: state.usableWorkers.count, events: study.events.map(event), fixes: study.plan.fixes(state),
             applications: applications.map { .init(client: $0.client.name, back: DurationSummary($0.back)) },
             growth: growth.map(ClusterOverview.Growth.init), guesses: loaded.guessed.count, complete: isComplete,
             verdicts: kinds, workers: losses.losses.map(loss), zones: losses.domains.map(loss),
             missing: evidence.joined(MissingEvidence.allCases.filter(needs.contains)), assumed: assumptions,
-            crashDowntime: crashDowntime)
+            crashDowntime: crashDowntime, year: year.map(YearSummary.init))
     }
 
     private func counts(_ kinds: [ClusterOverview.Kind]) -> ClusterOverview.Counts {
@@ -71,7 +80,7 @@ struct OverviewReport {
     }
 
     private var kinds: [ClusterOverview.Kind] {
-        FaultKind.allCases.filter { !state.faults(of: $0).isEmpty }.map { kind in
+        FaultKind.allCases.filter { $0.applies(to: state) }.map { kind in
             ClusterOverview.Kind(
                 id: kind.rawValue, verdict: VerdictValue(study.verdict(of: kind)),
                 simulated: study.results[kind] != nil,
@@ -96,21 +105,11 @@ struct OverviewReport {
             dependsOnRoles: event.verdict.needs.contains { $0 == .roles || $0 == .replicaCount },
             then: event.rescue.map(OperatorAction.init), fix: fix, restoredAfter: result.restoredAfter?.inMilliseconds,
             notSimulated: event.notSimulated > 0 ? event.notSimulated : nil,
-            consequence: headline.consequence(of: event))
+            consequence: headline.consequence(of: event), drift: event.drift.map { RoleDrift($0, model) })
     }
 
     private func loss(_ loss: MachineLosses.Loss) -> ClusterOverview.Loss {
         .init(name: loss.name, verdict: VerdictValue(loss.verdict), survival: loss.survived.value.rounded(decimals: 6))
-    }
-
-    private var fixes: [ClusterOverview.Fix] {
-        let roles = RoleCondition(state).forAdvice.map { "This helps only if \($0)." }
-        return study.plan.steps.enumerated().map { index, step in
-            let conditions = [roles, step.proposal.condition].compactMap(\.self)
-            return ClusterOverview.Fix(
-                id: index + 1, title: step.proposal.title, price: step.mainTradeOff,
-                condition: conditions.isEmpty ? nil : conditions.joined(separator: " "), apply: step.proposal.apply)
-        }
     }
 
     /// With `--strict` nothing is assumed: the same facts are listed as missing.
@@ -163,5 +162,12 @@ extension ClusterOverview.Growth {
         let own = ["cpu.thread": "thread", "resync.buffer": "buffer", "storage.bandwidth": "network"]
         let byGroup = ["memory": "memory", "storage": "disk", "cpu": "cpu", "network": "network"]
         return own[id] ?? byGroup[String(id.prefix { $0 != "." })] ?? "other"
+    }
+}
+
+extension FaultKind {
+    fileprivate func applies(to state: ClusterState) -> Bool {
+        !state.faults(of: self).isEmpty
+            && (self != .spotInterruption || state.model.rate(of: .spotInterruption).value > 0)
     }
 }

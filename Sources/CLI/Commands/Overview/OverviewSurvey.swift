@@ -1,5 +1,6 @@
 import Advice
 import Assessment
+import Availability
 import Capacity
 import Clients
 import ModelFile
@@ -23,6 +24,7 @@ struct OverviewSurvey {
     let scope: Scope
     var gate = Gate()
     var isStrict = false
+    var counts: EventCounts?
     /// Names of client presets; empty for some of each kind.
     var clients: [String] = []
 
@@ -43,8 +45,8 @@ struct OverviewSurvey {
         let overrides = options.system.overrides + (names.map { ["environment.redis.statefulSet=\($0)"] } ?? [])
         var teller = WarningTeller()
         let loaded = try teller.readToRun(options.system.paths, overrides)
-        let limits = limits(of: loaded)
-        let state = ClusterState(Self.model(of: loaded, given: limits), isStrict: isStrict)
+        let (limits, model) = (loaded.capacityLimits, loaded.modelWithWorkload)
+        let state = ClusterState(counts.map(model.withRates) ?? model, isStrict: isStrict)
         let size = SampleSize(loaded.model)
         let options = options.suited(to: loaded.model)
         let name = sets?.joined(separator: "+")
@@ -64,12 +66,18 @@ struct OverviewSurvey {
     private func complete(_ report: inout OverviewReport, _ overrides: [String]) throws(Interrupted) {
         let (assessment, loaded) = (report.study.assessment, report.loaded)
         report.requirements = try gate.judge(assessment)
+        if !gate.availabilityTargets.isEmpty {
+            let study = assessment.state.hasYear ? try AvailabilityStudy(assessment, years: nil) : nil
+            (report.availability, report.year) = ((gate.availabilityTargets, study), study?.expected)
+        }
         try report.study.simulate(scope == .gate ? gate.kinds(in: assessment.state) : FaultKind.allCases)
         guard scope != .gate else { return }
         try report.study.findRescues()
+        let outlook = YearOutlook(assessment)
+        if report.year == nil { report.year = try outlook?.forecast() }
         guard scope == .everything else { return }
         let reader = loaded.changeReader(options.system.paths, overrides)
-        try report.study.advise(by: Advisor(assessment, homes: loaded.homes, reader: reader))
+        try report.study.advise(by: Advisor(assessment, homes: loaded.homes, reader: reader, year: outlook))
         report.applications = try applications(loaded.model, assessment.effort)
     }
 
@@ -92,25 +100,6 @@ struct OverviewSurvey {
         return chosen.compactMap { client in study.rows.first { $0.client.name == client.name } }
     }
 
-    /// A workload that does not fit into `maxmemory` contradicts the assumption that the servers take writes.
-    private static func model(of loaded: LoadedModel, given limits: [LimitForecast]) -> SystemModel {
-        var model = loaded.model
-        guard limits.contains(where: { $0.limit.name == "memory.maxmemory" && $0.factor < 1 }),
-            (try? loaded.sizingDirectives())?.maxMemoryPolicy == "noeviction"
-        else { return model }
-        for server in 0..<model.shape.nodes where model.servers[server].writeRefusal.origin == .assumed {
-            model.servers[server].writeRefusal.origin = .unknown
-        }
-        return model
-    }
-
-    private func limits(of loaded: LoadedModel) -> [LimitForecast] {
-        guard let demand = loaded.demand, let directives = try? loaded.sizingDirectives() else { return [] }
-        let capacity = CapacityModel(
-            loaded.model, directives: directives, volumeBytes: loaded.dataVolumeBytes, demand: demand)
-        return LimitForecast.all(of: capacity)
-    }
-
     func result(of reports: [OverviewReport]) -> OverviewResult {
         let (clusters, conditions) = (reports.map(\.overview), reports.flatMap(\.conditions))
         let isComplete = reports.allSatisfy(\.isComplete)
@@ -121,7 +110,7 @@ struct OverviewSurvey {
             seed: UInt64(options.random.seed),
             replications: reports.map(\.study.assessment.effort.replications).min() ?? options.replications,
             complete: isComplete, answer: clusters.map { "\($0.name): \($0.headline)." }.joined(separator: " "),
-            clusters: clusters, gate: gate.conditions.isEmpty ? nil : .init(passed: passed, conditions: conditions),
+            clusters: clusters, gate: gate.isEmpty ? nil : .init(passed: passed, conditions: conditions),
             basis: ResultBasis(joining: reports.map(\.envelope.provenance)))
     }
 }

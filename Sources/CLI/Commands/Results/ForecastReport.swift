@@ -1,4 +1,5 @@
 import Advice
+import Assessment
 import ClusterModel
 import Experiments
 import RedisCluster
@@ -34,6 +35,7 @@ struct ForecastReport {
     var work: WorkLength?
     /// The placement and roles at the end.
     var end: Endings?
+    var drift: Drift?
     var best: BestChange?
     /// What ends the fault where it does not end by itself.
     var intervention: Intervention?

@@ -29,7 +29,7 @@ extension ForecastReport {
             cases: cases.map(example),
             placement: placement, related: related, remains: remains.map(summary),
             work: work.map { .init(name: $0.work.name, takes: DurationSummary($0.length)) },
-            end: end.map(finalPlacement),
+            end: end.map(finalPlacement), drift: drift.map { RoleDrift($0, model) },
             advice: envelope.advice(change), picture: picture, intervention: intervention.map { OperatorAction($0) },
             precision: precision.map { PrecisionOutcome($0) },
             expectations: verdicts.isEmpty ? nil : verdicts.map(VerdictReport.outcome), observed: observed?.incident,

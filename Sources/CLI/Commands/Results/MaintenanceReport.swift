@@ -71,7 +71,14 @@ struct MaintenanceReport {
         guard let plain = study.rows.first(where: { $0.work.work == .rollingRestart && !$0.work.failoverFirst }) else {
             return "Nothing is known yet."
         }
-        return ([restart(plain)] + [drains].compactMap(\.self)).joined(separator: " ")
+        return ([restart(plain)] + [drains, drift].compactMap(\.self)).joined(separator: " ")
+    }
+
+    /// The first operation, as the files have it, that leaves a fatal worker or zone behind.
+    private var drift: String? {
+        let own = study.rows.filter { !$0.work.failoverFirst && !$0.work.hasBudget && $0.end == .done }
+        guard let row = own.first(where: { $0.drift != nil }), let drift = row.drift else { return nil }
+        return "The \(row.work.work.name) leaves the cluster less safe: \(RoleDrift(drift, loaded.model).words)."
     }
 
     private func restart(_ plain: MaintenanceStudy.Row) -> String {
@@ -173,7 +180,7 @@ struct MaintenanceReport {
     private func words(_ row: MaintenanceStudy.Row) -> String {
         let work =
             switch row.work.work {
-            case .rollingRestart, .restartInTurn: row.work.work.name
+            case .rollingRestart, .restartInTurn, .upgrade: row.work.work.name
             case .drain(let workers): "draining \(workers.joined(separator: " and "))"
             }
         let aids =
@@ -216,6 +223,6 @@ struct MaintenanceReport {
             budget: row.work.hasBudget,
             end: end, anySlot: DurationSummary(row.anySlot), worstSlot: DurationSummary(row.worstSlot),
             takes: row.length.map { DurationSummary($0) }, remains: row.remains?.sentence,
-            aftermath: AftermathShares(row.aftermath), pods: pods)
+            aftermath: AftermathShares(row.aftermath), pods: pods, drift: row.drift.map { RoleDrift($0, loaded.model) })
     }
 }

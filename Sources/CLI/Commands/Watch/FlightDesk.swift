@@ -9,6 +9,7 @@ import Synchronization
 final class FlightDesk: Sendable {
     private struct State {
         var flight: FlightRecorder
+        var counter = EventCounter()
         var facts: RecorderFacts
         var heard: Instant
         var hasSeenCluster = false
@@ -48,7 +49,10 @@ final class FlightDesk: Sendable {
 
     func take(_ entries: [Recording.Entry]) {
         perform { $0.take(entries) }
-        state.withLock { $0.hasSeenCluster = true }
+        state.withLock { state in
+            state.hasSeenCluster = true
+            for entry in entries { state.counter.add(entry) }
+        }
     }
 
     func takeWhole(_ entries: [Recording.Entry]) {
@@ -65,6 +69,7 @@ final class FlightDesk: Sendable {
         let kept = store.current
         state.withLock { state in
             state.heard = .now
+            state.counter.advance(to: time, state.flight.history.standing)
             state.facts.recordingsBytes = kept.bytes
             state.facts.recordingErrors = kept.errors
         }
@@ -74,6 +79,12 @@ final class FlightDesk: Sendable {
 
     /// Everything is written; a recording that grows is whole as it is, and goes on with the next recorder.
     func finish() { store.flush() }
+
+    /// The events counted since the last call.
+    func takeCounts(isLast: Bool) -> EventCounter.Tally {
+        let time = now
+        return state.withLock { $0.counter.take(endingAt: isLast ? time : nil) }
+    }
 
     func learn(_ change: (inout RecorderFacts) -> Void) { state.withLock { change(&$0.facts) } }
 

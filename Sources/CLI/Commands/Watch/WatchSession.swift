@@ -99,6 +99,7 @@ struct WatchSession: Sendable {
         pods?.stop()
         await seat.stop()
         desk.finish()
+        saveCounts(isLast: true)
         log.say(.info, "ended")
     }
 
@@ -111,6 +112,11 @@ struct WatchSession: Sendable {
     private static let renewalInterval = 5
     private static let questionInterval = 3
     private static let textfileInterval = 15
+    private static let countsInterval = 60
+
+    private func saveCounts(isLast: Bool) {
+        CountsFile(folder: store.folder, log: log).add(desk.takeCounts(isLast: isLast))
+    }
 
     /// Reloads certificates and passwords; keeps the old ones if the new files can't be read.
     private func renew(_ server: StatusServer) {
@@ -157,6 +163,7 @@ struct WatchSession: Sendable {
         }
         if seconds == WatchSession.gathering + 1 { takeUp() }
         if seconds % WatchSession.wholeInterval == 0 { store.tidy() }
+        if seconds % WatchSession.countsInterval == 0 { saveCounts(isLast: false) }
         if isWanted.take() { desk.save("somebody asked for it") }
         if seconds % WatchSession.textfileInterval == 0 { _ = textfile?.write(desk.textfile(isOnce: false)) }
         if seconds > WatchSession.gathering, seconds % WatchSession.questionInterval == 0 {

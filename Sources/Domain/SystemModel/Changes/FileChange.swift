@@ -19,6 +19,8 @@ package struct FileChange: Sendable, Equatable {
         case containerItem(String, Fragment)
         /// The pods' spec loses the volume of this name.
         case withoutVolume(String)
+        /// A new file, by its path below the folder of the others.
+        case file(name: String, lines: [String])
         /// Edits only the named workload.
         indirect case only(String, Edit)
     }
@@ -34,7 +36,7 @@ package struct FileChange: Sendable, Equatable {
         edits.contains { edit in
             switch edit {
             case .pod, .container, .podItem, .containerItem, .withoutVolume: true
-            case .workload, .workloadItem, .object, .directive: false
+            case .workload, .workloadItem, .object, .directive, .file: false
             case .only(_, let edit): FileChange([edit]).restartsPods
             }
         }
@@ -65,6 +67,7 @@ extension FileChange {
             case .containerItem(let key, let item):
                 lines += FileChange([.container([.init(key, .list([item]))])]).lines(template: template)
             case .withoutVolume(let name): lines.append("# remove \(name) from \(template).spec.volumes")
+            case .file(let name, let text): lines += ["# in a new file, \(name):"] + text
             case .only(let name, let edit): lines += FileChange([edit]).lines(template: "\(name)'s spec.template")
             }
         }

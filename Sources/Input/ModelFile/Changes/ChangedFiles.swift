@@ -7,18 +7,28 @@ package import SystemModel
 package struct ChangedFiles: Sendable {
     /// New texts, by path.
     package private(set) var texts: [String: String] = [:]
+    /// The texts of new files, by name.
+    package private(set) var added: [String: String] = [:]
     /// Descriptions of the edits that could not be written to any file.
     package private(set) var unwritten: [String] = []
 
     package var isEmpty: Bool { texts.isEmpty }
 
     fileprivate init(_ change: FileChange, of loaded: LoadedModel) {
+        var edits: [FileChange.Edit] = []
+        for edit in change.edits {
+            if case .file(let name, let lines) = edit {
+                added[name] = lines.joined(separator: "\n") + "\n"
+            } else {
+                edits.append(edit)
+            }
+        }
         guard case .kubernetes(let deployment) = loaded.model.deployment else {
-            (texts, unwritten) = ([:], change.edits.map(\.spoken))
+            unwritten = edits.map(\.spoken)
             return
         }
         var files = loaded.modelFiles.reduce(into: [:]) { $0[$1.path] = $1 }
-        for edit in change.edits {
+        for edit in edits {
             // Each edit applies to the result of the previous one, and positions refer to that text.
             let changed = ManifestChange(files, deployment, loaded.directivePlaces).texts(with: edit)
             if changed.isEmpty { unwritten.append(edit.spoken) }
@@ -80,6 +90,7 @@ extension FileChange.Edit {
         case .object(let object):
             if case .string(let kind)? = object["kind"] { kind } else { "an object" }
         case .directive(let name, let value): "\(name) \(value)"
+        case .file(let name, _): name
         }
     }
 }

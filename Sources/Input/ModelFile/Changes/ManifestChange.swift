@@ -80,7 +80,7 @@ struct ManifestChange {
             if let list = workload.list { return editor.add(object, after: workload.node, in: list) }
             editor.add(document: object)
             return true
-        case .directive, .only: return false
+        case .directive, .only, .file: return false
         }
     }
 }

@@ -86,7 +86,8 @@ struct Caretakers {
             let servers = sets.filter { $0.name == name }.compactMap { RedisChoice.container(of: $0)?.name }
             for container in pods?["containers"]?.elements ?? [] {
                 let own = container["name"]?.text ?? ""
-                guard !servers.contains(own), !found.contains(where: { $0.place == container.place }),
+                guard !servers.contains(own), !FailbackJobReader.runsScript(container),
+                    !found.contains(where: { $0.place == container.place }),
                     let order = order(of: container, in: pods, isRepeated: kind == "CronJob")
                 else { continue }
                 found.append(

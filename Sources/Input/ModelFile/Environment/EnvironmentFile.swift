@@ -85,9 +85,10 @@ struct EnvironmentFile {
         let empty = Fields(YAMLNode(content: .mapping([]), place: root.place), "spec", log)
         if let spec = spec ?? empty {
             settings.read(spec)
+            environment = settings.environment
+            environment.operations = OperationsReader(spec).operations
             spec.finish()
         }
-        environment = settings.environment
     }
 
     private mutating func readSystem(_ spec: Fields?, _ log: DiagnosticLog) {

@@ -89,6 +89,9 @@ struct KubernetesModelReader {
         structure.isHypothetical = file.isResized && (roles.source == .stated || directory.listing != nil)
         resolveHealth(deployment, shape, listed)
         describe(&deployment, pods)
+        let failback = FailbackJobReader(directory.manifests, deployment)
+        notes += failback.notes
+        if file.environment.operations.failback == nil { file.environment.operations.failback = failback.job }
         notes.findings += deployment.sharedAddresses
         notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings
         let rollouts = DeploymentRollouts(deployment, manifests, &notes)
@@ -121,7 +124,10 @@ struct KubernetesModelReader {
         // Without a release the current rules apply, unless the model names 1.17.
         if let release { deployment.rhythm = KubeletRhythm(of: release) }
         deployment.refreshesPeers = pods.contains(where: refreshesPeers)
-        deployment.login = pods.lazy.map { ClientAccess($0).login }.first { $0 != ServerLogin() } ?? ServerLogin()
+        let access = pods.map { (pods: $0, access: ClientAccess($0)) }
+        let strictest = access.first { $0.access.login != ServerLogin() } ?? access[0]
+        deployment.login = strictest.access.login
+        deployment.login.client = ClientSpecReader(strictest.pods, strictest.access).spec
     }
 
     private func refreshesPeers(_ pods: PodConfigurationReader) -> Bool {

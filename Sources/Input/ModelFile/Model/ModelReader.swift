@@ -118,7 +118,7 @@ package enum ModelReader {
         }
         var model = SystemModel(
             name: file.name ?? "", engine: reader.file.engine, conf: reader.conf.conf, shape: shape,
-            deployment: .kubernetes(deployment), environment: reader.completed(file.environment, deployment),
+            deployment: .kubernetes(deployment), environment: reader.completed(reader.file.environment, deployment),
             standing: file.standing(
                 shape, nodes: deployment.objects.nodes.map(\.name), observed: reader.standing), defect: reader.defect)
         model.evidence.roles = reader.roles

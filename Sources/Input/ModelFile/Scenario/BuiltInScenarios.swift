@@ -8,7 +8,8 @@ import SystemModel
 struct BuiltInScenarios {
     /// The built-in scenarios that apply to the model.
     var files: [ScenarioFile] {
-        (names.isKubernetes ? ofPods : []) + ofServers + ofMachines + ofPlaces() + ofTheWhole + ofStorage
+        (names.isKubernetes ? ofPods + ofWorkerTurnover : []) + ofServers + ofMachines + ofPlaces() + ofTheWhole
+            + ofStorage
     }
 
     /// What people ask first: a master dies.
@@ -77,6 +78,30 @@ struct BuiltInScenarios {
                 "drain",
                 "kubectl drain empties a worker. How long are slots without a master, and where do the pods go?",
                 "drain", lasts: false, then: uncordon)
+    }
+
+    private var ofWorkerTurnover: [ScenarioFile] {
+        guard let machine else { return [] }
+        let strategy =
+            "strategy: {type: choice, choices: [inPlace, surge], default: \(model.upgradeStrategy.rawValue), "
+            + "description: whether workers are upgraded or replaced}"
+        let worker = StarterEnvironment.quoted(model.spotWorkers.first ?? machine)
+        let notice = DurationText.text(ofNanoseconds: Double(model.spotNotice))
+        return [
+            file(
+                "upgrade-workers",
+                "All workers are drained in turn. How long do writes stop, and where are the masters afterwards?",
+                parameters: [strategy], steps: ["upgrade: {node: all, strategy: $strategy}"]),
+            file(
+                "spot-interruption",
+                "A worker is drained and shut down at a deadline, as for a spot instance or by Karpenter. Is it empty "
+                    + "in time?",
+                parameters: [
+                    "node: {type: node, default: \(worker), description: which one}",
+                    "deadline: {type: duration, default: \(notice), description: when it is shut down}",
+                ], steps: ["drain: {node: $node}"],
+                later: Intervention(name: "deadline", description: "", verb: "crash: {node: $node}")),
+        ]
     }
 
     private var ofServers: [ScenarioFile] {

@@ -168,8 +168,11 @@ struct ScenarioReader {
         return max(horizon, last + defaultHorizon / 2)
     }
 
-    /// The longest that a rolling restart of bare processes may take, ns. Observation stops when it ends.
+    /// The longest that a rolling restart of bare processes or an upgrade of workers may take, ns.
     private func longestRestart(_ action: Action) -> Int64 {
+        if case .upgradeWorkers(let workers, _) = action {
+            return Int64(min(workers.machines.count, model.shape.nodes)) * model.environment.operations.timePerWorker
+        }
         guard case .restartServers(let atOnce, let downtime, _) = action else { return 0 }
         let process = model.environment.process
         let loading = [process.startUp, process.loading, process.fullCopy].reduce(0) { $0 + $1.quantile(0.99) }

@@ -7,7 +7,7 @@ struct StepReader {
     private enum Verb: String, CaseIterable {
         case delete, kill, terminate, freeze, crash, cut, partition, nfs, link, failover, loseVolume, rollout, drain
         case uncordon, preStop, create, replicate, forget, reset, meet, moveSlots, outOfMemory, outOfService
-        case rollingRestart, fillDisk
+        case rollingRestart, fillDisk, upgrade
     }
 
     private static let verbs = Verb.allCases.map(\.rawValue)
@@ -86,6 +86,12 @@ struct StepReader {
             return mapping(entry) { fields in
                 requireKubernetes(place, "drain", "only a worker of Kubernetes can be drained")
                 return targets.machines(fields).map { .drain($0) }
+            }
+        case .upgrade:
+            return mapping(entry) { fields in
+                requireKubernetes(place, "upgrade", "only workers of Kubernetes can be drained")
+                let strategy = fields.choice("strategy", UpgradeStrategy.self)
+                return targets.machines(fields).map { .upgradeWorkers($0, strategy) }
             }
         case .uncordon: return mapping(entry) { targets.machines($0).flatMap { uncordon($0, place) } }
         case .outOfService:

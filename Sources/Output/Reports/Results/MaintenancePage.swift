@@ -65,7 +65,10 @@ struct MaintenancePage {
     }
 
     private var remains: Report.Section {
-        let rows = works.compactMap { work in work.remains.map { [work.name, $0] } }
+        let rows = works.compactMap { work -> [String]? in
+            let sentences = [work.remains, work.drift.map { "\($0.words.capitalizedFirst)." }].compactMap(\.self)
+            return sentences.isEmpty ? nil : [work.name, sentences.joined(separator: " ")]
+        }
         return Report.Section(
             "What is still wrong at the end", [.table(["operation", "most often"], rows, left: [0, 1])])
     }

@@ -36,7 +36,9 @@ extension ClusterOverview.Event {
         return "[\(fix.step)] \(Self.time(left))"
     }
 
-    var thenColumn: String { consequence ?? consequenceInOldResult }
+    var thenColumn: String {
+        [consequence ?? consequenceInOldResult, drift?.words ?? ""].filter { !$0.isEmpty }.joined(separator: "; ")
+    }
 
     /// Results of earlier releases have no sentence, so the most serious consequences are read from their numbers.
     private var consequenceInOldResult: String {
@@ -51,6 +53,15 @@ extension ClusterOverview.Event {
 extension ClusterOverview.Fix {
     /// The change, its trade-off and its condition.
     var sentences: String {
-        (["\(title)."] + [price.map { "Trade-off: \($0)." }, condition].compactMap(\.self)).joined(separator: " ")
+        (["\(title)."] + [saving, price.map { "Trade-off: \($0)." }, condition].compactMap(\.self)).joined(
+            separator: " ")
+    }
+
+    /// A saving of a few seconds is within the noise.
+    private var saving: String? {
+        guard let saves, saves.minutesPerYear >= 0.1 else { return nil }
+        let others = saves.steps.filter { $0 != id }.map { "[\($0)]" }
+        let lead = others.isEmpty ? "Saves" : "With \(Phrase.list(others)), this saves"
+        return "\(lead) \(YearWords.time(minutes: saves.minutesPerYear)) of downtime a year."
     }
 }

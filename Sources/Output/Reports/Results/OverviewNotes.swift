@@ -16,6 +16,16 @@ extension ClusterOverview {
         return factor < 1 ? ("WARN", "\(text) (exceeded already)") : ("OK", "\(text) (\(when))")
     }
 
+    /// The exposure and the downtime in a year.
+    var yearNote: String? {
+        guard let year else { return nil }
+        let worker = platform == .processes ? "host" : "worker"
+        let hasZones = (zones?.count ?? 0) > 1
+        let zone = year.zoneExposure.flatMap { hasZones ? ", a zone for \(YearWords.percent($0))" : nil } ?? ""
+        return "a \(worker) is fatal for \(YearWords.percent(year.workerExposure)) of the year\(zone); about "
+            + "\(YearWords.time(minutes: year.downtimeMinutes)) of downtime. Rates and ranges: rehearse availability"
+    }
+
     /// When each client library is back.
     var applicationNote: String? {
         guard !applications.isEmpty else { return nil }

@@ -37,7 +37,7 @@ extension OverviewResult: Reportable {
         }
         let notes =
             (cluster.verdictNotes + [cluster.growthNote]).map(\.text)
-            + [cluster.applicationNote].compactMap(\.self)
+            + [cluster.yearNote, cluster.applicationNote].compactMap(\.self)
         let method = [cluster.assumptionNote?.text, cluster.methodNote].compactMap(\.self)
         let table = Report.Block.table(
             ["", "event", "downtime, p50", "p99", "with fix", "then"], rows, left: [0, 1, 5])

@@ -26,6 +26,7 @@ package struct OverviewScreen {
         var lines = missingEvidence + wrapped("\(cluster.name): \(cluster.headline)") + [counts, ""]
         lines += (shown.isEmpty ? [] : [header]) + shown.flatMap(self.lines) + summary(.unknown) + summary(.ok)
         for (label, text) in cluster.verdictNotes + [cluster.growthNote] { lines += labelled(label, text) }
+        lines += cluster.yearNote.map { labelled("YEAR", $0) } ?? []
         lines += cluster.applicationNote.map { labelled("APP", $0) } ?? []
         return lines + fixes + assumptions + wrapped("\(cluster.methodNote) Every number: -o json")
     }
@@ -103,17 +104,19 @@ package struct OverviewScreen {
         return wrapped("these: \(event.subjects.joined(separator: ", "))", indent: Self.labelWidth)
     }
 
-    /// The events that need no line of their own.
+    /// The events that need no line of their own. Those that leave the same drift behind share a line.
     private func summary(_ status: ClusterOverview.Status) -> [String] {
-        let texts = cluster.events.filter { $0.status == status }.map { event in
-            let restored =
-                (event.restoredAfter ?? 0) > 60_000 && !event.thenColumn.isEmpty ? " (\(event.thenColumn))" : ""
-            return "\(event.words): \(Event.time(event.downtime.p50))\(restored)"
+        let events = cluster.events.filter { $0.status == status }
+        var drifts: [String?] = []
+        for drift in events.map(\.drift?.words) where !drifts.contains(drift) { drifts.append(drift) }
+        return drifts.flatMap { drift in
+            let texts = events.filter { $0.drift?.words == drift }.map { event in
+                let restored = (event.restoredAfter ?? 0) > 60_000 ? event.consequence.map { " (\($0))" } : nil
+                return "\(event.words): \(Event.time(event.downtime.p50))\(restored ?? "")"
+            }
+            let text = texts.joined(separator: "; ") + (drift.map { ", but \($0)" } ?? "")
+            return status == .ok ? labelled("OK", text) : labelled("?", "undecided; as simulated, \(text)")
         }
-        guard !texts.isEmpty else { return [] }
-        return status == .ok
-            ? labelled("OK", texts.joined(separator: "; "))
-            : labelled("?", "undecided; as simulated, \(texts.joined(separator: "; "))")
     }
 
     // MARK: What to do

@@ -7,7 +7,7 @@ package enum ReportBuilder {
         RunResult.self, SweepTable.self, ModelComparisonResult.self, RareResult.self, TimelineResult.self,
         TradeoffResult.self, RestartResult.self, MaintenanceResult.self, LossesResult.self, ClientsResult.self,
         CapacityResult.self, ReplayResult.self, CheckResult.self, ScenariosResult.self, PodPlacementResult.self,
-        OverviewResult.self, DiffResult.self, AdviseResult.self, PlaceResult.self,
+        OverviewResult.self, DiffResult.self, AdviseResult.self, PlaceResult.self, AvailabilityResult.self,
     ]
 
     /// One report for each result, in their order. What recordings say of the simulation (`replay`) is the validation

@@ -21,6 +21,10 @@ extension MaintenanceResult: Reportable {
     package func report(in room: Report.Room) -> Report { MaintenancePage(result: self).report }
 }
 
+extension AvailabilityResult: Reportable {
+    package func report(in room: Report.Room) -> Report { AvailabilityPage(result: self, room: room).report }
+}
+
 extension ClientsResult: Reportable {
     package func report(in room: Report.Room) -> Report { ClientsPage(result: self, room: room).report }
 }

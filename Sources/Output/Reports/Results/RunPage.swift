@@ -64,7 +64,11 @@ struct RunPage {
     }
 
     /// What is wrong at the end leads, whatever went well before.
-    private var remains: [Report.Section] { remainsInWords.map { [Report.Section("", [.answer($0)])] } ?? [] }
+    private var remains: [Report.Section] {
+        [remainsInWords, driftInWords].compactMap(\.self).map { Report.Section("", [.answer($0)]) }
+    }
+
+    private var driftInWords: String? { result.drift.map { "The cluster is less safe than before: \($0.words)." } }
 
     private var remainsInWords: String? {
         guard let remains = result.remains else { return nil }
@@ -97,7 +101,7 @@ struct RunPage {
             ("A replica is promoted in", probabilities.promoted),
             ("\(recovery) \(horizon) in", probabilities.recovered),
         ]
-        var statements = [remainsInWords].compactMap(\.self) + [outageInWords]
+        var statements = [remainsInWords].compactMap(\.self) + [outageInWords] + [driftInWords].compactMap(\.self)
         for (text, share) in outcomes + reservations {
             guard let value = share.value else { continue }
             let interval = share.interval.map { " (95 %: \(Amounts.percents($0)))" } ?? ""

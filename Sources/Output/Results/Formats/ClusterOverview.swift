@@ -51,13 +51,14 @@ package struct ClusterOverview: Codable, Sendable {
         @OmittedIfNil package var notSimulated: Int?
         /// The state that it leaves, or the action that ends it, as a clause.
         @OmittedIfNil package var consequence: String?
+        @OmittedIfNil package var drift: RoleDrift?
 
         package init(
             id: String, words: String, subject: String?, subjects: [String], alike: Int, of: Int, status: Status,
             verdict: VerdictValue, survived: ShareValue, downtime: DurationSummary, ends: Ending, limit: Double,
             withoutReplica: ShareValue, withoutPod: ShareValue, withoutKeys: ShareValue?, dependsOnRoles: Bool,
             then: OperatorAction?, fix: EventWithFix? = nil, restoredAfter: Double? = nil, notSimulated: Int? = nil,
-            consequence: String? = nil
+            consequence: String? = nil, drift: RoleDrift? = nil
         ) {
             self.id = id
             self.words = words
@@ -80,6 +81,7 @@ package struct ClusterOverview: Codable, Sendable {
             self.restoredAfter = restoredAfter
             self.notSimulated = notSimulated
             self.consequence = consequence
+            self.drift = drift
         }
     }
 
@@ -131,6 +133,7 @@ package struct ClusterOverview: Codable, Sendable {
         package var price: String?
         package var condition: String?
         package var apply: [String]
+        @OmittedIfNil package var saves: Saving?
 
         package init(id: Int, title: String, price: String?, condition: String?, apply: [String]) {
             self.id = id
@@ -138,6 +141,17 @@ package struct ClusterOverview: Codable, Sendable {
             self.price = price
             self.condition = condition
             self.apply = apply
+        }
+    }
+
+    /// The write downtime that one or several steps save together. The last of them has it.
+    package struct Saving: Codable, Sendable {
+        package var minutesPerYear: Double
+        package var steps: [Int]
+
+        package init(minutesPerYear: Double, steps: [Int]) {
+            self.minutesPerYear = minutesPerYear
+            self.steps = steps
         }
     }
 
@@ -189,12 +203,14 @@ package struct ClusterOverview: Codable, Sendable {
     @OmittedIfNil package var assumed: [EvidenceGap]?
     /// The 5th and 95th percentile of the downtime when a master crashes.
     @OmittedIfNil package var crashDowntime: Bounds?
+    @OmittedIfNil package var year: YearSummary?
 
     package init(
         name: String, headline: String, platform: ResultHeader.Platform, roles: RoleSource, counts: Counts,
         masters: Int, servers: Int, machines: Int, events: [Event], fixes: [Fix], applications: [Application],
         growth: Growth?, guesses: Int, complete: Bool, verdicts: [Kind]? = nil, workers: [Loss]? = nil,
-        zones: [Loss]? = nil, missing: [EvidenceGap]? = nil, assumed: [EvidenceGap]? = nil, crashDowntime: Bounds? = nil
+        zones: [Loss]? = nil, missing: [EvidenceGap]? = nil, assumed: [EvidenceGap]? = nil,
+        crashDowntime: Bounds? = nil, year: YearSummary? = nil
     ) {
         self.name = name
         self.headline = headline
@@ -216,5 +232,6 @@ package struct ClusterOverview: Codable, Sendable {
         self.missing = missing
         self.assumed = assumed
         self.crashDowntime = crashDowntime
+        self.year = year
     }
 }

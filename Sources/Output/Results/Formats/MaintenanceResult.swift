@@ -38,11 +38,12 @@ package struct MaintenanceResult: CommandResult {
         package var remains: String?
         @Inline package var aftermath: AftermathShares
         package var pods: [Pod]
+        @OmittedIfNil package var drift: RoleDrift?
 
         package init(
             work: String, name: String, failoverFirst: Bool, budget: Bool, end: End, anySlot: DurationSummary,
             worstSlot: DurationSummary, takes: DurationSummary?, remains: String?, aftermath: AftermathShares,
-            pods: [Pod]
+            pods: [Pod], drift: RoleDrift? = nil
         ) {
             self.work = work
             self.name = name
@@ -55,6 +56,7 @@ package struct MaintenanceResult: CommandResult {
             self.remains = remains
             self.aftermath = aftermath
             self.pods = pods
+            self.drift = drift
         }
     }
 

@@ -151,6 +151,7 @@ package struct RunResult: CommandResult {
     package var remains: Remains?
     package var work: Operation?
     package var end: FinalPlacement?
+    @OmittedIfNil package var drift: RoleDrift?
     @Inline package var advice: ChangeAdvice
     /// The scene of the median run.
     package var picture: Scene?
@@ -173,7 +174,8 @@ package struct RunResult: CommandResult {
         question: String, parameters: OrderedMap<String>, set: [String], horizon: Double, probabilities: Probabilities,
         outage: Outages, obstacles: [Obstacle], shards: ShardDowntime?, figures: FigureSpreads,
         milestones: OrderedMap<MilestoneTimes>, cases: [Example], placement: ServerPlacement?,
-        related: [RelatedQuestion], remains: Remains?, work: Operation?, end: FinalPlacement?, advice: ChangeAdvice,
+        related: [RelatedQuestion], remains: Remains?, work: Operation?, end: FinalPlacement?, drift: RoleDrift? = nil,
+        advice: ChangeAdvice,
         picture: Scene?, intervention: OperatorAction?, precision: PrecisionOutcome? = nil,
         expectations: [ExpectationOutcome]? = nil, observed: ObservedIncident? = nil,
         sensitivity: SensitivityTable? = nil, minReplicas: Int? = nil, keys: Keys? = nil, drawn: Bool? = nil,
@@ -201,6 +203,7 @@ package struct RunResult: CommandResult {
         self.remains = remains
         self.work = work
         self.end = end
+        self.drift = drift
         self.advice = advice
         self.picture = picture
         self.intervention = intervention

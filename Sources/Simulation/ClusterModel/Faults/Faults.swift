@@ -165,6 +165,8 @@ extension ClusterSimulation {
         case .rollingRestart(let inTurn): pods?.rollOut(self, inTurn: inTurn)
         case .restartServers: beginRestarts(step)
         case .drain(let target): pods?.drain(self, nodes: target.machines)
+        case .upgradeWorkers(let target, let strategy):
+            pods?.upgrade(self, nodes: target.machines, strategy ?? model.upgradeStrategy)
         case .uncordon(let target): pods?.uncordon(self, nodes: target.machines)
         case .outOfService(let target): pods?.takeOutOfService(self, nodes: target.machines)
         case .handOverBeforeStop: pods?.handOverBeforeStop()

@@ -50,6 +50,9 @@ extension ClusterSimulation {
             "all servers are restarted in turn, \(atOnce) at a time, replicas first"
                 + (handsOver ? "; masters hand over before" : "")
         case .drain(let target): "kubectl drain \(place(target)), with \(whom) on it"
+        case .upgradeWorkers(let target, let strategy):
+            "\(place(target)) are drained in turn, and "
+                + ((strategy ?? model.upgradeStrategy) == .surge ? "replaced by new workers" : "upgraded in place")
         case .uncordon(let target): "kubectl uncordon \(place(target))"
         case .outOfService(let target): "kubectl taint nodes \(place(target)) out-of-service"
         case .handOverBeforeStop: "from now on pods hand their master's role over before they stop"

@@ -1,0 +1,102 @@
+import Assessment
+import Availability
+import Statistics
+import Survival
+import SystemModel
+
+/// Advice that keeps a cluster safe while its roles and pods drift.
+extension Advisor {
+    /// Exposure below this is not worth a change, and neither is a smaller gain.
+    private static let tolerableExposure = 0.1
+
+    /// The changes that lower the exposure enough, with their forecasts: the best first, and of equally good ones the
+    /// cheapest. Dearer ones are not tried once one is good enough, unless `tryingAll` is set.
+    private func cures(tryingAll: Bool) throws(Interrupted) -> [(judged: JudgedProposal, exposure: Double)] {
+        guard let year else { return [] }
+        let exposure = try year.forecast().exposure(in: before.state)
+        guard exposure > Self.tolerableExposure else { return [] }
+        var found: [(judged: JudgedProposal, exposure: Double)] = []
+        for proposal in Proposals(before.state).againstDrift {
+            let after = before.assessing(proposal.model)
+            guard after.state.situations.probability({ $0.machines.contains(nil) }) <= unplaced + 1e-9 else { continue }
+            var judged = JudgedProposal(proposal: proposal, measures: [], after: after)
+            let outlook = year.after(proposal.kind, after)
+            let left = try outlook.forecast().exposure(in: after.state)
+            guard left < exposure - Self.tolerableExposure else { continue }
+            judged.year = outlook
+            let place = found.firstIndex { left < $0.exposure - Self.tolerableExposure } ?? found.count
+            found.insert((judged, left), at: place)
+            if left < Self.tolerableExposure, !tryingAll { break }
+        }
+        return found
+    }
+
+    private var unplaced: Double { before.state.situations.probability { $0.machines.contains(nil) } }
+
+    /// The least downtime in a year with a cure, in seconds; nil if there is none.
+    func downtimeWithCure() throws(Interrupted) -> Double? {
+        try cures(tryingAll: false).first?.judged.year?.forecast().downtime.value
+    }
+
+    /// The cheapest change that removes most of the exposure and harms nothing else.
+    func cure() throws(Interrupted) -> JudgedProposal? {
+        guard let now = try year?.forecast() else { return nil }
+        var rejected: [String] = []
+        for isThorough in [false, true] where !isThorough || !rejected.isEmpty {
+            for (candidate, _) in try cures(tryingAll: isThorough) where !rejected.contains(candidate.proposal.title) {
+                guard let then = try candidate.year?.forecast() else { continue }
+                var judged = candidate
+                judged.measures = Self.measures(now, then, hasZones: !before.state.domains.isEmpty)
+                // The job alone changes no single event, so there is nothing else to compare.
+                judged.isComplete = judged.proposal.kind == .failback
+                if !judged.isComplete { judged = try compare(judged, on: [.loseWorker, .loseZone, .drain]) }
+                let blocksDrain = judged.prices.contains { !$0.drainedWorkers.isEmpty }
+                if judged.isAdvised, !blocksDrain { return judged }
+                rejected.append(judged.proposal.title)
+            }
+        }
+        return nil
+    }
+
+    private static func measures(_ now: YearForecast, _ then: YearForecast, hasZones: Bool) -> [Measure] {
+        func exposure(_ place: String, _ before: Estimate?, _ after: Estimate?) -> Measure? {
+            guard let before, let after, abs(before.value - after.value) > 0.01 else { return nil }
+            return Measure(
+                name: "fraction of the year with a fatal \(place)", unit: .share, isBetterWhenSmaller: true,
+                affectsSurvival: true, restsOn: "rates", before: before, after: after)
+        }
+        return [
+            exposure("worker", now.workerExposure, then.workerExposure),
+            hasZones ? exposure("zone", now.zoneExposure, then.zoneExposure) : nil,
+        ].compactMap(\.self)
+    }
+}
+
+extension Comparison {
+    /// A change must not make maintenance undo the safety that the cluster has now. A hook that hands over would, if
+    /// nothing moves the masters back.
+    func driftMeasures(_ kind: FaultKind, _ now: [FaultResult], _ then: [FaultResult]) -> [Measure] {
+        let events: [FaultKind: String] = [
+            .rollingRestart: "a rolling restart", .deletePod: "a master's pod is deleted",
+        ]
+        guard let event = events[kind], before.state.situations.isKnown, after.state.situations.isKnown else {
+            return []
+        }
+        let losses = before.state.domains.isEmpty ? [FaultKind.loseWorker] : [.loseWorker, .loseZone]
+        return losses.compactMap { loss in
+            let faults = loss == .loseZone ? before.state.domains.map(Fault.loseDomain) : before.state.faults(of: loss)
+            func drifted(_ results: [FaultResult], _ state: ClusterState) -> Estimate {
+                let runs = results.flatMap(\.trials).map(\.situations)
+                let lasting = Drift(runs, of: loss, in: state)?.lasting ?? Share(0, of: runs.count)
+                return lasting?.estimate ?? Estimate(exactly: 0)
+            }
+            guard before.state.survivalProbability(of: faults) > 0.5 else { return nil }
+            var measure = Measure(
+                name: "a \(loss == .loseZone ? "zone" : "worker") is fatal after \(event)", unit: .share,
+                isBetterWhenSmaller: true, mustNotRegress: true, before: drifted(now, before.state),
+                after: drifted(then, after.state))
+            measure.isOfDrift = true
+            return measure.before.value == measure.after.value ? nil : measure
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package import Assessment
+import Availability
+import RedisCluster
+import Statistics
+import SystemModel
+
+/// Puts the changes that help in order.
+extension Advisor {
+    /// The changes to make, ranked by the downtime that they save in a year. Each later one is judged again on top of
+    /// the earlier ones, and dropped if it gains nothing there or undoes them.
+    ///
+    /// - Parameter judgingAll: the alternatives are compared on all faults too, so that they can be shown.
+    package func plan(judgingAll: Bool = false) throws(Interrupted) -> AdvicePlan {
+        var candidates: [JudgedProposal] = []
+        for proposal in proposals { candidates.append(try judgeOnTargets(proposal)) }
+        if let timeout = try TimeoutAdvice(before, reader: reader).judged() { candidates.append(timeout) }
+        candidates = try rankedBySaving(candidates.bestFirst.filter(\.isWorthTelling))
+        var steps: [JudgedProposal] = []
+        var cure: JudgedProposal?
+        var isCureDue = true
+        func addCure() throws(Interrupted) {
+            guard isCureDue, steps.first?.proposal.insteadOf == nil else { return }
+            isCureDue = false
+            cure = try (steps.last.map(advisor(after:)) ?? self).cure()
+            cure?.step = steps.count + 1
+            steps += [cure].compactMap(\.self)
+        }
+        let savingOfCure = try saving(of: nil)
+        for index in candidates.indices where candidates[index].isAdvised {
+            guard steps.count - (cure == nil ? 0 : 1) < SampleSize(model).steps, steps.first?.proposal.insteadOf == nil
+            else { break }
+            // A cure follows the steps that move servers, because it keeps them from being undone.
+            let kind = candidates[index].proposal.kind
+            let followsMove = steps.last?.proposal.kind.changesLayout ?? false
+            if !kind.changesLayout, !kind.isFundamental, followsMove || savingOfCure > candidates[index].saving {
+                try addCure()
+            }
+            if steps.isEmpty { candidates[index] = try complete(candidates[index]) }
+            guard var step = steps.isEmpty ? candidates[index] : try next(candidates[index], after: steps),
+                step.isAdvised
+            else { continue }
+            (step.step, candidates[index].step) = (steps.count + 1, steps.count + 1)
+            steps.append(step)
+        }
+        try addCure()
+        for index in candidates.indices where judgingAll { candidates[index] = try complete(candidates[index]) }
+        if let cure {
+            candidates = candidates.filter { $0.step != nil || $0.proposal.kind != cure.proposal.kind } + [cure]
+        }
+        return AdvicePlan(steps: steps, candidates: candidates, savings: try savings(of: steps))
+    }
+
+    private func advisor(after step: JudgedProposal) -> Advisor {
+        Advisor(step.after, homes: homes, year: step.year ?? YearOutlook(step.after))
+    }
+
+    private func next(_ wanted: JudgedProposal, after steps: [JudgedProposal]) throws(Interrupted) -> JudgedProposal? {
+        guard let last = steps.last else { return nil }
+        let advisor = advisor(after: last)
+        guard wanted.proposal.kind != .nodeTimeout else {
+            var proposal = wanted.proposal
+            proposal.model = last.after.model.configured {
+                $0.setEverywhere("cluster-node-timeout", to: "\(wanted.proposal.model.conf.nodeTimeout)")
+            }
+            var measured = JudgedProposal(
+                proposal: proposal, measures: wanted.measures, after: last.after.assessing(proposal.model))
+            measured.year = advisor.year?.after(proposal.kind, measured.after)
+            return try advisor.complete(measured)
+        }
+        // The commands must match the roles after the earlier steps.
+        guard let again = advisor.proposals.first(where: { $0.kind == wanted.proposal.kind }), again.insteadOf == nil
+        else { return nil }
+        var judged = try advisor.judge(again)
+        // The reader knows only the original files, so the earlier steps are not in this check.
+        if judged.isAdvised, !again.files.isEmpty { judged.problems += reader?(again.files)?.problems() ?? [] }
+        return judged
+    }
+
+    // MARK: Downtime in a year
+
+    /// Seconds that a change saves in a year; nil stands for no change but the cure. A change of the layout would soon
+    /// be undone, so it is credited together with its cure.
+    private func saving(of judged: JudgedProposal?) throws(Interrupted) -> Double {
+        guard let now = try year?.forecast().downtime.value else { return 0 }
+        guard let judged else { return now - (try downtimeWithCure() ?? now) }
+        guard let then = try judged.year?.forecast().downtime.value else { return 0 }
+        let cured = judged.proposal.kind.changesLayout ? try advisor(after: judged).downtimeWithCure() : nil
+        return now - min(then, cured ?? then)
+    }
+
+    /// A change passes another only if it clearly saves more, so that sampling noise does not decide the order.
+    private func rankedBySaving(_ candidates: [JudgedProposal]) throws(Interrupted) -> [JudgedProposal] {
+        var ranked: [JudgedProposal] = []
+        for var candidate in candidates {
+            if candidate.isAdvised, candidate.proposal.insteadOf == nil {
+                candidate.year = candidate.year ?? year?.after(candidate.proposal.kind, candidate.after)
+                candidate.saving = try saving(of: candidate)
+            }
+            let passed = ranked.reversed().prefix { other in
+                !other.proposal.kind.isFundamental && other.proposal.insteadOf == nil
+                    && candidate.saving > 1.25 * max(0, other.saving) + 60
+            }
+            ranked.insert(candidate, at: ranked.count - passed.count)
+        }
+        return ranked
+    }
+
+    /// A cure and the changes of the layout before it save their downtime together.
+    private func savings(of steps: [JudgedProposal]) throws(Interrupted) -> [AdvicePlan.Saving] {
+        guard var reached = try year?.forecast().downtime.value else { return [] }
+        var savings: [AdvicePlan.Saving] = []
+        var first = 0
+        for (index, step) in steps.enumerated() {
+            let following = steps[index...].first { !$0.proposal.kind.changesLayout || $0.isCure }
+            if !step.isCure, following?.isCure == true { continue }
+            guard let left = try step.year?.forecast().downtime.value else { return savings }
+            savings.append(AdvicePlan.Saving(steps: (first + 1)...(index + 1), seconds: reached - left))
+            (reached, first) = (left, index + 1)
+        }
+        return savings
+    }
+}
+
+/// The advisor's recommendation.
+package struct AdvicePlan {
+    package struct Saving {
+        /// The steps that achieve it together, from 1.
+        package let steps: ClosedRange<Int>
+        /// Downtime per year.
+        package let seconds: Double
+    }
+
+    /// Each step, judged with the earlier steps applied.
+    package private(set) var steps: [JudgedProposal] = []
+    /// Every proposal, judged alone: the steps in order, then the alternatives, then those that don't help. A cure for
+    /// drift is only judged as a step.
+    package private(set) var proposals: [JudgedProposal] = []
+    /// Empty if the year was not forecast.
+    package private(set) var savings: [Saving] = []
+
+    package init() {}
+
+    init(steps: [JudgedProposal], candidates: [JudgedProposal], savings: [Saving]) {
+        (self.steps, self.savings) = (steps, savings)
+        let others = candidates.filter { $0.step == nil }
+        proposals =
+            candidates.filter { $0.step != nil }.sorted { $0.step ?? 0 < $1.step ?? 0 } + others.filter(\.isAdvised)
+            + others.filter { !$0.isAdvised }
+    }
+}

@@ -1,0 +1,160 @@
+import Kubernetes
+import SystemModel
+
+/// The CronJob that runs `FailbackScript`, and the rights that it needs: to list the namespace's pods, and to get nodes.
+struct FailbackManifests {
+    private let model: SystemModel
+    private let deployment: KubernetesDeployment
+
+    private static let curlImage = "curlimages/curl:8.11.1"
+    private static let placesFile = "/failback/places"
+
+    init(_ model: SystemModel, _ deployment: KubernetesDeployment) {
+        (self.model, self.deployment) = (model, deployment)
+    }
+
+    /// A CronJob's name has at most 52 characters.
+    var name: String {
+        let stem = deployment.roster.sets[0].name.prefix(43).reversed().drop { "-.".contains($0) }.reversed()
+        return "\(String(stem))-failback"
+    }
+
+    private var namespace: String { deployment.roster.namespace }
+    private var login: ServerLogin { deployment.login }
+
+    /// Steps for the user, if the manifests don't let another pod log in.
+    var manualSteps: [String] {
+        let password =
+            "# create Secret \(name) in namespace \(namespace), with the servers' password under the key password"
+        let certificates = "# mount the TLS certificates in CronJob \(name), at the paths in its FAILBACK_CLI_OPTIONS"
+        return (login.client.lacksPassword ? [password] : []) + (login.client.lacksCertificates ? [certificates] : [])
+    }
+
+    var objects: [Fragment] {
+        let account = object("v1", "ServiceAccount", [.init("automountServiceAccountToken", .plain("false"))])
+        return [account] + role("Role", verb: "list", resource: "pods")
+            + role("ClusterRole", verb: "get", resource: "nodes") + [cronJob]
+    }
+
+    /// Cluster-scoped objects have the namespace in their name.
+    private func objectName(_ kind: String) -> String { kind.hasPrefix("Cluster") ? "\(namespace)-\(name)" : name }
+
+    private func object(_ version: String, _ kind: String, _ entries: [Fragment.Entry]) -> Fragment {
+        let place: [Fragment.Entry] = kind.hasPrefix("Cluster") ? [] : [.init("namespace", .string(namespace))]
+        let labels: Fragment = ["app.kubernetes.io/component": .string(FailbackJob.component)]
+        let metadata = Fragment.map([.init("name", .string(objectName(kind)))] + place + [.init("labels", labels)])
+        return .map(
+            [.init("apiVersion", .string(version)), .init("kind", .string(kind)), .init("metadata", metadata)] + entries
+        )
+    }
+
+    private func role(_ kind: String, verb: String, resource: String) -> [Fragment] {
+        let group = "rbac.authorization.k8s.io"
+        let rule: Fragment = ["apiGroups": [""], "resources": [.string(resource)], "verbs": [.string(verb)]]
+        let reference: Fragment = [
+            "apiGroup": .string(group), "kind": .string(kind), "name": .string(objectName(kind)),
+        ]
+        let subject: Fragment = ["kind": "ServiceAccount", "name": .string(name), "namespace": .string(namespace)]
+        return [
+            object("\(group)/v1", kind, [.init("rules", [rule])]),
+            object("\(group)/v1", "\(kind)Binding", [.init("roleRef", reference), .init("subjects", [subject])]),
+        ]
+    }
+
+    private var cronJob: Fragment {
+        // The servers' selector, Services and PodDisruptionBudget must not match the job's pods.
+        let template: Fragment = ["metadata": ["labels": ["app.kubernetes.io/name": .string(name)]], "spec": pod]
+        let spec: Fragment = [
+            "schedule": .string("*/\(FailbackJob.advised.interval / 60_000_000_000) * * * *"),
+            "concurrencyPolicy": "Forbid", "startingDeadlineSeconds": 300,
+            "jobTemplate": ["spec": ["backoffLimit": 0, "activeDeadlineSeconds": 540, "template": template]],
+        ]
+        // CronJobs left beta in the same release as PodDisruptionBudgets.
+        return object(deployment.budgetVersion.replacing("policy", with: "batch"), "CronJob", [.init("spec", spec)])
+    }
+
+    private var pod: Fragment {
+        let security: Fragment = [
+            "runAsNonRoot": .plain("true"), "runAsUser": 65534, "runAsGroup": 65534, "fsGroup": 65534,
+            "seccompProfile": ["type": "RuntimeDefault"],
+        ]
+        let isOld = deployment.budgetVersion.hasSuffix("beta1")
+        let entries: [Fragment.Entry] = [
+            .init("serviceAccountName", .string(name)), .init("restartPolicy", "Never"),
+            .init("automountServiceAccountToken", .plain("\(isOld)")),
+            .init("securityContext", isOld ? ["runAsUser": 65534, "fsGroup": 65534] : security),
+            .init("initContainers", [placesContainer(mountsToken: !isOld)]), .init("containers", [failbackContainer]),
+            .init(
+                "volumes",
+                .list([["name": "failback", "emptyDir": [:]]] + (isOld ? [] : [token]) + login.client.volumes)),
+        ]
+        return .map(entries + list("imagePullSecrets", login.client.imagePullSecrets))
+    }
+
+    /// Only the init container gets the service account's token. Releases before 1.21 may not support this volume.
+    private var token: Fragment {
+        let sources: Fragment = [
+            ["serviceAccountToken": ["path": "token", "expirationSeconds": 600]],
+            ["configMap": ["name": "kube-root-ca.crt", "items": [["key": "ca.crt", "path": "ca.crt"]]]],
+            ["downwardAPI": ["items": [["path": "namespace", "fieldRef": ["fieldPath": "metadata.namespace"]]]]],
+        ]
+        return ["name": "failback-token", "projected": ["sources": sources]]
+    }
+
+    private func placesContainer(mountsToken: Bool) -> Fragment {
+        let mount: Fragment = ["name": "failback-token", "mountPath": "/var/run/secrets/kubernetes.io/serviceaccount"]
+        return container(
+            "places", image: Self.curlImage, script: FailbackScript.places,
+            env: [variable("FAILBACK_SELECTOR", deployment.roster.selector.option)], mounts: mountsToken ? [mount] : [])
+    }
+
+    private var failbackContainer: Fragment {
+        var env = [
+            variable("FAILBACK_PORT", "\(model.clientPort)"),
+            variable("FAILBACK_QUIET_SECONDS", "\(FailbackJob.advised.quietTime / 1_000_000_000)"),
+            variable("FAILBACK_DRY_RUN", "false"),
+        ]
+        if !login.tlsOptions.isEmpty {
+            env.append(variable("FAILBACK_CLI_OPTIONS", login.tlsOptions.joined(separator: " ")))
+        }
+        var preamble: [String] = []
+        if login.client.lacksPassword {
+            env.append([
+                "name": "REDISCLI_AUTH", "valueFrom": ["secretKeyRef": ["name": .string(name), "key": "password"]],
+            ])
+        } else if case .configuration = login.password, let export = login.export {
+            preamble = [export]
+        }
+        return container(
+            "failback", image: deployment.containers[0].image, script: FailbackScript.lines(preamble: preamble),
+            env: env + login.client.env, envFrom: login.client.envFrom, mounts: login.client.volumeMounts)
+    }
+
+    private func container(
+        _ name: String, image: String, script: [String], env: [Fragment], envFrom: [Fragment] = [], mounts: [Fragment]
+    ) -> Fragment {
+        let security: Fragment = [
+            "allowPrivilegeEscalation": .plain("false"), "readOnlyRootFilesystem": .plain("true"),
+            "capabilities": ["drop": ["ALL"]],
+        ]
+        let head: [Fragment.Entry] = [
+            .init("name", .string(name)), .init("image", .string(image)),
+            .init("env", .list([variable("FAILBACK_PLACES", Self.placesFile)] + env)),
+        ]
+        let tail: [Fragment.Entry] = [
+            .init("volumeMounts", .list([["name": "failback", "mountPath": "/failback"]] + mounts)),
+            .init("securityContext", security),
+            .init("resources", ["requests": ["cpu": "10m", "memory": "16Mi"], "limits": ["memory": "128Mi"]]),
+            .init("command", ["sh", "-c", .script(script)]),
+        ]
+        return .map(head + list("envFrom", envFrom) + tail)
+    }
+
+    private func variable(_ name: String, _ value: String) -> Fragment {
+        ["name": .string(name), "value": .string(value)]
+    }
+
+    private func list(_ key: String, _ items: [Fragment]) -> [Fragment.Entry] {
+        items.isEmpty ? [] : [.init(key, .list(items))]
+    }
+}

@@ -1,0 +1,99 @@
+import RedisCluster
+package import Statistics
+package import Survival
+package import SystemModel
+
+/// A worker or zone that a cluster could lose before an event, but not afterwards, because roles or pods have moved.
+package struct Drift: Sendable {
+    /// Why the loss of a place is fatal.
+    package enum Reason: Sendable, Hashable {
+        case masters(Int, of: Int)
+        /// It has every server of a shard.
+        case wholeShard
+        case other
+    }
+
+    /// `loseWorker` or `loseZone`.
+    package let kind: FaultKind
+    /// The worker or zone; nil if it differs between runs.
+    package let place: String?
+    /// The most frequent reason.
+    package let reason: Reason
+    /// The runs that end with a fatal place and did not begin with one.
+    package let share: Share
+    /// The same once the failback job has run, or `share` if there is no such job.
+    package let lasting: Share
+
+    /// It happens in enough runs to be worth a warning, and no job undoes it.
+    package var isLasting: Bool { lasting.value >= Self.notableShare }
+
+    private static let notableShare = 0.2
+
+    /// Nil if hardly any run leaves a new fatal place.
+    package init?(_ runs: [(first: Situation, last: Situation?)], in state: ClusterState) {
+        let found = [FaultKind.loseWorker, .loseZone].compactMap { Drift(runs, of: $0, in: state) }
+        guard let worst = found.max(by: { ($0.lasting.count, $0.share.count) < ($1.lasting.count, $1.share.count) }),
+            worst.share.value >= Self.notableShare
+        else { return nil }
+        self = worst
+    }
+
+    package init?(_ runs: [(first: Situation, last: Situation?)], of kind: FaultKind, in state: ClusterState) {
+        let losses = kind == .loseWorker ? state.workers.map(Fault.loseWorker) : state.domains.map(Fault.loseDomain)
+        var known: [(situation: Situation, fatal: Fault?)] = []
+        func fatalLoss(in situation: Situation) -> Fault? {
+            if let same = known.first(where: { $0.situation == situation }) { return same.fatal }
+            known.append((situation, losses.first { state.harm(of: $0, in: situation) != nil }))
+            return known.last?.fatal
+        }
+        var drifted: [(loss: Fault, reason: Reason)] = []
+        var lasting = 0
+        for (first, last) in runs {
+            guard let last, fatalLoss(in: first) == nil, let loss = fatalLoss(in: last) else { continue }
+            drifted.append((loss, Reason(loss, in: last)))
+            if fatalLoss(in: state.afterFailback(last)) != nil { lasting += 1 }
+        }
+        let reasons = drifted.map(\.reason)
+        let commonest = reasons.max { one, other in reasons.count { $0 == one } < reasons.count { $0 == other } }
+        guard let commonest, let share = Share(drifted.count, of: runs.count),
+            let lastingShare = Share(lasting, of: runs.count)
+        else { return nil }
+        (self.kind, reason, self.share, self.lasting) = (kind, commonest, share, lastingShare)
+        place = Set(drifted.map(\.loss)).count == 1 ? drifted[0].loss.placeName : nil
+    }
+}
+
+extension Drift.Reason {
+    fileprivate init(_ loss: Fault, in situation: Situation) {
+        let workers = loss.workers ?? []
+        let left = situation.losing { situation.machines[$0].map(workers.contains) ?? false }
+        if !left.hasMajority {
+            self = .masters(left.mastersLost.count, of: situation.shards.count)
+        } else {
+            self = left.shardsWithoutCopy.isEmpty ? .other : .wholeShard
+        }
+    }
+}
+
+extension ClusterState {
+    /// The roles once the failback job has run. They are unchanged without one, or while a server is missing.
+    package func afterFailback(_ situation: Situation) -> Situation {
+        guard model.environment.operations.failback != nil, allowsFailback else { return situation }
+        let indices = situation.machines.map { $0.flatMap(workers.firstIndex) ?? -1 }
+        guard situation.masters.allSatisfy({ indices[$0] >= 0 }) else { return situation }
+        let plan = FailbackPlan(
+            shards: situation.shards.map { shard in
+                shard.filter { $0 == shard[0] || indices[$0] >= 0 && !servers[$0].conf.value.replicaNoFailover }
+            }, masters: situation.masters, workerOfServer: indices,
+            zoneOfWorker: workers.map { worker in zones.firstIndex { $0.machines.contains(worker) } ?? -1 })
+        return plan.promotions.reduce(situation) { $0.promoting($1) }
+    }
+
+    /// The failback job does nothing while a server is down or out of sync, or a slot is being migrated.
+    package var allowsFailback: Bool {
+        servers.indices.allSatisfy { server in
+            [.ready, .cannotTakeOver(.noFailover)].contains(servers[server].health.value)
+                && model.servers[server].importsFrom.value.isEmpty
+        }
+    }
+}

@@ -1,0 +1,67 @@
+import Foundation
+import Randomness
+import SystemModel
+
+/// The failures and maintenance of one year. Each cause is a Poisson process.
+///
+/// Rare failures cause most of the downtime, so their number and their lengths are not drawn independently for each
+/// year. They come from evenly spread sequences (Weyl's), with which a few hundred years give a steady mean.
+struct Arrivals {
+    struct Arrival {
+        /// Seconds after the start of the year.
+        let time: Double
+        let cause: EventRate.Cause
+        /// Uniform numbers that choose the worker, zone or server, and the time to repair it.
+        let target: Double
+        let length: Double
+    }
+
+    static let secondsPerYear = 365.25 * 86_400
+
+    /// Events per year in the whole cluster.
+    private let rates: [(cause: EventRate.Cause, perYear: Double)]
+    private let seed: UInt64
+    private let offset: Double
+
+    /// Square roots of primes, so that the sequences are independent of each other.
+    private static let steps = [2, 3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47, 53, 59, 61].map {
+        Double($0).squareRoot()
+    }
+
+    init(rates: [(cause: EventRate.Cause, perYear: Double)], seed: UInt64) {
+        (self.rates, self.seed) = (rates, seed)
+        var stream = RandomStream(seed: seed, replication: 0, purpose: .fault, entity: .max)
+        offset = stream.uniform()
+    }
+
+    /// In the order of time.
+    func of(year: Int) -> [Arrival] {
+        var arrivals: [Arrival] = []
+        for (index, (cause, rate)) in rates.enumerated() where rate > 0 {
+            var stream = RandomStream(seed: seed, replication: UInt64(year), purpose: .fault, entity: UInt64(index))
+            func spread(_ dimension: Int) -> Double {
+                let value = offset + Double(year) * Self.steps[3 * index + dimension]
+                return min(max(value - value.rounded(.down), 1e-12), 1 - 1e-12)
+            }
+            for number in 0..<Self.poisson(mean: rate, at: spread(0)) {
+                let time = stream.uniform() * Self.secondsPerYear
+                // Only the first event follows the sequence, so that those of one year are independent.
+                let (target, length) = number == 0 ? (spread(1), spread(2)) : (stream.uniform(), stream.uniform())
+                arrivals.append(Arrival(time: time, cause: cause, target: target, length: length))
+            }
+        }
+        return arrivals.sorted { $0.time < $1.time }
+    }
+
+    /// The quantile function of a Poisson distribution.
+    static func poisson(mean: Double, at probability: Double) -> Int {
+        // Terms are kept as logarithms, because exp(-mean) is zero for a large mean.
+        var (count, term, sum) = (0, -mean, exp(-mean))
+        while sum < probability, Double(count) < mean + 10 * mean.squareRoot() + 10 {
+            count += 1
+            term += log(mean / Double(count))
+            sum += exp(term)
+        }
+        return count
+    }
+}

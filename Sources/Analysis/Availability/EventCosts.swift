@@ -1,0 +1,51 @@
+package import Assessment
+package import SystemModel
+
+/// The downtime of an event that ends by itself, and how likely it is to move a master's role.
+package struct EventCost: Sendable {
+    /// Equally likely values in seconds; infinite if writes don't resume without an operator. Never empty.
+    package var downtimes: [Double]
+    /// The probability that a stopped master is replaced by a replica on another worker.
+    package var promotion: Double
+    /// The same if its replicas are stopped with it.
+    package var promotionAlongside = 0.0
+    /// In some runs a shard lost its keys, or a server did not rejoin.
+    package var leavesDamage = false
+    /// The drain or the restart does not finish by itself.
+    package var hangs = false
+
+    package init(downtimes: [Double], promotion: Double) { (self.downtimes, self.promotion) = (downtimes, promotion) }
+}
+
+/// The events whose costs a year needs.
+package enum CostedEvent: Sendable, Hashable {
+    /// Masters fall silent, and replicas are elected.
+    case failover
+    case masterCrash
+    /// One pod of a master is replaced.
+    case podDeletion
+    case rollingRestart
+    /// CLUSTER FAILOVER.
+    case manualFailover
+    /// A worker is drained.
+    case evacuation(Evacuation)
+
+    /// Drains that are alike in these ways share their runs.
+    package struct Evacuation: Sendable, Hashable {
+        package var isSpot: Bool
+        /// The masters on the worker; larger numbers count as three.
+        package var masters: Int
+        package var takesQuorum: Bool
+        package var takesWholeShard: Bool
+        /// Some pod fits nowhere else.
+        package var strandsPod: Bool
+    }
+}
+
+package protocol EventCosts: AnyObject {
+    /// - Parameter example: a situation in which the event occurs, and the worker that it hits, if it hits one.
+    func cost(of event: CostedEvent, example: () -> (Situation, String?)) throws(Interrupted) -> EventCost
+
+    /// Seconds until Kubernetes has moved the pods of a lost worker by itself; nil if it never does.
+    func replacementTime() throws(Interrupted) -> Double?
+}

@@ -1,0 +1,86 @@
+import Assessment
+import Kubernetes
+import Randomness
+import Survival
+import SystemModel
+
+/// Gives each year its first layout, and asks the scheduler whenever a pod is recreated. Bare servers never move.
+final class PodPlacer {
+    private struct Start {
+        let layout: Layout
+        let volumes: Rescheduler.Volumes?
+    }
+
+    let strategy: UpgradeStrategy
+    /// By worker: it takes no new pods.
+    private(set) var isClosed: [Bool]
+    private let isCordonedToday: [Bool]
+    /// A PodDisruptionBudget lets pods leave a worker only one at a time.
+    private let evictsInTurn: Bool
+    private var scheduler: Rescheduler?
+    private let starts: [Start]
+    private var current = 0
+
+    /// The number of pods scheduled so far, and of those that the cache could not answer.
+    private(set) var placements = 0
+    var evaluations: Int { scheduler?.evaluations ?? 0 }
+
+    init(_ site: Site) {
+        let (state, kubernetes) = (site.state, site.state.kubernetes)
+        strategy = state.model.upgradeStrategy
+        isCordonedToday = kubernetes?.objects.nodes.map(\.unschedulable) ?? site.workerNames.map { _ in false }
+        isClosed = isCordonedToday
+        evictsInTurn = kubernetes?.isBudgeted ?? false
+        let scheduler = kubernetes.map { Rescheduler(objects: $0.objects, roster: $0.roster, version: $0.version) }
+        self.scheduler = scheduler
+        starts = Self.sample(state.situations, count: SampleSize(state.model).isLarge ? 4 : 32).map { situation in
+            let machines = state.servers.indices.map { situation.machines[$0] ?? state.servers[$0].worker.value }
+            let layout = Layout(
+                workerOfServer: machines.map { $0.flatMap(site.workerNames.firstIndex) ?? -1 },
+                masters: situation.masters, isAway: site.workerNames.map { _ in false },
+                isStopped: machines.map { _ in false })
+            return Start(layout: layout, volumes: scheduler?.volumes(placedAt: machines))
+        }
+    }
+
+    /// Situations at evenly spaced quantiles, if the scheduler places the pods.
+    private static func sample(_ situations: Situations, count: Int) -> [Situation] {
+        guard situations.all.count > 1 else { return [situations.likeliest] }
+        var (sample, reached): ([Situation], Double) = ([], 0)
+        for weighted in situations.all {
+            reached += weighted.probability
+            while sample.count < count, (Double(sample.count) + 0.5) / Double(count) <= reached {
+                sample.append(weighted.situation)
+            }
+        }
+        return sample
+    }
+
+    func begin(year: Int) -> Layout {
+        (current, isClosed) = (year % starts.count, isCordonedToday)
+        return starts[current].layout
+    }
+
+    func close(_ worker: Int) { isClosed[worker] = true }
+
+    /// A worker that is cordoned today stays so.
+    func open(_ worker: Int) { isClosed[worker] = isCordonedToday[worker] }
+
+    func place(_ pod: Int, in layout: inout Layout, random: inout RandomStream) {
+        guard let volumes = starts[current].volumes else { return }
+        placements += 1
+        let node = scheduler?.node(
+            for: pod, nodeOfPod: layout.workerOfServer, isClosed: isClosed, volumes: volumes, random: &random)
+        layout.workerOfServer[pod] = node ?? -1
+    }
+
+    /// Evicts a worker's pods in random order, and returns whether one of them stays Pending.
+    func drain(_ worker: Int, isReplaced: Bool, in layout: inout Layout, random: inout RandomStream) -> Bool {
+        var pods = layout.workerOfServer.indices.filter { layout.workerOfServer[$0] == worker }
+        for index in pods.indices.dropFirst() { pods.swapAt(index, random.below(index + 1)) }
+        if !isReplaced { close(worker) }
+        if isReplaced || !evictsInTurn { for pod in pods { layout.workerOfServer[pod] = -1 } }
+        for pod in pods { place(pod, in: &layout, random: &random) }
+        return pods.contains { layout.workerOfServer[$0] < 0 }
+    }
+}

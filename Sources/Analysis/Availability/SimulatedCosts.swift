@@ -1,0 +1,146 @@
+package import Assessment
+import ClusterModel
+import Statistics
+import Survival
+package import SystemModel
+
+/// Costs from the trial store. Drains are simulated for each kind of placement that a year reaches, and the other
+/// events for today's placement.
+package final class SimulatedCosts: EventCosts {
+    /// Runs of each event with today's placement, and of each kind of drain.
+    package typealias Runs = (today: Int, drains: Int)
+
+    private let assessment: Assessment
+    private let runs: Runs
+    /// The costs of the unchanged cluster, and the test for events on which the change has no effect.
+    private let inherited: (costs: SimulatedCosts, applies: (CostedEvent) -> Bool)?
+    private var known: [CostedEvent: EventCost] = [:]
+    private var knownReplacement: Double??
+
+    package init(_ assessment: Assessment, runs: Runs) {
+        (self.assessment, self.runs, inherited) = (assessment, runs, nil)
+    }
+
+    /// The costs of a changed cluster, which are simulated again only for the events that the change affects.
+    package init(_ changed: Assessment, like base: SimulatedCosts, unless isAffected: @escaping (CostedEvent) -> Bool) {
+        (assessment, runs, inherited) = (changed, base.runs, (base, { !isAffected($0) }))
+    }
+
+    private var model: SystemModel { assessment.model }
+
+    /// The object that stores an event's cost.
+    private func owner(of event: CostedEvent) -> SimulatedCosts {
+        guard let inherited, inherited.applies(event) else { return self }
+        return inherited.costs.owner(of: event)
+    }
+
+    package func cost(of event: CostedEvent, example: () -> (Situation, String?)) throws(Interrupted) -> EventCost {
+        let owner = owner(of: event)
+        if let cost = owner.known[event] { return cost }
+        let cost: EventCost
+        if case .evacuation(let evacuation) = event {
+            let (situation, worker) = example()
+            cost = try simulate(evacuation, of: worker ?? "", in: situation)
+        } else {
+            cost = try owner.simulateToday(event)
+        }
+        owner.known[event] = cost
+        return cost
+    }
+
+    package func replacementTime() throws(Interrupted) -> Double? {
+        if let inherited { return try inherited.costs.replacementTime() }
+        if let knownReplacement { return knownReplacement }
+        let times = try trials(of: .loseWorker).compactMap(\.restoredAt).map { Double($0) / 1e9 }
+        knownReplacement = Summary(times)?.quantile(0.5)
+        return knownReplacement ?? nil
+    }
+
+    // MARK: With today's placement
+
+    private func trials(of kind: FaultKind) throws(Interrupted) -> [Trial] {
+        try assessment.results(of: kind, runs: runs.today).flatMap(\.trials)
+    }
+
+    private func simulateToday(_ event: CostedEvent) throws(Interrupted) -> EventCost {
+        switch event {
+        case .failover: return EventCost(try survivedLosses())
+        case .masterCrash where assessment.state.kubernetes == nil: return EventCost(survivable(try trials(of: .crash)))
+        case .masterCrash: return EventCost(try trials(of: .crash))
+        case .podDeletion: return EventCost(try trials(of: .deletePod))
+        case .rollingRestart where assessment.state.kubernetes == nil: return try restartOfProcesses()
+        case .rollingRestart: return EventCost(try trials(of: .rollingRestart))
+        case .manualFailover, .evacuation:
+            let scenario = StandardFaults(model).scenario("failover", .failover(.replicas(count: 1), .plain))
+            guard let outcomes = assessment.effort.settledOutcomes(model, scenario, count: runs.drains) else {
+                throw Interrupted()
+            }
+            return EventCost(downtimes: outcomes.map { $0.anySlotOutage / 1e9 }, promotion: 1)
+        }
+    }
+
+    /// If no worker's loss is survived today, a master that hangs shows how long a failover takes.
+    private func survivedLosses() throws(Interrupted) -> [Trial] {
+        let losses = survivable(try trials(of: .loseWorker)).filter { $0.downtime > 0 && $0.downtime.isFinite }
+        return losses.count >= runs.today ? losses : survivable(try trials(of: .freeze))
+    }
+
+    /// The year applies the protocol's rules itself, so it only needs the runs in which they allow a failover.
+    private func survivable(_ trials: [Trial]) -> [Trial] {
+        trials.filter { assessment.state.harm(of: $0.fault, in: $0.situations.first) == nil }
+    }
+
+    /// Each server is away for three seconds.
+    private func restartOfProcesses() throws(Interrupted) -> EventCost {
+        let handsOver = model.environment.operations.failoverFirst && model.shape.isReplicated
+        let action = Action.restartServers(atOnce: 1, downtime: 3_000_000_000, handsOver: handsOver)
+        let scenario = StandardFaults(model).scenario(
+            "rolling restart", action, horizon: Maintenance.longestHorizon(model))
+        let count = min(runs.today, SampleSize(model).looks)
+        guard let outcomes = assessment.effort.outcomes(model, scenario, count: count) else { throw Interrupted() }
+        let promotions = Double(outcomes.reduce(0) { $0 + $1.promotions }) / Double(count * model.shape.masters)
+        return EventCost(downtimes: outcomes.map { $0.anySlotOutage / 1e9 }, promotion: min(1, promotions))
+    }
+
+    // MARK: With another placement
+
+    private func simulate(
+        _ evacuation: CostedEvent.Evacuation, of worker: String, in situation: Situation
+    ) throws(Interrupted) -> EventCost {
+        let fault = evacuation.isSpot ? Fault.spotInterruption(worker) : .upgrade([worker])
+        let placed = model.placed(situation)
+        var trials = try assessment.assessing(placed).trials(of: fault, count: runs.drains)
+        let hangs = trials.contains { !$0.isDone }
+        // Sooner or later a drain that a PodDisruptionBudget blocks is forced.
+        if hangs { trials = try assessment.assessing(placed.budgeted([])).trials(of: fault, count: runs.drains) }
+        var cost = EventCost(trials)
+        cost.hangs = hangs
+        cost.promotion = Self.promotions(in: trials, from: worker, alongside: false)
+        cost.promotionAlongside = Self.promotions(in: trials, from: worker, alongside: true)
+        return cost
+    }
+
+    /// The fraction of a worker's masters that another server replaced.
+    private static func promotions(in trials: [Trial], from worker: String, alongside: Bool) -> Double {
+        var (stopped, replaced) = (0, 0)
+        for (first, last) in trials.map(\.situations) {
+            for (shard, after) in zip(first.shards, last?.shards ?? []) where first.machines[shard[0]] == worker {
+                guard shard.allSatisfy({ first.machines[$0] ?? worker == worker }) == alongside else { continue }
+                stopped += 1
+                if after[0] != shard[0] { replaced += 1 }
+            }
+        }
+        return stopped == 0 ? 0 : Double(replaced) / Double(stopped)
+    }
+}
+
+extension EventCost {
+    /// Without any run, the event is assumed not to end by itself.
+    fileprivate init(_ trials: [Trial]) {
+        self.init(
+            downtimes: trials.isEmpty ? [.infinity] : trials.map { $0.downtime / 1e9 },
+            promotion: Double(trials.count(where: \.outcome.promoted)) / Double(max(1, trials.count)))
+        leavesDamage = trials.contains { $0.harm == .keysLost || $0.outcome.obstacle == .filesLost }
+        hangs = trials.contains { !$0.isDone }
+    }
+}

@@ -1,0 +1,146 @@
+package import Assessment
+package import Statistics
+package import Survival
+package import SystemModel
+
+/// The results of many simulated years at one set of rates. Times are seconds per year.
+package struct YearForecast: Sendable {
+    package struct Cause: Sendable {
+        package let cause: DowntimeCause
+        /// Interruptions per year.
+        package let count: Double
+        package let downtime: Double
+    }
+
+    package static let secondsPerYear = Arrivals.secondsPerYear
+
+    package let years: Int
+    /// The fraction of the year in which the loss of some worker would stop writes until an operator acts or it returns.
+    package let workerExposure: Estimate
+    /// The same for zones; nil if they are unknown.
+    package let zoneExposure: Estimate?
+    package let downtime: Estimate
+    /// The causes that occurred, the costliest first.
+    package let causes: [Cause]
+    /// Interruptions of a second or more, per year.
+    package let outages: Double
+    /// Those that last until an operator acts or a worker returns.
+    package let lastingOutages: Double
+    /// The probability that a year has such an outage.
+    package let yearsWithLastingOutage: Double
+    /// The year whose downtime is closest to the mean.
+    let typicalYear: Int
+    private let byYear: [Double]
+    private let byMonth: [Double]
+
+    /// - Parameter records: at least one.
+    init(_ records: [YearRecord], knowsZones: Bool) {
+        func estimate(_ values: [Double], atMost: Double) -> Estimate {
+            let mean = Summary(values)?.meanEstimate(atLeast: 0) ?? Estimate(exactly: 0)
+            let interval = Interval(low: max(0, mean.interval.low), high: min(mean.interval.high, atMost))
+            return Estimate(value: min(mean.value, atMost), interval: interval)
+        }
+        func mean(_ value: (YearRecord) -> Double) -> Double {
+            records.reduce(0) { $0 + value($1) } / Double(records.count)
+        }
+        let (year, totals) = (Self.secondsPerYear, records.map(\.totalDowntime))
+        (years, byYear, byMonth) = (records.count, totals, records.flatMap(\.downtimeByMonth))
+        workerExposure = estimate(records.map { $0.workerExposure / year }, atMost: 1)
+        zoneExposure = knowsZones ? estimate(records.map { $0.zoneExposure / year }, atMost: 1) : nil
+        let downtime = estimate(totals, atMost: year)
+        self.downtime = downtime
+        let found = DowntimeCause.all.map { cause in
+            Cause(
+                cause: cause, count: mean { Double($0.interruptions[cause.index]) },
+                downtime: mean { $0.downtime[cause.index] })
+        }
+        causes = found.filter { $0.count > 0 }.sorted { ($0.downtime, $1.cause.index) > ($1.downtime, $0.cause.index) }
+        outages = mean { Double($0.outages) }
+        lastingOutages = mean { Double($0.lastingOutages) }
+        yearsWithLastingOutage = mean { $0.lastingOutages > 0 ? 1 : 0 }
+        typicalYear = totals.indices.min { abs(totals[$0] - downtime.value) < abs(totals[$1] - downtime.value) } ?? 0
+    }
+
+    package var availability: Double { 1 - downtime.value / Self.secondsPerYear }
+
+    /// The probability that a year, and a month, has at least this availability.
+    package func probability(ofMeeting target: Double) -> (year: Double, month: Double) {
+        let budget = (1 - target) * Self.secondsPerYear
+        return (
+            Double(byYear.count { $0 <= budget }) / Double(byYear.count),
+            Double(byMonth.count { $0 <= budget / 12 }) / Double(byMonth.count)
+        )
+    }
+}
+
+/// Simulates years of one cluster. Forecasts at different rates share the scheduler's decisions and the costs.
+package final class YearForecaster {
+    package enum Rates: Sendable { case low, expected, high }
+
+    /// How many years to simulate. Large clusters get fewer: the limit counts work, so it is the same on every machine.
+    package struct Extent: Sendable {
+        package var years: Int
+        /// About one per microsecond of CPU time.
+        package var work: Int
+
+        package init(years: Int, work: Int = .max) { (self.years, self.work) = (years, work) }
+
+        /// For the less important forecasts of a study.
+        var shorter: Extent { Extent(years: max(YearForecaster.leastYears, years / 4), work: work / 3) }
+    }
+
+    private let site: Site
+    private let simulation: YearSimulation
+    private let effort: Effort
+    /// Fewer years give no useful mean.
+    fileprivate static let leastYears = 10
+
+    package init(_ state: ClusterState, costs: any EventCosts, _ effort: Effort) {
+        site = Site(state)
+        simulation = YearSimulation(site, costs: costs, seed: effort.seed)
+        self.effort = effort
+    }
+
+    package func forecast(at rates: Rates = .expected, _ extent: Extent) throws(Interrupted) -> YearForecast {
+        let (arrivals, workBefore) = (arrivals(at: rates), work)
+        var records: [YearRecord] = []
+        while records.count < max(1, extent.years), records.count < Self.leastYears || work - workBefore < extent.work {
+            if effort.isInterrupted { throw Interrupted() }
+            records.append(try simulation.simulate(year: records.count, arrivals))
+        }
+        return YearForecast(records, knowsZones: site.knowsZones)
+    }
+
+    /// The course of a forecast's most typical year. The forecast must be at the expected rates.
+    package func story(of forecast: YearForecast) throws(Interrupted) -> YearStory {
+        _ = try simulation.simulate(year: forecast.typicalYear, arrivals(at: .expected), keepsStory: true)
+        return simulation.story ?? YearStory()
+    }
+
+    /// The costs that the forecasts so far have used.
+    package var usedCosts: [CostedEvent: EventCost] { simulation.usedCosts }
+
+    /// The number of workers, zones or servers that a rate applies to.
+    package func units(of cause: EventRate.Cause) -> Int { site.units(of: cause) }
+
+    private func arrivals(at level: Rates) -> Arrivals {
+        let rates = EventRate.Cause.allCases.map { cause in
+            let rate = site.state.model.rate(of: cause)
+            let perUnit =
+                switch level {
+                case .low: rate.low
+                case .expected: rate.value
+                case .high: rate.high
+                }
+            return (cause: cause, perYear: perUnit * Double(site.units(of: cause)))
+        }
+        return Arrivals(rates: rates, seed: effort.seed)
+    }
+
+    private var work: Int {
+        let (servers, workers) = (site.isAlive.count, site.workerNames.count)
+        let perStep = site.hasPlainRules ? 1 + (servers + workers) / 20 : servers * site.workers.count / 2
+        return simulation.steps * perStep + simulation.placer.placements * (20 + servers + workers) / 100
+            + simulation.placer.evaluations * 10 * (servers + workers)
+    }
+}

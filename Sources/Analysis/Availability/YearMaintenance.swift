@@ -1,0 +1,112 @@
+import Assessment
+import Kubernetes
+import Randomness
+import Survival
+import SystemModel
+
+/// Maintenance that is due, and the upgrade that is under way.
+struct MaintenanceQueue {
+    var upgrades = 0
+    var restarts = 0
+    /// The workers that the current upgrade has not reached yet.
+    var waitingWorkers: ArraySlice<Int> = []
+    /// A worker is being upgraded, or the pause after it has not ended.
+    var isBusy = false
+}
+
+/// Planned events of a year.
+extension YearSimulation {
+    /// Starts the next step. Maintenance waits while something is broken, but failures don't wait for maintenance.
+    func continueMaintenance() throws(Interrupted) {
+        while maintenance.restarts + maintenance.upgrades + maintenance.waitingWorkers.count > 0, !isDown, !isDegraded {
+            if let worker = maintenance.waitingWorkers.popFirst() {
+                if layout.workerOfServer.contains(worker) { try upgrade(worker) }
+            } else if maintenance.restarts > 0 {
+                maintenance.restarts -= 1
+                try restartAll()
+            } else {
+                maintenance.upgrades -= 1
+                maintenance.waitingWorkers = site.workers[...]
+            }
+        }
+    }
+
+    private var upgradeTime: Double { Double(site.operations.upgradeTime) / 1e9 }
+
+    private func upgrade(_ worker: Int) throws(Interrupted) {
+        maintenance.isBusy = true
+        if site.isKubernetes {
+            try evacuate(worker, isReplaced: placer.strategy == .surge, .workerUpgrade)
+        } else {
+            try reboot(worker, .workerUpgrade)
+        }
+        schedule(.workerIsUpgraded(worker), after: upgradeTime)
+    }
+
+    func finishUpgrade(of worker: Int) {
+        reopen(worker)
+        schedule(.upgradeContinues, after: Double(site.operations.upgradePause) / 1e9)
+    }
+
+    /// Its replacement is ready after the time of an upgrade. Nothing postpones an interruption, so in a cluster that
+    /// is degraded already it counts as a failure.
+    func interrupt(_ worker: Int) throws(Interrupted) {
+        guard layout.workerOfServer.contains(worker) else { return }
+        guard site.isKubernetes, !isDegraded, !isDown else {
+            return try fail([worker], for: upgradeTime, .spotInterruption)
+        }
+        try evacuate(worker, isReplaced: false, .spotInterruption)
+        takeAway(worker, for: upgradeTime)
+    }
+
+    /// A host without Kubernetes stops its servers, and starts them again after the upgrade.
+    private func reboot(_ host: Int, _ cause: EventRate.Cause) throws(Interrupted) {
+        for shard in layout.masters.indices
+        where site.operations.failoverFirst && layout.workerOfServer[layout.masters[shard]] == host {
+            let hasHandedOver = promoteReplica(of: shard) { site.isInSync[$0] && layout.workerOfServer[$0] != host }
+            if hasHandedOver { charge(try cost(of: .manualFailover), to: .brief(cause)) }
+        }
+        takeAway(host, for: upgradeTime)
+        try elect(.masterCrash, cause, blame: .lasting(cause))
+    }
+
+    /// Drains a worker. With `isReplaced`, its pods may land on the new worker that has taken its place.
+    private func evacuate(_ worker: Int, isReplaced: Bool, _ cause: EventRate.Cause) throws(Interrupted) {
+        let before = layout
+        let strandsPod = placer.drain(worker, isReplaced: isReplaced, in: &layout, random: &random)
+        func isElsewhere(_ server: Int) -> Bool {
+            before.workerOfServer[server] != worker && before.isRunning(server, site) && site.isInSync[server]
+        }
+        let stopped = layout.masters.indices.filter { before.workerOfServer[layout.masters[$0]] == worker }
+        // Replicas alone can go without any downtime, unless masters need them to take writes.
+        guard !stopped.isEmpty || !site.hasPlainRules else { return changed(blaming: .lasting(cause)) }
+        let evacuation = CostedEvent.Evacuation(
+            isSpot: cause == .spotInterruption, masters: min(stopped.count, 3),
+            takesQuorum: layout.masters.count - stopped.count < site.quorum,
+            takesWholeShard: stopped.contains { !site.shards[$0].contains(where: isElsewhere) }, strandsPod: strandsPod)
+        let cost = try cost(of: .evacuation(evacuation), on: worker, in: before)
+        for shard in stopped {
+            if site.shards[shard].contains(where: isElsewhere) {
+                if random.chance(cost.promotion) { promoteReplica(of: shard, where: isElsewhere) }
+            } else if random.chance(cost.promotionAlongside) {
+                promoteReplica(of: shard) { site.isInSync[$0] }
+            }
+        }
+        changed(blaming: .lasting(cause))
+        charge(cost, to: .brief(cause))
+    }
+
+    /// Pods restart from the highest ordinal down, and bare servers replicas first.
+    private func restartAll() throws(Interrupted) {
+        let total = try cost(of: .rollingRestart)
+        let promotion = site.isKubernetes ? try cost(of: .podDeletion).promotion : total.promotion
+        for server in site.isKubernetes ? site.restartOrder : layout.masters where site.isAlive[server] {
+            if layout.isMaster(server, site), random.chance(promotion) {
+                promoteReplica(of: site.shardOfServer[server]) { site.isInSync[$0] }
+            }
+            placer.place(server, in: &layout, random: &random)
+        }
+        changed(blaming: .lasting(.rollingRestart))
+        charge(total, to: .brief(.rollingRestart))
+    }
+}

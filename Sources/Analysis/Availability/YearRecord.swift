@@ -1,0 +1,101 @@
+package import SystemModel
+
+/// A row of the table of downtime by cause.
+package enum DowntimeCause: Sendable, Hashable {
+    /// Writes resume by themselves, usually within seconds.
+    case brief(EventRate.Cause)
+    /// Writes stop until an operator acts or the worker is back.
+    case lasting(EventRate.Cause)
+    /// A failure is fatal while another worker or server is being repaired or upgraded.
+    case secondFault
+    /// The failback job's own failovers.
+    case failback
+
+    package static let all: [DowntimeCause] =
+        EventRate.Cause.allCases.flatMap { [.brief($0), .lasting($0)] } + [.secondFault, .failback]
+
+    /// Its position in `all`.
+    var index: Int {
+        switch self {
+        case .brief(let cause): 2 * cause.index
+        case .lasting(let cause): 2 * cause.index + 1
+        case .secondFault: 12
+        case .failback: 13
+        }
+    }
+
+    package var isLasting: Bool {
+        switch self {
+        case .lasting, .secondFault: true
+        case .brief, .failback: false
+        }
+    }
+}
+
+extension EventRate.Cause {
+    fileprivate var index: Int {
+        switch self {
+        case .workerFailure: 0
+        case .zoneFailure: 1
+        case .workerUpgrade: 2
+        case .rollingRestart: 3
+        case .serverCrash: 4
+        case .spotInterruption: 5
+        }
+    }
+}
+
+/// The totals of one simulated year. Times are seconds.
+struct YearRecord {
+    /// Time in which the loss of some worker, or some zone, would be fatal.
+    var workerExposure = 0.0
+    var zoneExposure = 0.0
+    /// By `DowntimeCause.index`.
+    var downtime = Array(repeating: 0.0, count: DowntimeCause.all.count)
+    var interruptions = Array(repeating: 0, count: DowntimeCause.all.count)
+    /// Interruptions of a second or more.
+    var outages = 0
+    var lastingOutages = 0
+    var downtimeByMonth = Array(repeating: 0.0, count: 12)
+
+    var totalDowntime: Double { downtimeByMonth.reduce(0, +) }
+
+    mutating func add(_ cause: DowntimeCause, from start: Double, for length: Double) {
+        let (end, month) = (min(start + length, Arrivals.secondsPerYear), Arrivals.secondsPerYear / 12)
+        guard end > start else { return }
+        downtime[cause.index] += end - start
+        interruptions[cause.index] += 1
+        if length >= 1 { outages += 1 }
+        if cause.isLasting { lastingOutages += 1 }
+        for index in min(11, Int(start / month))...min(11, Int(end / month)) {
+            downtimeByMonth[index] += max(0, min(end, Double(index + 1) * month) - max(start, Double(index) * month))
+        }
+    }
+}
+
+/// The course of one simulated year, for a timeline. Times are seconds after its start.
+package struct YearStory: Sendable {
+    package struct Event: Sendable {
+        package let time: Double
+        package let cause: EventRate.Cause
+    }
+
+    package struct Outage: Sendable {
+        package let time: Double
+        package let length: Double
+        package let cause: DowntimeCause
+    }
+
+    package internal(set) var events: [Event] = []
+    package internal(set) var outages: [Outage] = []
+    /// The periods in which the loss of some worker would be fatal.
+    package internal(set) var exposed: [Range<Double>] = []
+
+    mutating func expose(_ period: Range<Double>) {
+        if let last = exposed.last, last.upperBound == period.lowerBound {
+            exposed[exposed.count - 1] = last.lowerBound..<period.upperBound
+        } else {
+            exposed.append(period)
+        }
+    }
+}

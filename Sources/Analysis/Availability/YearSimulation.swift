@@ -1,0 +1,226 @@
+import Assessment
+import DiscreteEvent
+import Kubernetes
+import Randomness
+import Survival
+import SystemModel
+
+/// Simulates a year of one cluster, from today's placement and roles.
+///
+/// The protocol's rules and the scheduler decide the state after each event, and `EventCosts` supplies the seconds that
+/// it takes. This file has the clock and the accounts; the events are in `YearFailures` and `YearMaintenance`.
+final class YearSimulation {
+    enum Timer {
+        case workerReturns(Int)
+        /// Kubernetes moves the pods of a lost worker.
+        case podsAreReplaced(Int)
+        case serverIsRestarted(Int)
+        /// The worker that an upgrade has drained is ready again.
+        case workerIsUpgraded(Int)
+        case upgradeContinues
+    }
+
+    let site: Site
+    let costs: any EventCosts
+    let placer: PodPlacer
+    private let seed: UInt64
+
+    var layout: Layout
+    var random = RandomStream(key: 0)
+    private(set) var now = 0.0
+    /// By worker: when it is back.
+    var awayUntil: [Double] = []
+    var maintenance = MaintenanceQueue()
+
+    private var timers: [(time: Double, timer: Timer)] = []
+    private var outage: (since: Double, cause: DowntimeCause, operatorActsAt: Double)?
+    /// Writes did not resume for a reason that only the detailed simulation shows, and an operator has to act.
+    private var isStuck = false
+    private var failbackAt = Double.infinity
+    /// Nil after a change.
+    private var exposure: (worker: Bool, zone: Bool)?
+    private var record = YearRecord()
+    private(set) var story: YearStory?
+
+    /// The costs that some year has used.
+    private(set) var usedCosts: [CostedEvent: EventCost] = [:]
+    /// The number of events so far, in all years.
+    private(set) var steps = 0
+
+    init(_ site: Site, costs: any EventCosts, seed: UInt64) {
+        (self.site, self.costs, self.seed) = (site, costs, seed)
+        placer = PodPlacer(site)
+        layout = placer.begin(year: 0)
+    }
+
+    func simulate(year: Int, _ arrivals: Arrivals, keepsStory: Bool = false) throws(Interrupted) -> YearRecord {
+        reset(year: year)
+        story = keepsStory ? YearStory() : nil
+        for arrival in arrivals.of(year: year) {
+            try run(until: arrival.time)
+            story?.events.append(YearStory.Event(time: now, cause: arrival.cause))
+            try handle(arrival)
+        }
+        try run(until: Arrivals.secondsPerYear)
+        endOutage()
+        return record
+    }
+
+    private func reset(year: Int) {
+        layout = placer.begin(year: year)
+        random = RandomStream(seed: seed, replication: UInt64(year), purpose: .election, entity: 0)
+        awayUntil = layout.isAway.map { _ in 0 }
+        (now, timers, outage, isStuck) = (0, [], nil, false)
+        (maintenance, record) = (MaintenanceQueue(), YearRecord())
+        changed(blaming: .lasting(.serverCrash))
+    }
+
+    // MARK: The clock
+
+    func schedule(_ timer: Timer, after seconds: Double) { timers.append((now + seconds, timer)) }
+
+    private func run(until end: Double) throws(Interrupted) {
+        while true {
+            let next = timers.indices.min { timers[$0].time < timers[$1].time }
+            let (timerAt, operatorAt) = (next.map { timers[$0].time } ?? .infinity, outage?.operatorActsAt ?? .infinity)
+            let time = min(timerAt, operatorAt > now ? operatorAt : .infinity, failbackAt)
+            guard time <= end else { return advance(to: end) }
+            advance(to: time)
+            if let next, time == timerAt {
+                try handle(timers.remove(at: next).timer)
+            } else if time == operatorAt {
+                changed(blaming: .secondFault)
+            } else {
+                failbackAt = .infinity
+                try failBack()
+            }
+            try continueMaintenance()
+        }
+    }
+
+    private func advance(to time: Double) {
+        guard time > now else { return }
+        let found = exposure ?? (layout.hasFatalGroup(nil, site), layout.hasFatalGroup(site.zoneOfWorker, site))
+        exposure = found
+        if found.worker {
+            record.workerExposure += time - now
+            story?.expose(now..<time)
+        }
+        if found.zone { record.zoneExposure += time - now }
+        now = time
+    }
+
+    private func handle(_ arrival: Arrivals.Arrival) throws(Interrupted) {
+        func pick<Element>(_ elements: [Element]) -> Element { elements[Int(arrival.target * Double(elements.count))] }
+        func length(_ distribution: Distribution) -> Double { distribution.quantile(arrival.length) / 1e9 }
+        switch arrival.cause {
+        case .workerFailure: try fail([pick(site.workers)], for: length(site.operations.repairTime), .workerFailure)
+        case .zoneFailure: try fail(pick(site.zones), for: length(site.operations.zoneRepairTime), .zoneFailure)
+        case .serverCrash: try crash(pick(Array(site.isAlive.indices)))
+        case .spotInterruption: try interrupt(pick(site.interruptibleWorkers))
+        case .workerUpgrade: maintenance.upgrades += 1
+        case .rollingRestart: maintenance.restarts += 1
+        }
+        try continueMaintenance()
+    }
+
+    private func handle(_ timer: Timer) throws(Interrupted) {
+        switch timer {
+        case .workerReturns(let worker): bringBack(worker)
+        case .podsAreReplaced(let worker): replacePods(of: worker)
+        case .serverIsRestarted(let server):
+            layout.isStopped[server] = false
+            changed(blaming: .secondFault)
+        case .workerIsUpgraded(let worker): finishUpgrade(of: worker)
+        case .upgradeContinues: maintenance.isBusy = false
+        }
+    }
+
+    // MARK: The accounts
+
+    var isDown: Bool { outage != nil }
+
+    /// Call after every change of the layout: starts or ends an outage, and restarts the failback job's quiet time.
+    func changed(blaming cause: DowntimeCause) {
+        steps += 1
+        if let outage, now >= outage.operatorActsAt {
+            isStuck = false
+            rescue()
+        }
+        exposure = nil
+        if !isStuck, !layout.isDown(site) {
+            endOutage()
+        } else if outage == nil {
+            outage = (now, cause, now + max(responseTime(), 1e-3))
+        }
+        guard let job = site.operations.failback else { return }
+        failbackAt = now + (Double(job.quietTime) + random.uniform() * Double(job.interval)) / 1e9
+    }
+
+    func responseTime() -> Double { site.operations.responseTime.quantile(random.uniform()) / 1e9 }
+
+    private func endOutage() {
+        guard let (since, cause, _) = outage else { return }
+        outage = nil
+        add(cause, from: since, for: now - since)
+    }
+
+    private func add(_ cause: DowntimeCause, from start: Double, for length: Double) {
+        record.add(cause, from: start, for: length)
+        if length >= 1 { story?.outages.append(YearStory.Outage(time: start, length: length, cause: cause)) }
+    }
+
+    /// Adds the downtime of an event that the cluster gets through by the protocol's rules.
+    func charge(_ cost: EventCost, to cause: DowntimeCause) {
+        guard !isDown else { return }
+        let length = cost.downtimes[random.below(cost.downtimes.count)]
+        guard !length.isFinite else { return add(cause, from: now, for: length) }
+        guard case .brief(let event) = cause else { return }
+        isStuck = true
+        changed(blaming: .lasting(event))
+    }
+
+    /// - Parameters:
+    ///   - worker: the one that the event hits.
+    ///   - before: the layout in which the event began.
+    func cost(of event: CostedEvent, on worker: Int? = nil, in before: Layout? = nil) throws(Interrupted) -> EventCost {
+        if let cost = usedCosts[event] { return cost }
+        let cost = try costs.cost(of: event) {
+            ((before ?? layout).situation(site), worker.map { site.workerNames[$0] })
+        }
+        usedCosts[event] = cost
+        return cost
+    }
+
+    // MARK: Roles
+
+    /// Makes a random running replica the master of a shard; false if there is none.
+    @discardableResult
+    func promoteReplica(of shard: Int, where isEligible: (Int) -> Bool) -> Bool {
+        var (chosen, found) = (-1, 0)
+        for server in site.shards[shard]
+        where server != layout.masters[shard] && layout.isRunning(server, site) && isEligible(server) {
+            found += 1
+            if found == 1 || random.below(found) == 0 { chosen = server }
+        }
+        if found > 0 { layout.masters[shard] = chosen }
+        return found > 0
+    }
+
+    /// The job's rule is `FailbackPlan`. It only acts on a cluster in which everything runs.
+    private func failBack() throws(Interrupted) {
+        let isHealthy = layout.workerOfServer.indices.allSatisfy { server in
+            layout.isRunning(server, site) && !placer.isClosed[layout.workerOfServer[server]]
+        }
+        guard isHealthy, !isDown, site.state.allowsFailback else { return }
+        let plan = FailbackPlan(
+            shards: zip(site.shards, layout.masters).map { servers, master in
+                servers.filter { $0 == master || site.isElectable[$0] }
+            }, masters: layout.masters, workerOfServer: layout.workerOfServer, zoneOfWorker: site.labelledZoneOfWorker)
+        for server in plan.promotions {
+            layout.masters[site.shardOfServer[server]] = server
+            exposure = nil
+            charge(try cost(of: .manualFailover), to: .failback)
+        }
+    }
+}

@@ -1,0 +1,103 @@
+import Advice
+import ArgumentParser
+import Assessment
+import Availability
+import ModelFile
+import Results
+import SavedText
+import Survival
+import SystemModel
+
+/// Years of failures and maintenance on one cluster.
+struct AvailabilityCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "availability",
+        abstract:
+            "Forecast a year: how long one failure would be fatal, the downtime by cause, and the chance of an SLO.",
+        discussion: """
+            Only masters vote, and nothing moves a master back after a failover, so a cluster that is safe today rarely
+            stays safe. This command simulates years of failures, worker upgrades and rolling restarts, one after another.
+            Rates have published defaults; set your own under environment.rates, or use those that watch has counted.
+
+              rehearse availability my.yaml --slo 99.95%
+              rehearse availability my.yaml --set environment.rates.workerUpgrade=1/month
+              rehearse availability my.yaml --fail-on availability:99.95% --no-advice
+              rehearse availability my.yaml --patch fix
+            """.flowing)
+
+    @OptionGroup var options: StudyOptions
+
+    @Option(help: ArgumentHelp("An availability objective, such as 99.95%.", valueName: "percent"))
+    var slo: String?
+
+    @OptionGroup var gate: GateOptions
+
+    @Option(
+        help: ArgumentHelp("Years to simulate, 10 to 1000000. The default is up to 10000, fewer for large clusters."))
+    var years: Int?
+
+    @Flag(help: "Skip the fixes.")
+    var noAdvice = false
+
+    @OptionGroup var patch: PatchOptions
+
+    func validate() throws {
+        if let slo, AvailabilityTarget.fraction(slo) == nil {
+            throw ValidationError(
+                "--slo \(PrintableText.line(of: slo)): \(AvailabilityTarget.expectation), as in 99.95%")
+        }
+        if let years, !(10...1_000_000).contains(years) {
+            throw ValidationError("--years \(years) is not in 10...1000000")
+        }
+        if noAdvice, patch.folder != nil { throw ValidationError("--patch writes the advice: leave out --no-advice") }
+    }
+
+    func run() throws {
+        try options.system.refuseScenario()
+        let conditions = try gate.read()
+        let loaded = try options.system.loadToRun()
+        let state = ClusterState(try gate.withCountedRates(loaded.modelWithWorkload), isStrict: gate.strict)
+        guard state.hasYear else {
+            Console.error(
+                "no forecast for a year: \(AvailabilityGate.obstacle(state)). Run rehearse CLUSTER for the repair.")
+            throw ExitCode(conditions.isEmpty ? ExpectationStatus.undecided : ExpectationStatus.missed)
+        }
+        let options = options.suited(to: loaded.model)
+        let total = (noAdvice ? 20 : 140) * SampleSize(loaded.model).comparisons
+        let report = options.study(total: total) { effort in
+            try? self.report(loaded, Assessment(state, effort), conditions, options)
+        }
+        guard let report else {
+            Console.error("interrupted before the year was known")
+            throw ExitCode(Interruption.exitStatus)
+        }
+        let result = report.result
+        try options.finish(result, .complete)
+        try patch.write(report.plan.steps.map(\.proposal), of: loaded)
+        try Gate.check(result.gate?.conditions ?? [])
+    }
+
+    private func report(
+        _ loaded: LoadedModel, _ assessment: Assessment, _ conditions: Gate, _ options: StudyOptions
+    ) throws(Interrupted) -> AvailabilityReport {
+        let target = slo.flatMap(AvailabilityTarget.fraction)
+        var report = AvailabilityReport(
+            study: try AvailabilityStudy(assessment, years: years), loaded: loaded, options: options,
+            arguments: arguments,
+            target: target ?? conditions.availabilityTargets.max(), gate: conditions,
+            requirements: try conditions.judge(assessment))
+        guard !noAdvice else { return report }
+        let reader = loaded.changeReader(options.system.paths, options.system.overrides)
+        report.plan = try Advisor(assessment, homes: loaded.homes, reader: reader, year: YearOutlook(assessment)).plan()
+        if let last = report.plan.steps.last, last.proposal.insteadOf == nil {
+            report.withFixes = try AvailabilityStudy.expected(of: last.after, years: years)
+        }
+        return report
+    }
+
+    /// The options that change the result, for the command that repeats it.
+    private var arguments: [String] {
+        let pairs = [("--slo", slo), ("--years", years.map(String.init)), ("--counts", gate.counts)]
+        return pairs.flatMap { name, value in value.map { [name, $0] } ?? [] }
+    }
+}

@@ -1,0 +1,78 @@
+import Availability
+import Results
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+/// The line of a gate for `availability:99.95%`.
+struct AvailabilityGate {
+    static let id = "availability"
+
+    let state: ClusterState
+    /// Nil if the cluster has no meaningful year.
+    let study: AvailabilityStudy?
+    let cluster: String
+    let evidence: EvidenceWords
+
+    static func obstacle(_ state: ClusterState) -> String {
+        PresentOutage(state)?.clause ?? "the servers can't work as a cluster with these files"
+    }
+
+    func condition(_ target: Double) -> OverviewResult.Condition {
+        var condition = OverviewResult.Condition(
+            id: Self.id, cluster: cluster, verdict: .failed, found: Self.obstacle(state),
+            allowed: "at least \(YearWords.target(target))")
+        guard let study else { return condition }
+        let range = study.availabilityRange
+        condition.found =
+            "\(YearWords.availability(range.value)) (\(YearWords.availability(range.low)) to "
+            + "\(YearWords.availability(range.high)) at \(rateWords))"
+        func undecided(_ gaps: [EvidenceGap]) {
+            (condition.verdict, condition.needs) = (.undecided, gaps)
+            condition.found += "; unknown: \(gaps.map(\.text).joined(separator: "; "))"
+        }
+        switch study.verdict(for: target) {
+        case .met: condition.verdict = .passed
+        case .missed: break
+        case .lacksEvidence(let needs): undecided(needs.map(evidence.gap))
+        case .dependsOnZones: undecided([evidence.gap(.zones)])
+        case .dependsOnRates(let cause):
+            let setting = "--set environment.rates.\(cause.rawValue)=N/year"
+            undecided([EvidenceGap(id: "rates", text: "your own rates, above all \(cause.rawValue)", command: setting)])
+        case .tooClose:
+            let text = "on which side of the target the mean is"
+            undecided([
+                EvidenceGap(id: "moreYears", text: text, command: "rehearse availability CLUSTER --years 100000")
+            ])
+        case .needsRepairs:
+            undecided([EvidenceGap(id: "repairs", text: "the time to restore lost keys and servers", command: nil)])
+        }
+        return condition
+    }
+
+    private var rateWords: String {
+        let rates = EventRate.Cause.allCases.map(state.model.rate).filter { $0.high > 0 }
+        return rates.contains { [.published, .estimate].contains($0.basis) }
+            ? "high and low default rates" : "your rates"
+    }
+}
+
+extension AvailabilityStudy {
+    /// A figure at the expected rates, within its extremes over all three sets of rates.
+    func range(decimals: Int, _ figure: (YearForecast) -> Estimate) -> RateRange {
+        let all = [low, expected, high].map(figure)
+        let ends = all.flatMap { [$0.interval.low, $0.value, $0.interval.high] }
+        return RateRange(
+            value: all[1].value.rounded(decimals: decimals), low: (ends.min() ?? 0).rounded(decimals: decimals),
+            high: (ends.max() ?? 0).rounded(decimals: decimals))
+    }
+
+    var availabilityRange: RateRange {
+        range(decimals: 9) { forecast in
+            let (downtime, year) = (forecast.downtime, YearForecast.secondsPerYear)
+            let interval = Interval(low: 1 - downtime.interval.high / year, high: 1 - downtime.interval.low / year)
+            return Estimate(value: forecast.availability, interval: interval)
+        }
+    }
+}

@@ -1,0 +1,49 @@
+import Availability
+import Foundation
+import ModelFile
+import Results
+import SavedText
+import SystemModel
+import Wording
+
+extension EventCounts {
+    /// - Parameter path: the file, or the folder of `watch` that has it.
+    init(readingFrom path: String) throws(ModelError) {
+        var isFolder: ObjCBool = false
+        _ = FileManager.default.fileExists(atPath: path, isDirectory: &isFolder)
+        let file = isFolder.boolValue ? "\(path)/\(Self.fileName)" : path
+        func refusal(_ why: String) -> ModelError {
+            let instead = "name the folder in which rehearse watch keeps its recordings, or its \(Self.fileName)"
+            return ModelError([Diagnostic(at: .start(of: file), "no counts of events", why, instead: instead)])
+        }
+        guard let source = try? SourceFile.read(named: file) else { throw refusal("the file can't be read") }
+        guard let counts = try? JSONDecoder().decode(EventCounts.self, from: Data(source.text.utf8)),
+            counts.format == Self.currentFormat
+        else { throw refusal("the file is not \(Self.currentFormat)") }
+        let numbers = [counts.workerFailures, counts.drains, counts.rollingRestarts, counts.serverCrashes].map(
+            Double.init)
+        guard (numbers + [counts.seconds, counts.workerSeconds, counts.serverSeconds]).allSatisfy((0...1e15).contains)
+        else { throw refusal("a number in it is negative or too large") }
+        self = counts
+    }
+}
+
+extension SystemModel {
+    /// With the rates that `watch` has counted, except those that the user has stated.
+    func withRates(from counts: EventCounts) -> SystemModel {
+        let observations: [(cause: EventRate.Cause, count: Int, seconds: Double)] = [
+            (.workerFailure, counts.workerFailures, counts.workerSeconds),
+            (.workerUpgrade, counts.drains, counts.workerSeconds),
+            (.rollingRestart, counts.rollingRestarts, counts.seconds),
+            (.serverCrash, counts.serverCrashes, counts.serverSeconds),
+        ]
+        var model = self
+        let period = YearWords.time(minutes: counts.seconds / 60)
+        for (cause, count, seconds) in observations where environment.operations.rates[cause] == nil {
+            model.environment.operations.rates[cause] = rate(of: cause).updated(
+                events: count, years: seconds / YearForecast.secondsPerYear,
+                source: "watch counted \(count) in \(period)")
+        }
+        return model
+    }
+}

@@ -1,0 +1,100 @@
+import Availability
+import DiscreteEvent
+import Results
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+/// The sentences of `availability`.
+struct YearReportWords {
+    let study: AvailabilityStudy
+
+    private var state: ClusterState { study.state }
+    private var operations: Operations { state.model.environment.operations }
+    private var isKubernetes: Bool { state.kubernetes != nil }
+    private var worker: String { isKubernetes ? "worker" : "host" }
+
+    var headline: String {
+        let exposure = study.expected.workerExposure.value
+        let today =
+            switch state.verdict(of: .loseWorker) {
+            case .survives: "It survives the loss of any \(worker) today, \(exposure >= 0.01 ? "but" : "and")"
+            case .fails: "The loss of a \(worker) is fatal today, and"
+            case .undecided: "Today's state is not fully known; as simulated,"
+            }
+        let zone = study.expected.zoneExposure.map { "For a zone it is \(YearWords.percent($0.value))." }
+        return
+            "\(today) for \(YearWords.percent(exposure)) of the year the loss of one \(worker) would stop writes until "
+            + "an operator acts. \(zone ?? "For a zone it is unknown.")"
+    }
+
+    func name(of cause: DowntimeCause) -> String {
+        switch cause {
+        case .brief(.workerFailure): "\(worker) fails, replicas take over"
+        case .lasting(.workerFailure): "\(worker) fails, and that is fatal"
+        case .brief(.zoneFailure): "zone fails, replicas take over"
+        case .lasting(.zoneFailure): "zone fails, and that is fatal"
+        case .brief(.workerUpgrade): "\(worker) is upgraded"
+        case .lasting(.workerUpgrade): "\(worker) is upgraded, no takeover"
+        case .brief(.rollingRestart): "rolling restart"
+        case .lasting(.rollingRestart): "rolling restart does not recover"
+        case .brief(.serverCrash): "master crashes"
+        case .lasting(.serverCrash): "server crashes, and that is fatal"
+        case .brief(.spotInterruption): "spot \(worker) is reclaimed"
+        case .lasting(.spotInterruption): "spot \(worker) is reclaimed, no takeover"
+        case .secondFault: "second fault in a repair or upgrade"
+        case .failback: "failback job moves a master"
+        }
+    }
+
+    var settings: [YearSetting] {
+        func setting(_ id: String, _ value: String, byDefault source: String) -> YearSetting {
+            YearSetting(id: id, value: value, source: operations.stated.contains(id) ? "stated" : source)
+        }
+        func time(_ nanoseconds: Double) -> String { YearWords.time(minutes: nanoseconds / 60e9) }
+        func mean(_ distribution: Distribution) -> String {
+            let isConstant = distribution.quantile(0.01) == distribution.quantile(0.99)
+            return time(distribution.mean) + (isConstant ? "" : " on average")
+        }
+        let procedure =
+            isKubernetes
+            ? setting(
+                "upgradeStrategy", state.model.upgradeStrategy.rawValue, byDefault: "from the workers and volumes")
+            : setting("failoverFirst", "\(operations.failoverFirst)", byDefault: "default")
+        let failback = operations.failback.map { job in
+            setting("failbackAfter", time(Double(job.quietTime)), byDefault: "the failback job in the manifests")
+        }
+        return [
+            setting("responseTime", mean(operations.responseTime), byDefault: "estimate"),
+            setting("repairTime", mean(operations.repairTime), byDefault: "published"),
+            setting("zoneRepairTime", mean(operations.zoneRepairTime), byDefault: "published"),
+            setting("upgradeTime", time(Double(operations.upgradeTime)), byDefault: "estimate"), procedure,
+        ] + [failback].compactMap(\.self)
+    }
+
+    func notes(_ evidence: EvidenceWords) -> [String] {
+        var notes: [String] = []
+        if study.expected.zoneExposure == nil, state.model.rate(of: .zoneFailure).high > 0 {
+            notes.append("The input has no zone for some \(worker)s, so they are assumed to share one.")
+        }
+        if study.hangs {
+            notes.append(
+                "Some drains or restarts hang, for example on a PodDisruptionBudget. They are assumed to be forced.")
+        }
+        if study.leavesDamage {
+            notes.append(
+                "Some events lose keys, or leave a server outside the cluster. The time to repair that is not counted.")
+        }
+        if !isKubernetes, !operations.failoverFirst, state.model.rate(of: .workerUpgrade).high > 0 {
+            notes.append(
+                "Hosts are assumed to reboot without CLUSTER FAILOVER first. If you run it, add --set "
+                    + "environment.operations.failoverFirst=true.")
+        }
+        let assumed = state.isStrict ? [] : state.assumptions.map { evidence.assumption($0).text }
+        if !assumed.isEmpty { notes.append("Assumed: \(assumed.joined(separator: "; ")).") }
+        return notes + [
+            "Not counted: failures of a region, the network or the storage, full memory or disks, bugs and human error."
+        ]
+    }
+}

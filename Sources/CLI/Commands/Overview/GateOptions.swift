@@ -1,0 +1,34 @@
+import ArgumentParser
+import Results
+import SystemModel
+
+/// The options of the commands that can be a gate.
+struct GateOptions: ParsableArguments {
+    @Option(
+        name: .customLong("fail-on"),
+        help: ArgumentHelp(
+            "Exit with 2 if one of these events is not survived or exceeds its limit. Comma-separated, each with "
+                + "an optional downtime limit, as in lose-worker:15s,drain. availability:99.95% asks for a year.",
+            valueName: "events"))
+    var failOn: String?
+
+    @Option(help: ArgumentHelp("A file of such conditions, one a line: lose-worker: 15s", valueName: "file"))
+    var policy: String?
+
+    @Flag(help: "Assume nothing: if the input does not show the servers' health and settings, verdicts are undecided.")
+    var strict = false
+
+    @Option(
+        help: ArgumentHelp(
+            "Take the rates of a year from the events that watch has counted in this folder.", valueName: "folder"),
+        completion: .file())
+    var counts: String?
+
+    func read() throws -> Gate { try Gate(failOn, file: policy) }
+
+    func eventCounts() throws -> EventCounts? { try counts.map(EventCounts.init(readingFrom:)) }
+
+    func withCountedRates(_ model: SystemModel) throws -> SystemModel {
+        try eventCounts().map(model.withRates) ?? model
+    }
+}

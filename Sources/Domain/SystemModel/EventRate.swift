@@ -1,0 +1,70 @@
+/// How often something happens to a cluster, per year, with a plausible range.
+package struct EventRate: Sendable, Equatable {
+    /// The raw values are the keys under `environment.rates`, and appear in JSON.
+    package enum Cause: String, Sendable, CaseIterable {
+        case workerFailure, zoneFailure, workerUpgrade, rollingRestart, serverCrash, spotInterruption
+
+        /// The thing that the rate is counted for.
+        package var unit: String {
+            switch self {
+            case .workerFailure, .spotInterruption: "worker"
+            case .zoneFailure: "zone"
+            case .workerUpgrade, .rollingRestart: "cluster"
+            case .serverCrash: "server"
+            }
+        }
+    }
+
+    package enum Basis: String, Sendable {
+        /// A default from a published figure.
+        case published
+        /// A default for which no figure was found.
+        case estimate
+        /// From environment.yaml or `--set`.
+        case stated
+        /// Counted by `watch`.
+        case observed
+    }
+
+    package var value: Double
+    package var low: Double
+    package var high: Double
+    package var basis: Basis
+    package var source: String
+
+    package init(_ value: Double, low: Double, high: Double, _ basis: Basis, source: String) {
+        (self.value, self.low, self.high, self.basis, self.source) = (value, low, high, basis, source)
+    }
+}
+
+extension SystemModel {
+    /// The stated rate, or else the default.
+    package func rate(of cause: EventRate.Cause) -> EventRate {
+        if let stated = environment.operations.rates[cause] { return stated }
+        switch cause {
+        case .workerFailure:
+            return EventRate(
+                0.76, low: 0.16, high: 2.8, .published,
+                source: "Ford et al., OSDI 2010, outages of 15 min or more; low: a 2014 study of VMs")
+        case .zoneFailure:
+            return EventRate(
+                0.0475, low: 0.01, high: 0.75, .published,
+                source: "two Azure incidents (doi:10.1145/3713082.3730374); high: Google Cloud's 99.9 % per zone")
+        case .workerUpgrade:
+            return EventRate(
+                12, low: 3, high: 52, .published,
+                source: "Kubernetes' monthly patches; low: its minor releases; high: AKS's weekly node images")
+        case .rollingRestart:
+            return EventRate(
+                12, low: 4, high: 49, .estimate,
+                source: "monthly; Bitnami's chart had 4 server versions and 49 chart versions in 2024")
+        case .serverCrash:
+            return EventRate(0.5, low: 0.1, high: 2, .estimate, source: "no published figure was found")
+        case .spotInterruption where spotWorkers.isEmpty:
+            return EventRate(0, low: 0, high: 0, .estimate, source: "no worker is labelled as spot")
+        case .spotInterruption:
+            return EventRate(
+                1.2, low: 0.6, high: 2.4, .published, source: "AWS Spot Instance Advisor: 5 % to 20 % a month")
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package import DiscreteEvent
+package import Kubernetes
+
+/// How workers are upgraded and repaired, and how soon people and jobs react. Times are ns.
+package struct Operations: Sendable, Equatable {
+    /// From a worker's failure until it runs pods again. The mean is that of `EventRate.Cause.workerFailure`'s source.
+    package var repairTime = Distribution.exponential(mean: 113 * 60e9)
+    package var zoneRepairTime = Distribution.exponential(mean: 702 * 60e9)
+    /// From the start of an outage that does not end by itself until an operator's commands have taken effect.
+    package var responseTime = Distribution.constant(30 * 60e9)
+    /// From a drained worker being empty until it, or the next surge node, is Ready.
+    package var upgradeTime: Int64 = 180_000_000_000
+    /// From then until the next worker is drained.
+    package var upgradePause: Int64 = 30_000_000_000
+    /// Nil if the cluster decides; see `SystemModel.upgradeStrategy`.
+    package var upgradeStrategy: UpgradeStrategy?
+    /// From the notice of a spot interruption until the worker is shut down; nil for the cloud's own.
+    package var spotNotice: Int64?
+    /// Without Kubernetes: an operator runs CLUSTER FAILOVER before a master is stopped for maintenance.
+    package var failoverFirst = false
+    package var failback: FailbackJob?
+    /// The rates that the user or `watch` has stated.
+    package var rates: [EventRate.Cause: EventRate] = [:]
+    /// The keys under `operations` that the user has set.
+    package var stated: Set<String> = []
+
+    package init() {}
+
+    /// The time between the end of one drain of an upgrade and the start of the next.
+    package var timePerWorker: Int64 { upgradeTime + upgradePause }
+}
+
+package enum UpgradeStrategy: String, Sendable, CaseIterable {
+    /// Each worker is drained, upgraded and uncordoned.
+    case inPlace
+    /// A new worker joins before the old one is drained and deleted, as on EKS, GKE and AKS.
+    case surge
+}
+
+/// A job that moves master roles back once the cluster has been quiet; `FailbackPlan` has its rule. Times are ns.
+package struct FailbackJob: Sendable, Equatable {
+    /// No server may have restarted or changed its role for this long.
+    package var quietTime: Int64
+    /// The longest time between two runs.
+    package var interval: Int64
+
+    package init(quietTime: Int64, interval: Int64) { (self.quietTime, self.interval) = (quietTime, interval) }
+
+    /// The settings of the job that Rehearse advises.
+    package static let advised = FailbackJob(quietTime: 1_800_000_000_000, interval: 600_000_000_000)
+    /// The line of its script by which the job is recognised.
+    package static let marker = "# rehearse-failback v1"
+    /// The value of its label `app.kubernetes.io/component`, by which it is listed.
+    package static let component = "rehearse-failback"
+}
+
+extension SystemModel {
+    /// Clouds replace their workers, unless pods keep files on them.
+    package var upgradeStrategy: UpgradeStrategy {
+        guard case .kubernetes(let kubernetes) = deployment else { return .inPlace }
+        if let stated = environment.operations.upgradeStrategy { return stated }
+        let workers = kubernetes.objects.nodes.filter { !$0.isControlPlane }
+        let isCloud = !workers.isEmpty && workers.allSatisfy(\.isOfCloud)
+        return isCloud && !kubernetes.keepsFilesOnWorkers ? .surge : .inPlace
+    }
+
+    /// The workers that are labelled as spot or preemptible.
+    package var spotWorkers: [String] {
+        guard case .kubernetes(let kubernetes) = deployment else { return [] }
+        return kubernetes.objects.nodes.filter(\.isSpot).map(\.name)
+    }
+
+    /// AWS gives two minutes, Google Cloud and Azure 30 s.
+    package var spotNotice: Int64 {
+        if let stated = environment.operations.spotNotice { return stated }
+        guard case .kubernetes(let kubernetes) = deployment else { return 120_000_000_000 }
+        let providers = kubernetes.objects.nodes.compactMap(\.providerID)
+        return providers.contains { $0.hasPrefix("gce:") || $0.hasPrefix("azure:") } ? 30_000_000_000 : 120_000_000_000
+    }
+}
+
+extension KubernetesDeployment {
+    fileprivate var keepsFilesOnWorkers: Bool {
+        let terms = objects.persistentVolumes.filter { $0.claim?.namespace == roster.namespace }
+            .flatMap { $0.nodeAffinity ?? [] }
+        return files.contains { $0.identity == .worker || $0.dataset == .worker }
+            || terms.contains { $0.matchExpressions.contains { $0.key == "kubernetes.io/hostname" } }
+    }
+}
+
+extension KubernetesNode {
+    private static let spotLabels = [
+        "karpenter.sh/capacity-type": "spot", "eks.amazonaws.com/capacityType": "SPOT",
+        "cloud.google.com/gke-spot": "true", "cloud.google.com/gke-preemptible": "true",
+        "kubernetes.azure.com/scalesetpriority": "spot", "node.kubernetes.io/lifecycle": "spot",
+    ]
+
+    package var isSpot: Bool { Self.spotLabels.contains { labels[$0.key] == $0.value } }
+}

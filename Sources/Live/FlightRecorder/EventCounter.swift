@@ -1,0 +1,164 @@
+package import Recording
+import RedisCluster
+
+/// Counts a live cluster's worker failures, drains, rolling restarts and crashes from the way in which its servers stop.
+///
+/// Stops that follow each other within ten minutes form one episode, which is counted when it is over.
+package struct EventCounter: Sendable {
+    package struct Tally: Sendable, Equatable {
+        /// The time of observation in µs, and the same summed over the workers and over the servers.
+        package var time: Int64 = 0
+        package var workerTime: Int64 = 0
+        package var serverTime: Int64 = 0
+        package var workerFailures = 0
+        package var drains = 0
+        package var rollingRestarts = 0
+        package var serverCrashes = 0
+
+        package init() {}
+    }
+
+    /// One server being away.
+    private struct Stop: Sendable {
+        enum Manner {
+            /// Its pod was deleted or replaced, or its host shut down after closing the port.
+            case planned
+            /// The process ended, and its machine stayed up.
+            case exited
+            /// It fell silent without closing its port.
+            case vanished
+        }
+
+        let server: NodeName
+        let pod: String?
+        let worker: String
+        let since: Int64
+        var manner: Manner
+        var until: Int64?
+        var hasRestarted = false
+    }
+
+    private var tally = Tally()
+    private var servers: [NodeName: ObservedServer] = [:]
+    private var episode: [Stop] = []
+    /// The worker of each server when the episode began.
+    private var placement: [NodeName: String] = [:]
+    private var lastChange: Int64 = 0
+    private var lastTick: Int64?
+
+    /// Times in µs.
+    private static let gap: Int64 = 600_000_000
+    /// A shorter silence is a pause of the server or the network.
+    private static let shortestFailure: Int64 = 60_000_000
+
+    package init() {}
+
+    package mutating func add(_ entry: Recording.Entry) {
+        switch entry {
+        case .server(let server): see(server)
+        case .silence(let silence) where !silence.isRefusal: hear(silence)
+        case .silence, .view, .change, .status, .note: break
+        }
+    }
+
+    /// - Parameter standing: time is counted only while some server answers.
+    package mutating func advance(to now: Int64, _ standing: ClusterStanding) {
+        defer { lastTick = now }
+        guard !standing.isBlind else {
+            // The recorder is cut off, which says nothing about the servers.
+            episode.removeAll { $0.manner == .vanished && $0.until == nil }
+            return
+        }
+        servers = servers.filter { standing.servers[$0.key] != nil }
+        let elapsed = max(0, now - (lastTick ?? now))
+        tally.time += elapsed
+        tally.workerTime += elapsed * Int64(Set(servers.values.map(Self.worker)).count)
+        tally.serverTime += elapsed * Int64(servers.count)
+        if now - lastChange > Self.gap { endEpisode(at: now) }
+    }
+
+    /// The counts since the last call.
+    ///
+    /// - Parameter endingAt: the time at which the recorder stops; an episode that is not over is counted as it is.
+    package mutating func take(endingAt: Int64? = nil) -> Tally {
+        if let endingAt { endEpisode(at: endingAt) }
+        defer { tally = Tally() }
+        return tally
+    }
+
+    /// Without Kubernetes, each address is a host.
+    private static func worker(of server: ObservedServer) -> String { server.worker ?? server.address.ip }
+
+    // MARK: Stops
+
+    private func openStop(of server: NodeName) -> Int? { episode.lastIndex { $0.server == server && $0.until == nil } }
+
+    private mutating func beginStop(of server: ObservedServer, at time: Int64, _ manner: Stop.Manner) {
+        if episode.isEmpty { placement = servers.mapValues(Self.worker) }
+        episode.append(
+            Stop(server: server.id, pod: server.pod, worker: Self.worker(of: server), since: time, manner: manner))
+        lastChange = time
+    }
+
+    private mutating func see(_ server: ObservedServer) {
+        defer { servers[server.id] = server }
+        guard let before = servers[server.id] else { return }
+        if server.runID != before.runID {
+            // A restart can be quicker than the polling.
+            if episode.last(where: { $0.server == server.id })?.hasRestarted ?? true {
+                beginStop(of: before, at: server.at, .exited)
+            }
+            guard let index = episode.lastIndex(where: { $0.server == server.id }) else { return }
+            let length = server.at - episode[index].since
+            let wasReplaced =
+                server.address != before.address && (episode[index].manner == .exited || length < Self.shortestFailure)
+            if wasReplaced { episode[index].manner = .planned }
+            (episode[index].until, episode[index].hasRestarted, lastChange) = (server.at, true, server.at)
+        } else if server.podPhase == "Terminating", before.podPhase != "Terminating", openStop(of: server.id) == nil {
+            beginStop(of: before, at: server.at, .planned)
+        }
+    }
+
+    private mutating func hear(_ silence: ObservedSilence) {
+        guard let server = servers[silence.observer] else { return }
+        let time = silence.interval.before
+        switch (silence.kind, openStop(of: server.id)) {
+        case (.refused, nil): beginStop(of: server, at: time, .exited)
+        case (.timeout, nil): beginStop(of: server, at: time, .vanished)
+        case (.timeout, let index?) where episode[index].manner == .exited: episode[index].manner = .planned
+        case (.answers, let index?) where episode[index].manner != .planned: episode[index].until = time
+        default: break
+        }
+    }
+
+    // MARK: Episodes
+
+    private mutating func endEpisode(at now: Int64) {
+        let failures = episode.filter { $0.manner == .vanished && ($0.until ?? now) - $0.since >= Self.shortestFailure }
+        tally.workerFailures += Set(failures.map(\.worker)).count
+        let orderly = episode.filter { $0.manner != .vanished }
+        episode = []
+        guard !isRollingRestart(orderly) else { return tally.rollingRestarts += 1 }
+        tally.serverCrashes += orderly.count { $0.manner == .exited && ($0.hasRestarted || $0.until == nil) }
+        // A worker is drained if all the servers that it had at first were stopped on it.
+        let planned = orderly.filter { $0.manner == .planned }
+        tally.drains += Set(planned.map(\.worker)).count { worker in
+            placement.allSatisfy { server, first in
+                first != worker || planned.contains { $0.server == server && $0.worker == worker }
+            }
+        }
+    }
+
+    /// Every server stops once. A StatefulSet goes from the highest ordinal down, and bare servers keep their host up.
+    private func isRollingRestart(_ stops: [Stop]) -> Bool {
+        guard stops.count > 1, stops.count == placement.count, Set(stops.map(\.server)).count == stops.count else {
+            return false
+        }
+        let pods = stops.compactMap { $0.pod?.wholeMatch(of: /(.*)-([0-9]+)/) }
+        guard pods.count == stops.count else { return stops.allSatisfy { $0.manner == .exited } }
+        return Dictionary(grouping: pods) { $0.output.1 }.values.allSatisfy { set in
+            let ordinals = set.compactMap { Int($0.output.2) }
+            return ordinals == ordinals.sorted(by: >)
+        }
+    }
+}

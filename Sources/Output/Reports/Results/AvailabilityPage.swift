@@ -1,0 +1,125 @@
+import Results
+import Wording
+
+/// A year of a cluster (`rehearse.availability/v1`) as a report.
+struct AvailabilityPage {
+    let result: AvailabilityResult
+    let room: Report.Room
+
+    var report: Report {
+        let frame = StudyFrame(result.header, result.study, nil, result.provenance)
+        let charts = AvailabilityCharts(result: result)
+        var report = frame.report(
+            "availability", question: "For how much of a year is one failure fatal, and how much downtime follows?",
+            subject: "A year of", details: details,
+            sections: [
+                Report.Section("Write downtime in a year, by cause", [charts.causes(table: causes)]),
+                Report.Section("A typical year", room == .file ? [charts.timeline] : []), advice, rates, settings, gate,
+            ])
+        let changes = result.study.set.isEmpty ? "" : ", with \(result.study.set.joined(separator: ", "))"
+        report.caption =
+            "\(Phrase.count(result.years, "simulated year")) of \(result.study.model)\(changes), seed "
+            + "\(result.study.seed). Ranges in brackets are for the low and high rates below."
+        report.opening = [Report.Section("", [.answer(result.study.answer)] + details.map { .paragraph($0) })]
+        report.closing = [.paragraph(report.caption ?? "")] + result.study.notes.map { .paragraph($0) }
+        report.notice += result.missing.filter { $0.command != result.header.roles?.command }.flatMap { gap in
+            [Report.Block.paragraph("Unknown: \(gap.text).")] + (gap.command.map { [.code([$0])] } ?? [])
+        }
+        return report
+    }
+
+    /// The range is left out if its ends read the same.
+    private func ranged(_ range: RateRange, _ words: (Double) -> String) -> String {
+        let (low, high) = (words(range.low), words(range.high))
+        return words(range.value) + (low == high ? "" : " (\(low) to \(high))")
+    }
+
+    private var details: [String] {
+        let outages = result.outages
+        var sentences = [
+            "Outages a year: \(ranged(outages.perYear, YearWords.count)). Of these, "
+                + "\(ranged(outages.lastingPerYear, YearWords.count)) last until an operator acts or a worker is back; "
+                + "\(ranged(outages.yearsWithLasting, YearWords.percent)) of years have such an outage.",
+            "Write downtime a year: \(ranged(result.downtimeMinutes, YearWords.time)). Availability: "
+                + "\(YearWords.availability(result.availability.value)) (\(YearWords.availability(result.availability.low)) "
+                + "to \(YearWords.availability(result.availability.high))).",
+        ]
+        if let slo = result.slo {
+            sentences.append(
+                "The SLO of \(YearWords.target(slo.target)) allows \(YearWords.time(minutes: slo.budgetMinutes)) a year. "
+                    + "It is met in \(ranged(slo.year, YearWords.percent)) of years and in "
+                    + "\(ranged(slo.month, YearWords.percent)) of months. The mean year uses "
+                    + "\(Phrase.use(slo.budgetUsed)) of the error budget.")
+        }
+        return sentences
+    }
+
+    private var causes: Report.Table {
+        let (hasBudget, hasFixes) = (result.slo != nil, result.withFixes != nil)
+        let rows = result.causes.map { cause in
+            let each = cause.perYear > 0 ? YearWords.time(minutes: cause.minutes / cause.perYear) : "-"
+            return [cause.words, YearWords.count(cause.perYear), each, YearWords.time(minutes: cause.minutes)]
+                + (hasBudget ? [Phrase.use(cause.budgetUsed ?? 0)] : [])
+                + (hasFixes ? [YearWords.time(minutes: cause.minutesWithFixes ?? 0)] : [])
+        }
+        let header =
+            ["cause", "a year", "each", "in all"] + (hasBudget ? ["of budget"] : []) + (hasFixes ? ["with fixes"] : [])
+        return Report.Table(header: header, rows: rows)
+    }
+
+    private var advice: Report.Section {
+        var blocks = result.fixes.flatMap { fix in
+            [Report.Block.paragraph("[\(fix.id)] \(fix.sentences)")] + (room == .narrow ? [] : [.code(fix.apply)])
+        }
+        if let after = result.withFixes {
+            let zone = after.zoneExposure.map { " and a zone for \(YearWords.percent($0))" } ?? ""
+            let slo = after.sloYear.map { " The SLO is met in \(YearWords.percent($0)) of years." } ?? ""
+            blocks.append(
+                .paragraph(
+                    "With the fixes, a \(place) is fatal for \(YearWords.percent(after.workerExposure)) of the year\(zone), "
+                        + "and the downtime is \(YearWords.time(minutes: after.downtimeMinutes)).\(slo) "
+                        + "To get the files: --patch fix"))
+        }
+        let exposure = max(result.exposure.worker.value ?? 0, result.exposure.zone.value ?? 0)
+        if exposure >= 0.01 { blocks.append(.paragraph(safeLayout)) }
+        return Report.Section("What to do", blocks)
+    }
+
+    private var place: String { result.header.platform == .processes ? "host" : "worker" }
+
+    private var safeLayout: String {
+        guard let layout = result.safeLayout else {
+            return "No layout is safe under all roles: that takes three masters or more, each with a replica."
+        }
+        let limit =
+            layout.serversEach == 1
+            ? "one server in each" : "at most \(layout.serversEach) servers in each, all of different shards"
+        return
+            "A layout that is safe under all roles takes \(layout.places) \(place)s, or \(layout.places) zones to survive a "
+            + "zone's loss, with \(limit)."
+    }
+
+    private var rates: Report.Section {
+        let isDetailed = room != .narrow
+        let rows = result.rates.map { rate in
+            [rate.id, ranged(rate.perYear, YearWords.count), rate.per, rate.basis] + (isDetailed ? [rate.source] : [])
+        }
+        let header = ["environment.rates", "a year", "per", "basis"] + (isDetailed ? ["source"] : [])
+        return Report.Section("Rates", [.table(header, rows, left: [0, 1, 2, 3, 4])], isPlain: true)
+    }
+
+    private var settings: Report.Section {
+        let rows = result.settings.map { [$0.id, $0.value, $0.source] }
+        return Report.Section(
+            "Repair and response times",
+            [.table(["environment.operations", "value", "source"], rows, left: [0, 1, 2])],
+            isPlain: true)
+    }
+
+    private var gate: Report.Section {
+        let conditions = result.gate?.conditions ?? []
+        return Report.Section(
+            "Gate",
+            conditions.map { .paragraph("\($0.verdict.rawValue)  \($0.id): \($0.found). Allowed: \($0.allowed).") })
+    }
+}

@@ -1,0 +1,40 @@
+import Kubernetes
+import RedisCluster
+package import SystemModel
+
+/// The placement and roles before and after a run, to show how far they have drifted.
+extension ClusterSimulation {
+    /// Before the first fault.
+    package var firstSituation: Situation {
+        let machines = (0..<count).map { machineName(pods?.pods[$0].firstWorker ?? machine(of: $0)) }
+        return Situation(machines: machines, shape: shape).counting(model)
+    }
+
+    /// Once the servers that are away have come back to their last worker, as replicas. Nil if some shard has no master.
+    package var lastSituation: Situation? {
+        let first = Situation(machines: [], shape: shape).shards
+        let masters = first.map { shard in shard.first { role(of: $0) == .master } }
+        var shards: [[Int]] = []
+        for (number, master) in masters.enumerated() where model.standing.part(ofMaster: number) != nil {
+            guard let master else { return nil }
+            // A replica may have migrated to another master.
+            let staying = first[number].filter { $0 != master && source(of: $0) == nil }
+            shards.append([master] + (0..<count).filter { follows($0, master) } + staying)
+        }
+        let machines = (0..<count).map { p -> String? in
+            guard let pod = pods?.pods[p] else { return machineName(machine(of: p)) }
+            return machineName(pod.worker >= 0 ? pod.worker : pod.volumesAt)
+        }
+        let isOutOfUse = Set(model.hinderedReplicas.keys).union(model.servers.down).subtracting(shards.map { $0[0] })
+        return Situation(
+            machines: machines.enumerated().map { isOutOfUse.contains($0.offset) ? nil : $0.element }, shards: shards)
+    }
+
+    private func machineName(_ index: Int) -> String? {
+        guard index >= 0 else { return nil }
+        switch model.deployment {
+        case .processes(let processes): return processes.hosts[index]
+        case .kubernetes(let kubernetes): return kubernetes.objects.nodes[index].name
+        }
+    }
+}
