@@ -4,7 +4,7 @@ REHEARSE := .build/release/rehearse
 # An import that no target declares is an error, not a habit.
 CHECKED  := --explicit-target-dependency-import-check error
 
-REPORTS  := failover advice placement timeout restart maintenance storage slow-storage capacity live
+REPORTS  := failover advice availability placement timeout restart maintenance storage slow-storage capacity live
 
 .PHONY: run build test test-build quick answers soak reports $(REPORTS:%=%-report) bench bench-overview capacity-checks servers lint
 .PHONY: install uninstall package standalone package-test static-libraries
@@ -99,6 +99,7 @@ reports: $(REPORTS:%=%-report) reports/README.md
 
 failover-report:    reports/failover.html
 advice-report:      reports/advice.html
+availability-report: reports/availability.html
 placement-report:   reports/placement.html
 timeout-report:     reports/timeout.html
 restart-report:     reports/restart.html
@@ -111,6 +112,7 @@ live-report:        reports/live.html
 # What each report asks.
 asks_failover    := run models/two-nodes-six-pods --scenario delete-pod --sensitivity --quiet
 asks_advice      := advise models/two-nodes-six-pods --quiet
+asks_availability := availability models/two-nodes-six-pods --slo 99.95% --quiet
 asks_placement   := place models/two-nodes-six-pods
 asks_timeout     := tradeoff models/two-nodes-six-pods --quiet
 asks_restart     := restart models/two-nodes-six-pods --quiet
@@ -155,7 +157,7 @@ reports/README.md: $(INDEXED) $(REPORTS:%=reports/%.html)
 bench: bench-overview bench-dependencies
 	.build/release/rehearse-bench
 
-## The overview of 6 to 300 pods. AGAINST names another build of rehearse to time beside this one.
+## The overview of 6 to 300 pods, and a year of 6 and 60. AGAINST names another build of rehearse to time beside this one.
 bench-overview: build
 	$(RELEASED) rehearse-bench
 	.build/release/rehearse-bench --overview $(REHEARSE) $(AGAINST:%=--overview %)
@@ -179,6 +181,8 @@ servers:
 
 lint:
 	swift format lint --strict --recursive Package.swift Sources Tests
+	@command -v shellcheck >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=shellcheck
+	shellcheck Sources/Analysis/Advice/Scripts/*.sh
 
 dependencies:
 	@pkg-config --exists gsl openssl yaml-0.1 libevent_openssl 2>/dev/null || \

@@ -40,8 +40,10 @@ let settings: [SwiftSetting] = [
 
 /// Code that runs once a command, a file or an answer. It is never optimised: that halves the first build, and costs a
 /// second where 5,000 pods are read.
-func seldom(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-    .target(name: name, dependencies: dependencies, path: path(name), swiftSettings: settings + unoptimised)
+func seldom(_ name: String, _ dependencies: [Target.Dependency] = [], resources: [Resource]? = nil) -> Target {
+    .target(
+        name: name, dependencies: dependencies, path: path(name), resources: resources,
+        swiftSettings: settings + unoptimised)
 }
 
 /// One by one, as a debug build compiles them: after a change only what changed.
@@ -177,7 +179,7 @@ let package = Package(
             [
                 "Clients", "Experiments", "ClusterModel", "SystemModel", "Quantities", "Statistics", "DiscreteEvent",
                 "RedisCluster", "Kubernetes", "Randomness", "Wording", "Survival", "Assessment", "Availability",
-            ]),
+            ], resources: [.embedInCode("Scripts/failback.sh"), .embedInCode("Scripts/places.sh")]),
         // Bytes in, values out: RESP2 and RESP3. No I/O.
         busy("RESP"),
         // One connection to one server: sockets by Dispatch, TLS, AUTH, timeouts.
@@ -318,6 +320,13 @@ let package = Package(
                 "ModelFile", "Kubernetes",
                 "Statistics", "DiscreteEvent",
                 "RedisCluster", "Randomness",
+            ]),
+        tests(
+            "AvailabilityTests",
+            [
+                "Availability", "Advice", "Assessment", "Survival", "ModelFile", "SavedText", "ScratchModels",
+                "SystemModel",
+                "Kubernetes", "ClusterModel", "Statistics", "DiscreteEvent", "Randomness",
             ]),
         tests(
             "ExperimentTests",

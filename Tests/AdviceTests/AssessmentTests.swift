@@ -36,13 +36,14 @@ struct AssessmentTests {
     func earlyEnd(_ name: String) throws {
         let model = try Self.model(name)
         let assessment = Assessment(model, runs: 6)
-        for kind in FaultKind.allCases {
+        // An upgrade skips its idle time, so its runs are equal only in distribution.
+        for kind in FaultKind.allCases where kind != .upgradeWorkers {
             let trials = try assessment.results(of: kind).prefix(1).flatMap(\.trials)
             let loaded = kind == .storageStall ? model.underLoad : model
             // The first four runs wait for Kubernetes anyway.
             for trial in trials where trial.outcome.replication >= 4 {
                 let horizon = kind.isPlanned ? Maintenance.horizon(model) : 2 * StandardFaults(model).horizon
-                let scenario = StandardFaults(model).scenario("whole", trial.fault.action, horizon: horizon)
+                let scenario = StandardFaults(model).scenario(of: trial.fault, horizon: horizon)
                 let whole = ClusterSimulation(model: loaded, scenario: scenario, seed: 1)
                     .replicate(trial.outcome.replication)
                 #expect(trial.downtime == whole.anySlotOutage, "\(trial.fault)")

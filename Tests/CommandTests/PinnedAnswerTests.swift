@@ -15,6 +15,7 @@ struct PinnedAnswerTests {
     /// `_` stands for a blank in a word.
     private static let commands: [(name: String, line: String)] = [
         ("overview", "overview models/two-nodes-six-pods --replications 4"),
+        ("availability", "availability models/two-hosts --replications 2 --years 50 --slo 99.95%"),
         ("diff", "diff models/six-processes models/six-on-nfs --replications 4"),
         ("run-pod", "run models/two-nodes-six-pods --scenario delete-pod --replications 40"),
         ("run-guesses", "run models/six-processes --scenario kill-master --replications 12 --sensitivity"),

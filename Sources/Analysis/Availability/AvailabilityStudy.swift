@@ -16,6 +16,8 @@ package struct AvailabilityStudy {
     package let hangs: Bool
     /// Some events lose keys or a server's identity, which is assumed to be repaired at once.
     package let leavesDamage: Bool
+    /// The same for replicas that don't find their master again.
+    package let strandsReplicas: Bool
 
     /// The runs of each event behind its cost.
     package let runs: Int
@@ -33,6 +35,7 @@ package struct AvailabilityStudy {
         high = hasRanges ? try forecaster.forecast(at: .high, extent.shorter) : expected
         units = Dictionary(uniqueKeysWithValues: EventRate.Cause.allCases.map { ($0, forecaster.units(of: $0)) })
         hangs = forecaster.usedCosts.values.contains(where: \.hangs)
+        strandsReplicas = forecaster.usedCosts.values.contains(where: \.strandsReplica)
         leavesDamage = forecaster.usedCosts.values.contains(where: \.leavesDamage)
     }
 

@@ -11,6 +11,8 @@ package struct EventCost: Sendable {
     package var promotionAlongside = 0.0
     /// In some runs a shard lost its keys, or a server did not rejoin.
     package var leavesDamage = false
+    /// In some runs a replica kept looking for its master at an old address.
+    package var strandsReplica = false
     /// The drain or the restart does not finish by itself.
     package var hangs = false
 
@@ -37,6 +39,8 @@ package enum CostedEvent: Sendable, Hashable {
         package var masters: Int
         package var takesQuorum: Bool
         package var takesWholeShard: Bool
+        /// No server is left from which the others could learn their new addresses.
+        package var takesAllServers: Bool
         /// Some pod fits nowhere else.
         package var strandsPod: Bool
     }

@@ -76,8 +76,7 @@ final class PodPlacer {
 
     /// Evicts a worker's pods in random order, and returns whether one of them stays Pending.
     func drain(_ worker: Int, isReplaced: Bool, in layout: inout Layout, random: inout RandomStream) -> Bool {
-        var pods = layout.workerOfServer.indices.filter { layout.workerOfServer[$0] == worker }
-        for index in pods.indices.dropFirst() { pods.swapAt(index, random.below(index + 1)) }
+        let pods = random.shuffled(layout.workerOfServer.indices.filter { layout.workerOfServer[$0] == worker })
         if !isReplaced { close(worker) }
         if isReplaced || !evictsInTurn { for pod in pods { layout.workerOfServer[pod] = -1 } }
         for pod in pods { place(pod, in: &layout, random: &random) }

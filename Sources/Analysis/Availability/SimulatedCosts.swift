@@ -1,6 +1,6 @@
 package import Assessment
 import ClusterModel
-import Statistics
+import Kubernetes
 import Survival
 package import SystemModel
 
@@ -15,7 +15,7 @@ package final class SimulatedCosts: EventCosts {
     /// The costs of the unchanged cluster, and the test for events on which the change has no effect.
     private let inherited: (costs: SimulatedCosts, applies: (CostedEvent) -> Bool)?
     private var known: [CostedEvent: EventCost] = [:]
-    private var knownReplacement: Double??
+    private var replacementTimes: [Double]?
 
     package init(_ assessment: Assessment, runs: Runs) {
         (self.assessment, self.runs, inherited) = (assessment, runs, nil)
@@ -50,10 +50,11 @@ package final class SimulatedCosts: EventCosts {
 
     package func replacementTime() throws(Interrupted) -> Double? {
         if let inherited { return try inherited.costs.replacementTime() }
-        if let knownReplacement { return knownReplacement }
-        let times = try trials(of: .loseWorker).compactMap(\.restoredAt).map { Double($0) / 1e9 }
-        knownReplacement = Summary(times)?.quantile(0.5)
-        return knownReplacement ?? nil
+        if replacementTimes == nil {
+            replacementTimes = try trials(of: .loseWorker).compactMap(\.restoredAt).map { Double($0) / 1e9 }.sorted()
+        }
+        let times = replacementTimes ?? []
+        return times.isEmpty ? nil : times[times.count / 2]
     }
 
     // MARK: With today's placement
@@ -108,13 +109,14 @@ package final class SimulatedCosts: EventCosts {
         _ evacuation: CostedEvent.Evacuation, of worker: String, in situation: Situation
     ) throws(Interrupted) -> EventCost {
         let fault = evacuation.isSpot ? Fault.spotInterruption(worker) : .upgrade([worker])
-        let placed = model.placed(situation)
+        let placed = model.keepingImages.placed(situation)
         var trials = try assessment.assessing(placed).trials(of: fault, count: runs.drains)
         let hangs = trials.contains { !$0.isDone }
         // Sooner or later a drain that a PodDisruptionBudget blocks is forced.
         if hangs { trials = try assessment.assessing(placed.budgeted([])).trials(of: fault, count: runs.drains) }
         var cost = EventCost(trials)
         cost.hangs = hangs
+        cost.strandsReplica = trials.contains { $0.isRecovered && $0.outcome.missing == .replica }
         cost.promotion = Self.promotions(in: trials, from: worker, alongside: false)
         cost.promotionAlongside = Self.promotions(in: trials, from: worker, alongside: true)
         return cost
@@ -131,6 +133,19 @@ package final class SimulatedCosts: EventCosts {
             }
         }
         return stopped == 0 ? 0 : Double(replaced) / Double(stopped)
+    }
+}
+
+extension SystemModel {
+    /// The workers that have pods today still have their image when these have moved away.
+    fileprivate var keepingImages: SystemModel {
+        guard case .kubernetes(var kubernetes) = deployment, upgradeStrategy == .inPlace else { return self }
+        let occupied = Set(Situations(self).likeliest.machines.compactMap(\.self))
+        let image = NodeImage(names: kubernetes.containers.map(\.taggedImage), sizeBytes: 0)
+        var nodes = kubernetes.objects.nodes
+        for index in nodes.indices where occupied.contains(nodes[index].name) { nodes[index].images.append(image) }
+        kubernetes.objects.nodes = nodes
+        return configured { $0.deployment = .kubernetes(kubernetes) }
     }
 }
 

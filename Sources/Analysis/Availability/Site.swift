@@ -62,7 +62,9 @@ struct Site {
         isAlive = servers.map { $0.health.value != .down }
         isElectable = servers.map { $0.health.value == .ready && !$0.conf.value.replicaNoFailover }
         isInSync = servers.map { [.ready, .cannotTakeOver(.noFailover)].contains($0.health.value) }
-        storageWorker = state.kubernetes.flatMap { $0.dataOnNFS ? $0.nfsServerNode : nil }.flatMap { indexOfName[$0] }
+        storageWorker = state.kubernetes.flatMap { $0.dataOnNFS ? $0.nfsServerNode : nil }.flatMap {
+            state.workers.contains($0) ? indexOfName[$0] : nil
+        }
         hasPlainRules = servers.allSatisfy { server in
             server.writeRefusal.value == nil && server.blockingImports.value.isEmpty
                 && server.conf.value.minReplicasToWrite == 0

@@ -26,7 +26,7 @@ extension YearSimulation {
                 try restartAll()
             } else {
                 maintenance.upgrades -= 1
-                maintenance.waitingWorkers = site.workers[...]
+                maintenance.waitingWorkers = random.shuffled(site.workers)[...]
             }
         }
     }
@@ -83,7 +83,8 @@ extension YearSimulation {
         let evacuation = CostedEvent.Evacuation(
             isSpot: cause == .spotInterruption, masters: min(stopped.count, 3),
             takesQuorum: layout.masters.count - stopped.count < site.quorum,
-            takesWholeShard: stopped.contains { !site.shards[$0].contains(where: isElsewhere) }, strandsPod: strandsPod)
+            takesWholeShard: stopped.contains { !site.shards[$0].contains(where: isElsewhere) },
+            takesAllServers: before.workerOfServer.allSatisfy { $0 == worker || $0 < 0 }, strandsPod: strandsPod)
         let cost = try cost(of: .evacuation(evacuation), on: worker, in: before)
         for shard in stopped {
             if site.shards[shard].contains(where: isElsewhere) {

@@ -60,6 +60,13 @@ public struct RandomStream: Sendable, Equatable {
         return drawn.sorted()
     }
 
+    /// The same numbers in a uniformly random order.
+    public mutating func shuffled(_ numbers: [Int]) -> [Int] {
+        var numbers = numbers
+        for index in numbers.indices.dropFirst() { numbers.swapAt(index, below(index + 1)) }
+        return numbers
+    }
+
     /// True with the given probability.
     @inlinable @inline(__always)
     public mutating func chance(_ probability: Double) -> Bool { uniform() < probability }

@@ -43,6 +43,9 @@ package struct EventCounter: Sendable {
     private var episode: [Stop] = []
     /// The worker of each server when the episode began.
     private var placement: [NodeName: String] = [:]
+    /// Servers whose stop has been counted, and that are not back yet.
+    private var stillAway = Set<NodeName>()
+    private var returning = Set<NodeName>()
     private var lastChange: Int64 = 0
     private var lastTick: Int64?
 
@@ -70,6 +73,9 @@ package struct EventCounter: Sendable {
             return
         }
         servers = servers.filter { standing.servers[$0.key] != nil }
+        // A server that answers again may not have restarted. If it has, that is known within a poll.
+        stillAway.subtract(returning)
+        returning = []
         let elapsed = max(0, now - (lastTick ?? now))
         tally.time += elapsed
         tally.workerTime += elapsed * Int64(Set(servers.values.map(Self.worker)).count)
@@ -103,7 +109,9 @@ package struct EventCounter: Sendable {
     private mutating func see(_ server: ObservedServer) {
         defer { servers[server.id] = server }
         guard let before = servers[server.id] else { return }
-        if server.runID != before.runID {
+        if stillAway.contains(server.id) {
+            if server.runID != before.runID { stillAway.remove(server.id) }
+        } else if server.runID != before.runID {
             // A restart can be quicker than the polling.
             if episode.last(where: { $0.server == server.id })?.hasRestarted ?? true {
                 beginStop(of: before, at: server.at, .exited)
@@ -121,6 +129,10 @@ package struct EventCounter: Sendable {
 
     private mutating func hear(_ silence: ObservedSilence) {
         guard let server = servers[silence.observer] else { return }
+        guard !stillAway.contains(server.id) else {
+            if silence.kind == .answers { returning.insert(server.id) }
+            return
+        }
         let time = silence.interval.before
         switch (silence.kind, openStop(of: server.id)) {
         case (.refused, nil): beginStop(of: server, at: time, .exited)
@@ -137,6 +149,7 @@ package struct EventCounter: Sendable {
         let failures = episode.filter { $0.manner == .vanished && ($0.until ?? now) - $0.since >= Self.shortestFailure }
         tally.workerFailures += Set(failures.map(\.worker)).count
         let orderly = episode.filter { $0.manner != .vanished }
+        stillAway.formUnion(episode.filter { $0.until == nil }.map(\.server))
         episode = []
         guard !isRollingRestart(orderly) else { return tally.rollingRestarts += 1 }
         tally.serverCrashes += orderly.count { $0.manner == .exited && ($0.hasRestarted || $0.until == nil) }

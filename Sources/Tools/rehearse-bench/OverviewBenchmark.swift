@@ -1,6 +1,6 @@
 import Foundation
 
-/// Times `rehearse CLUSTER` as a whole process, on clusters of several sizes.
+/// Times `rehearse CLUSTER` and `availability` as a whole process, on clusters of several sizes.
 struct OverviewBenchmark {
     /// The programs to time. Targets apply to the first; the others are there for comparison.
     let programs: [String]
@@ -36,10 +36,17 @@ struct OverviewBenchmark {
             Case(name: "60 pods", arguments: try dump(masters: 30, replicas: 1, workers: 12), goal: 30),
             Case(name: "a gate on 6 pods", arguments: gate, goal: 1, isCompared: false),
             Case(
+                name: "a year of 6 pods", arguments: ["availability"] + (try dump(masters: 3, replicas: 1, workers: 3)),
+                goal: 10, isCompared: false),
+            Case(
+                name: "a year of 60 pods",
+                arguments: ["availability"] + (try dump(masters: 30, replicas: 1, workers: 12)), goal: 60,
+                isCompared: false),
+            Case(
                 name: "300 pods", arguments: try dump(masters: 150, replicas: 1, workers: 60), goal: 300,
                 isCompared: false),
         ]
-        print("The overview with default settings and one thread, in CPU seconds")
+        print("The overview and availability with default settings and one thread, in CPU seconds")
         for one in cases where word.map(one.name.contains) ?? true { try measure(one, &targets) }
     }
 

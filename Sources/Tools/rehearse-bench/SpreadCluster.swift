@@ -13,7 +13,8 @@ struct SpreadCluster {
         let objects = ([configuration, statefulSet] + (0..<workers).map(node) + pods.map(pod)).joined(
             separator: "\n---\n")
         let files = [
-            ("\(pods.count).yaml", objects), ("\(pods.count).nodes.txt", pods.map(line).joined(separator: "\n")),
+            ("\(pods.count)-on-\(workers).yaml", objects),
+            ("\(pods.count)-on-\(workers).nodes.txt", pods.map(line).joined(separator: "\n")),
         ]
         return try files.map { name, text in
             try Data((text + "\n").utf8).write(to: folder.appending(path: name))

@@ -183,7 +183,7 @@ extension Proposal.Kind {
         case .handOver: [.deletePod, .rollingRestart, .drain]
         case .dataBeforeNext: [.rollingRestart]
         case .lazyFlush: [.deletePod, .rollingRestart]
-        case .disruptionBudget: [.drain]
+        case .disruptionBudget: [.drain, .upgradeWorkers]
         case .spareWorker: [.loseWorker, .loseZone, .drain]
         case .failback, .hostnameSpread, .workerPerPod: []
         }

@@ -15,13 +15,14 @@ struct Comparison {
 
     func measures(of kinds: [FaultKind]) throws(Interrupted) -> [Measure] {
         var measures = exactMeasures(of: kinds)
-        for kind in Self.kinds where kinds.contains(kind) && isDistinct(kind) {
+        for kind in Self.kinds + [.upgradeWorkers] where kinds.contains(kind) && isDistinct(kind) {
             let (now, then) = (try before.results(of: kind, runs: runs), try after.results(of: kind, runs: runs))
             guard !now.isEmpty, !then.isEmpty else { continue }
             measures += driftMeasures(kind, now, then)
             switch kind {
             case .loseWorker, .loseZone: measures += ofLosses(kind, now, then)
             case .rollingRestart: measures += ofRestart(now[0], then[0])
+            case .upgradeWorkers: measures += ofUpgrade(now[0], then[0])
             case .drain: measures += ofDrains(now, then)
             default: measures += ofMasters(kind, now, then)
             }
@@ -29,9 +30,15 @@ struct Comparison {
         return measures
     }
 
-    /// A zone with one worker is that worker, and a bare process that crashes stays away like one that hangs.
+    /// A zone with one worker is that worker, and a bare process that crashes stays away like one that hangs. An
+    /// upgrade of a large cluster takes too long to simulate, and is much like its drains.
     private func isDistinct(_ kind: FaultKind) -> Bool {
-        kind == .loseZone ? hasDomains : kind != .crash || isKubernetes
+        switch kind {
+        case .loseZone: hasDomains
+        case .crash: isKubernetes
+        case .upgradeWorkers: !SampleSize(before.model).isLarge
+        default: true
+        }
     }
 
     private var hasDomains: Bool { !before.state.domains.isEmpty && !after.state.domains.isEmpty }
@@ -109,6 +116,12 @@ struct Comparison {
         return now.hangs == then.hangs ? [served, downtime("outage of a rolling restart, p50", now, then)] : [served]
     }
 
+    private func ofUpgrade(_ now: FaultResult, _ then: FaultResult) -> [Measure] {
+        let served = recovery("an upgrade of all workers is done, every slot served", now, then)
+        return now.hangs == then.hangs
+            ? [served, downtime("outage of an upgrade of all workers, p50", now, then)] : [served]
+    }
+
     /// Downtime is compared for the worst drain, because masters that move take theirs along.
     private func ofDrains(_ now: [FaultResult], _ then: [FaultResult]) -> [Measure] {
         var (blocked, changed, isComparable): ([Measure], [Measure], Bool) = ([], [], true)
@@ -173,6 +186,7 @@ struct Comparison {
         let (one, other) = (now.trials.map(\.leavesPodPending), then.trials.map(\.leavesPodPending))
         var measure = Measure(
             name: name, unit: .share, isBetterWhenSmaller: true, before: one.estimate, after: other.estimate)
+        measure.isOfPendingPod = true
         measure.pairedDifference = Self.difference(one, other)
         return measure
     }

@@ -9,51 +9,47 @@ extension Advisor {
     /// Exposure below this is not worth a change, and neither is a smaller gain.
     private static let tolerableExposure = 0.1
 
-    /// The changes that lower the exposure enough, with their forecasts: the best first, and of equally good ones the
-    /// cheapest. Dearer ones are not tried once one is good enough, unless `tryingAll` is set.
-    private func cures(tryingAll: Bool) throws(Interrupted) -> [(judged: JudgedProposal, exposure: Double)] {
-        guard let year else { return [] }
-        let exposure = try year.forecast().exposure(in: before.state)
-        guard exposure > Self.tolerableExposure else { return [] }
-        var found: [(judged: JudgedProposal, exposure: Double)] = []
-        for proposal in Proposals(before.state).againstDrift {
-            let after = before.assessing(proposal.model)
-            guard after.state.situations.probability({ $0.machines.contains(nil) }) <= unplaced + 1e-9 else { continue }
-            var judged = JudgedProposal(proposal: proposal, measures: [], after: after)
-            let outlook = year.after(proposal.kind, after)
-            let left = try outlook.forecast().exposure(in: after.state)
-            guard left < exposure - Self.tolerableExposure else { continue }
-            judged.year = outlook
-            let place = found.firstIndex { left < $0.exposure - Self.tolerableExposure } ?? found.count
-            found.insert((judged, left), at: place)
-            if left < Self.tolerableExposure, !tryingAll { break }
+    /// The cheapest change that removes the exposure, or else the one that lowers it most; nil if none lowers it enough.
+    private func bestCure(except rejected: Set<String> = []) throws(Interrupted) -> JudgedProposal? {
+        guard let year else { return nil }
+        var (best, exposure): (JudgedProposal?, Double) = (nil, try year.forecast().exposure(in: before.state))
+        guard exposure > Self.tolerableExposure else { return nil }
+        for proposal in Proposals(before.state).againstDrift
+        where exposure > Self.tolerableExposure && !rejected.contains(proposal.title) {
+            let judged = year.triedCures[proposal.title] ?? unmeasured(proposal, like: year)
+            year.triedCures[proposal.title] = judged
+            guard judged.after.state.unplacedProbability <= before.state.unplacedProbability + 1e-9,
+                let left = try judged.year?.forecast().exposure(in: judged.after.state),
+                left < exposure - Self.tolerableExposure
+            else { continue }
+            (best, exposure) = (judged, left)
         }
-        return found
+        return best
     }
 
-    private var unplaced: Double { before.state.situations.probability { $0.machines.contains(nil) } }
+    private func unmeasured(_ proposal: Proposal, like year: YearOutlook) -> JudgedProposal {
+        var judged = JudgedProposal(proposal: proposal, measures: [], after: before.assessing(proposal.model))
+        judged.year = year.after(proposal.kind, judged.after)
+        return judged
+    }
 
     /// The least downtime in a year with a cure, in seconds; nil if there is none.
     func downtimeWithCure() throws(Interrupted) -> Double? {
-        try cures(tryingAll: false).first?.judged.year?.forecast().downtime.value
+        try bestCure()?.year?.forecast().downtime.value
     }
 
     /// The cheapest change that removes most of the exposure and harms nothing else.
     func cure() throws(Interrupted) -> JudgedProposal? {
         guard let now = try year?.forecast() else { return nil }
-        var rejected: [String] = []
-        for isThorough in [false, true] where !isThorough || !rejected.isEmpty {
-            for (candidate, _) in try cures(tryingAll: isThorough) where !rejected.contains(candidate.proposal.title) {
-                guard let then = try candidate.year?.forecast() else { continue }
-                var judged = candidate
-                judged.measures = Self.measures(now, then, hasZones: !before.state.domains.isEmpty)
-                // The job alone changes no single event, so there is nothing else to compare.
-                judged.isComplete = judged.proposal.kind == .failback
-                if !judged.isComplete { judged = try compare(judged, on: [.loseWorker, .loseZone, .drain]) }
-                let blocksDrain = judged.prices.contains { !$0.drainedWorkers.isEmpty }
-                if judged.isAdvised, !blocksDrain { return judged }
-                rejected.append(judged.proposal.title)
-            }
+        var rejected = Set<String>()
+        while var judged = try bestCure(except: rejected), let then = try judged.year?.forecast() {
+            judged.measures = Self.measures(now, then, hasZones: !before.state.domains.isEmpty)
+            // The job alone changes no single event, so there is nothing else to compare.
+            judged.isComplete = judged.proposal.kind == .failback
+            if !judged.isComplete { judged = try compare(judged, on: [.loseWorker, .loseZone, .drain]) }
+            let blocksDrain = judged.prices.contains { !$0.drainedWorkers.isEmpty }
+            if judged.isAdvised, !blocksDrain { return judged }
+            rejected.insert(judged.proposal.title)
         }
         return nil
     }
@@ -70,6 +66,10 @@ extension Advisor {
             hasZones ? exposure("zone", now.zoneExposure, then.zoneExposure) : nil,
         ].compactMap(\.self)
     }
+}
+
+extension ClusterState {
+    fileprivate var unplacedProbability: Double { situations.probability { $0.machines.contains(nil) } }
 }
 
 extension Comparison {

@@ -30,6 +30,8 @@ package struct Measure: Sendable {
     var pairedDifference: Interval?
     /// It is the probability that maintenance leaves a fatal worker or zone behind.
     var isOfDrift = false
+    /// It is the probability that a drain leaves a pod Pending.
+    package internal(set) var isOfPendingPod = false
     /// The workers whose drain it is about, if it is the probability that the drain finishes.
     package private(set) var drainedWorkers: [String] = []
 

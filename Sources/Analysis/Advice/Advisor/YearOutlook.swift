@@ -9,6 +9,8 @@ package final class YearOutlook {
     private let assessment: Assessment
     private let costs: SimulatedCosts
     private var known: YearForecast?
+    /// The fixes for drift that have been tried on this cluster, by title.
+    var triedCures: [String: JudgedProposal] = [:]
 
     /// Nil if the cluster has no meaningful year, or is too large for a quick forecast.
     package init?(_ assessment: Assessment) {
@@ -24,9 +26,9 @@ package final class YearOutlook {
 
     package func forecast() throws(Interrupted) -> YearForecast {
         if let known { return known }
-        let work = SampleSize(assessment.model).isLarge ? 600_000 : 80_000
+        let work = SampleSize(assessment.model).isLarge ? 400_000 : 60_000
         let forecast = try YearForecaster(assessment.state, costs: costs, assessment.effort)
-            .forecast(.init(years: 400, work: work))
+            .forecast(.init(years: 200, work: work))
         known = forecast
         return forecast
     }

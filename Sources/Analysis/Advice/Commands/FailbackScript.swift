@@ -1,19 +1,19 @@
 import Survival
 import SystemModel
 
-/// The shell scripts of the failback job. `FailbackPlan` is the same rule in Swift.
+/// The shell scripts of the failback job, from the folder Scripts. `FailbackPlan` is the same rule in Swift.
 ///
 /// The kubelet rewrites `$$` and `$(VARIABLE)` in a container's command, so the scripts contain neither.
 enum FailbackScript {
     /// - Parameter preamble: lines to run first, after the comment at the top.
     static func lines(preamble: [String]) -> [String] {
-        let lines = split(failback)
+        let lines = split(PackageResources.failback_sh)
         let comment = lines.prefix { $0.hasPrefix("#") }
         return comment + preamble + lines.dropFirst(comment.count)
     }
 
     /// The init container's script, which asks the API server for each pod's worker and zone.
-    static var places: [String] { split(placesOfPods) }
+    static var places: [String] { split(PackageResources.places_sh) }
 
     /// The file that FAILBACK_PLACES names, for bare servers.
     static func places(ofHosts state: ClusterState) -> [String] {
@@ -25,254 +25,8 @@ enum FailbackScript {
             }
     }
 
-    private static func split(_ script: String) -> [String] {
-        script.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
+    private static func split(_ script: [UInt8]) -> [String] {
+        String(decoding: script, as: UTF8.self).split(separator: "\n", omittingEmptySubsequences: false).dropLast()
+            .map(String.init)
     }
-
-    private static let failback = #"""
-        #!/bin/sh
-        # rehearse-failback v1
-        # Spreads the masters of a Redis or Valkey cluster over workers and zones with CLUSTER FAILOVER.
-        # Exits with 0 if it is done or has to wait, and with 1 if a person is needed.
-        #   FAILBACK_PLACES         file with one "ADDRESS WORKER ZONE" line per server; ZONE is "-" if there is none
-        #   FAILBACK_PORT           port for addresses without one (6379)
-        #   FAILBACK_CLI_OPTIONS    extra redis-cli options, such as "--tls --cacert /tls/ca.crt" or "--user failback"
-        #   FAILBACK_QUIET_SECONDS  how long the cluster must have been unchanged (1800; at least 4 node timeouts)
-        #   FAILBACK_DRY_RUN        "true" (or the argument --dry-run) prints the plan and changes nothing
-        #   REDISCLI_AUTH           the password
-        # Minimal ACL: +info +client|list +cluster|info +cluster|nodes +cluster|failover
-        set -fu
-        fail() { echo "error: $*" >&2; exit 1; }
-        postpone() { echo "waiting: $*"; exit 0; }
-
-        quiet=${FAILBACK_QUIET_SECONDS:-1800} dry_run=${FAILBACK_DRY_RUN:-false} options=${FAILBACK_CLI_OPTIONS:-}
-        case $quiet in *[!0-9]*) fail "FAILBACK_QUIET_SECONDS must be a whole number" ;; esac
-        case $dry_run in true | false) ;; *) fail "FAILBACK_DRY_RUN must be true or false" ;; esac
-        case $* in --dry-run) dry_run=true ;; ?*) fail "the only argument is --dry-run" ;; esac
-        case $0 in --dry-run) dry_run=true ;; esac # as in: sh -c SCRIPT --dry-run
-        case " $options " in *" -a "* | *" --pass "*) fail "put the password in REDISCLI_AUTH" ;; esac
-        if [ -n "${REDISCLI_AUTH:-}" ]; then export VALKEYCLI_AUTH="$REDISCLI_AUTH"; else unset REDISCLI_AUTH; fi
-        cli=$(command -v redis-cli || command -v valkey-cli) || fail "neither redis-cli nor valkey-cli is installed"
-
-        places=$(tr -d '\r' <"${FAILBACK_PLACES:-}") || fail "cannot read the file that FAILBACK_PLACES names"
-        reason=$(echo "$places" | sed -n 's/^# wait: //p' | head -n 1) # places.sh writes this during maintenance
-        [ -z "$reason" ] || postpone "$reason"
-        places=$(echo "$places" | awk 'NF && $1 !~ /^#/ { print $1, $2, $3; if (NF != 3) exit 1 }') ||
-          fail "each line of $FAILBACK_PLACES must be: ADDRESS WORKER ZONE"
-        [ -n "$places" ] || fail "$FAILBACK_PLACES lists no servers"
-
-        # ask ADDRESS COMMAND...: prints the replies and any errors. An IPv6 address needs a port or brackets.
-        ask() {
-          host=${1%@*} port=${FAILBACK_PORT:-6379}
-          case $host in *\]) ;; *:*) port=${host##*:} host=${host%:*} ;; esac
-          host=${host#\[}
-          shift
-          # shellcheck disable=SC2086 # The options are several words.
-          printf '%s\n' "$@" | timeout 5 "$cli" $options -h "${host%\]}" -p "$port" 2>&1 | tr -d '\r'
-        } 2>/dev/null
-
-        # survey QUIET_SECONDS: prints "error: REASON", "waiting: REASON", or "healthy ROLES" followed by the plan.
-        # ROLES has one letter per server. Each step of the plan is "REPLICA MASTER ROLES_AFTERWARDS DESCRIPTION".
-        survey() {
-          echo "$places" | while read -r place; do
-            echo "@server $place"
-            ask "${place%% *}" 'CLUSTER NODES' 'CLUSTER INFO' INFO 'CLIENT LIST TYPE master'
-          done | awk -v quiet="$1" '
-            function stop(text) { print text; exit }
-            function wait(text) { stop("waiting: " text) }
-            function note(text) { if (!problem) problem = address[n] " " text }
-            function roles(  s, text) { for (s = 1; s <= n; s++) text = text (parent[s] ? "r" : "M"); return text }
-
-            # The cost is a string of four fixed-width numbers, so "<" compares them in order.
-            function cost(  key, workerExcess, zoneExcess, zoneSquares, workerSquares) {
-              for (key in onWorker) {
-                if (onWorker[key] > limit) workerExcess += onWorker[key] - limit
-                workerSquares += onWorker[key] * onWorker[key]
-              }
-              for (key in inZone) {
-                if (inZone[key] > limit) zoneExcess += inZone[key] - limit
-                zoneSquares += inZone[key] * inZone[key]
-              }
-              return sprintf("cost %09d %09d %09d %09d", workerExcess, zoneExcess, zoneSquares, workerSquares)
-            }
-            function count(s, change) { onWorker[worker[s]] += change; if (zone[s] != "-") inZone[zone[s]] += change }
-            function move(from, to) { count(from, -1); count(to, 1) }
-            function eligible(s) { return parent[s] && hasSlots[parent[s]] && flags[s] !~ /nofailover/ }
-            function costAfter(a, b,  result) {
-              move(parent[a], a); if (b) move(parent[b], b)
-              result = cost()
-              move(a, parent[a]); if (b) move(b, parent[b])
-              return result
-            }
-            function consider(a, b,  result) {
-              result = costAfter(a, b)
-              if (result < best) { best = result; first = a; second = b }
-            }
-            function promote(new,  old, s) {
-              old = parent[new]; move(old, new); hasSlots[new] = 1
-              for (s = 1; s <= n; s++) if (s == old || parent[s] == old) parent[s] = new
-              parent[new] = 0
-              print address[new], address[old], roles(), address[new], "on", worker[new], "replaces master", address[old], "on", worker[old]
-            }
-
-            $1 == "@server" { address[++n] = $2; worker[n] = $3; zone[n] = $4; next }
-            /^(NOAUTH|WRONGPASS|NOPERM|ERR|DENIED|AUTH failed|Unrecognized)|^(Could not|Error).*(SSL|TLS|certificate)/ {
-              if (!error) error = address[n] ": " $0
-            }
-            NF && !(n in firstLine) { firstLine[n] = $0 }
-            length($1) == 40 && $1 !~ /[^0-9a-f]/ && NF >= 8 { # a line of CLUSTER NODES
-              known[n]++; announced[$1] = $2; view[n, $1] = "of " $4
-              for (i = 9; i <= NF; i++) view[n, $1] = view[n, $1] " " $i
-              if ($3 ~ /myself/) { id[n] = $1; flags[n] = $3; masterId[n] = $4; hasSlots[n] = NF > 8 }
-              if (("," $3 ",") ~ /,(fail|fail[?]|handshake|noaddr),/) note("flags " $2 " as " $3)
-              if ($8 != "connected") note("has no link to " $2)
-              if (index(view[n, $1], "[")) note("has an open slot migration")
-              next
-            }
-            /^(cluster_slot_migration_active_tasks|mem_cluster_slot_(import|export)):[1-9]/ { note("has an open slot migration") }
-            /^id=/ && match($0, / age=[0-9]+/) { linkAge[n] = substr($0, RSTART + 5, RLENGTH - 5) + 0 }
-            /^(cluster_state|uptime_in_seconds|master_link_status):/ { split($0, pair, ":"); info[n, pair[1]] = pair[2] }
-
-            END {
-              if (error) stop("error: " error)
-              for (s = n; s >= 1; s--) if (id[s] != "" && info[s, "uptime_in_seconds"] != "") answers++; else silent = s
-              if (silent) why = address[silent] " does not answer (" (silent in firstLine ? firstLine[silent] : "timeout") ")"
-              if (!answers) stop("error: no server answers; check the port, TLS options and network policies: " why)
-              if (silent) wait(why)
-              for (s = 1; s <= n; s++) {
-                if (id[s] in server) stop("error: " address[server[id[s]]] " and " address[s] " are the same server")
-                server[id[s]] = s
-              }
-              if (problem) wait(problem)
-              for (node in announced) if (!(node in server)) wait("node " announced[node] " is not in the places file")
-              for (s = 1; s <= n; s++) {
-                if (info[s, "cluster_state"] != "ok") wait("cluster_state is not ok on " address[s])
-                if (known[s] != n) wait(address[s] " knows " known[s] " of " n " servers")
-                for (t = 1; t <= n; t++)
-                  if (view[s, id[t]] != view[t, id[t]]) wait(address[s] " disagrees about the role or slots of " address[t])
-                age = info[s, "uptime_in_seconds"] + 0
-                if (flags[s] !~ /master/) {
-                  parent[s] = server[masterId[s]]
-                  if (flags[parent[s]] !~ /master/ || info[s, "master_link_status"] != "up") wait("replica " address[s] " is not in sync")
-                  if (linkAge[s] < age) age = linkAge[s] + 0
-                } else if (hasSlots[s]) { masters++; count(s, 1) }
-                if (s == 1 || age < youngest) { youngest = age; changed = address[s] }
-              }
-              if (youngest < quiet + 0) wait(changed " started or connected to its master " youngest " s ago; the quiet time is " quiet " s")
-
-              print "healthy", roles()
-              limit = int((masters - 1) / 2) # The cluster survives the loss of this many masters.
-              while (1) { # Ties go to the server that comes first in the places file.
-                best = cost(); first = second = 0
-                for (a = 1; a <= n; a++) if (eligible(a)) consider(a, 0)
-                if (!first)
-                  for (a = 1; a <= n; a++) for (b = a + 1; b <= n; b++)
-                    if (eligible(a) && eligible(b) && parent[a] != parent[b]) consider(a, b)
-                if (!first) exit
-                if (second && costAfter(second, 0) < costAfter(first, 0)) { a = first; first = second; second = a }
-                promote(first); if (second) promote(second)
-              }
-            }'
-        }
-
-        # require_close REPLICA MASTER: ends the run unless the replica is at most 1 MiB behind.
-        offset() { ask "$1" 'INFO replication' | sed -n 's/^master_repl_offset://p'; }
-        require_close() {
-          master_offset=$(offset "$2") replica_offset=$(offset "$1")
-          if [ -z "$master_offset" ] || [ -z "$replica_offset" ]; then postpone "$1 or $2 does not answer"; fi
-          lag=$((master_offset - replica_offset))
-          [ "$lag" -le 1048576 ] || postpone "replica $1 is $lag bytes behind its master"
-        }
-
-        report=$(survey "$quiet")
-        case $report in
-          healthy*) plan=$(echo "$report" | sed 1d) ;;
-          waiting:*) postpone "${report#waiting: }" ;;
-          *) fail "${report#error: }" ;;
-        esac
-        [ -n "$plan" ] || { echo "nothing to do: no failover would spread the masters better"; exit 0; }
-
-        # Check the whole plan first, because half of a pair of promotions can be worse than none.
-        reason=$(echo "$plan" | while read -r replica master _; do require_close "$replica" "$master"; done)
-        [ -z "$reason" ] || postpone "${reason#waiting: }"
-
-        echo "$plan" | while read -r replica master roles description; do
-          if [ "$dry_run" = true ]; then echo "dry run: $description"; continue; fi
-          require_close "$replica" "$master"
-          echo "failover: $description"
-          reply=$(ask "$replica" 'CLUSTER FAILOVER')
-          [ "$reply" = OK ] || fail "CLUSTER FAILOVER on $replica: ${reply:-timeout}"
-          # Continue only if the whole cluster is healthy and has exactly the planned roles.
-          attempts=0 state=
-          until [ "$state" = "healthy $roles" ]; do
-            attempts=$((attempts + 1))
-            case $state in healthy*) state="the roles are not as planned" ;; esac
-            [ "$attempts" -le 60 ] || fail "the failover to $replica did not complete: ${state#*: }"
-            sleep 1
-            state=$(survey 0 | sed -n 1p)
-          done
-          echo "done: $replica is a master and $master is in sync"
-        done
-        """#
-
-    private static let placesOfPods = #"""
-        #!/bin/sh
-        # rehearse-failback-places v1
-        # Writes "ADDRESS WORKER ZONE" to FAILBACK_PLACES for each pod that matches FAILBACK_SELECTOR.
-        # A line "# wait: REASON" tells the failback script to do nothing in this run.
-        set -efu
-        : "${FAILBACK_SELECTOR:?}" "${FAILBACK_PLACES:?}"
-        account=/var/run/secrets/kubernetes.io/serviceaccount
-        host=$KUBERNETES_SERVICE_HOST
-        case $host in *:*) host="[$host]" ;; esac
-
-        # get PATH [CURL_OPTION...]: prints each string and each "true" of the reply as ".path.to.field VALUE".
-        get() {
-          path=$1
-          shift
-          json=$(sed 's/^/Authorization: Bearer /' "$account/token" |
-            curl -fsSgG --max-time 20 --noproxy '*' --cacert "$account/ca.crt" -H @- "$@" "https://$host:$KUBERNETES_SERVICE_PORT/api/v1/$path") ||
-            { echo "error: cannot get $path from the API server" >&2; exit 1; }
-          # Without escape sequences, the text between quotes alternates between punctuation and strings.
-          printf '%s\n' "$json" | sed 's/\\.//g' | awk -v RS='"' '
-            function emit(value,  d, path) { for (d = 1; d <= depth; d++) path = path "." key[d]; print path, value }
-            NR % 2 == 0 { if (expectKey) key[depth] = $0; else emit($0); expectKey = 0; next }
-            {
-              gsub(/[ \t\r\n]/, "")
-              for (i = 1; i <= length($0); i++) {
-                c = substr($0, i, 1)
-                if (c == "{" || c == "[") { key[++depth] = 0; isObject[depth] = expectKey = (c == "{") }
-                else if (c == "}" || c == "]") depth--
-                else if (c == ",") { expectKey = isObject[depth]; if (!expectKey) key[depth]++ }
-                else if (c == "t") emit("true")
-              }
-            }'
-        }
-
-        pods=$(get "namespaces/$(cat "$account/namespace")/pods" --data-urlencode "labelSelector=$FAILBACK_SELECTOR")
-        printf '%s\n' "$pods" | awk '
-          sub(/^[.]items[.]/, "") { field[$1] = $2 }
-          END {
-            for (i = 0; (i ".metadata.name") in field; i++) {
-              ip = field[i ".status.podIP"]; state = field[i ".status.phase"]
-              if (state == "Running" && ip == "") state = "without an IP address"
-              if ((i ".metadata.deletionTimestamp") in field) state = "Terminating"
-              if (state != "Running") print "# wait: pod", field[i ".metadata.name"], "is", state
-              else print (ip ~ /:/ ? "[" ip "]" : ip), field[i ".spec.nodeName"]
-            }
-          }' | while read -r address worker; do
-          if [ "$address" = "#" ]; then echo "# $worker"; continue; fi
-          node=$(get "nodes/$worker")
-          printf '%s\n' "$node" | awk -v address="$address" -v worker="$worker" '
-            { field[$1] = $2 }
-            $1 ~ /^[.]status[.]conditions[.][0-9]+[.]type/ && $2 == "Ready" { ready = $1; sub(/type/, "status", ready) }
-            END {
-              zone = field[".metadata.labels.topology.kubernetes.io/zone"]
-              if (field[".spec.unschedulable"] == "true") print "# wait: worker", worker, "is cordoned"
-              else if (field[ready] != "True") print "# wait: worker", worker, "is not ready"
-              else print address, worker, (zone == "" ? "-" : zone)
-            }'
-        done >"$FAILBACK_PLACES"
-        cat "$FAILBACK_PLACES"
-        """#
 }

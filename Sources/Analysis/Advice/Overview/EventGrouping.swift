@@ -46,7 +46,7 @@ struct EventGrouping {
                 words: words(faults, worst, total: total, isLast: isLast), result: worst, verdict: verdict,
                 subjects: subjects(faults, worst), notSimulated: state.situations.isKnown ? skipped : 0, total: total,
                 limit: assessment.usualLimit(of: worst.kind),
-                drift: Drift(group.flatMap(\.trials).map(\.situations), in: state))
+                drift: worst.isDown ? nil : Drift(group.flatMap(\.trials).map(\.situations), in: state))
         }
     }
 

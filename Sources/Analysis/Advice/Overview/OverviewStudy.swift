@@ -50,6 +50,9 @@ package struct OverviewStudy {
         for index in events.indices where events[index].result.hasRoomToImprove {
             events[index].fix = try fix(events[index], plan.steps)
         }
+        for index in events.indices where events[index].fix == nil && events[index].drift?.isLasting == true {
+            events[index].fix = try fixOfDrift(events[index], plan.steps)
+        }
         self.plan = plan
     }
 
@@ -72,6 +75,16 @@ package struct OverviewStudy {
             (credited, reached) = (index + 1, now)
         }
         return OverviewEvent.Fix(step: credited, result: final)
+    }
+
+    /// The step against drift, if the event leaves nothing fatal behind for good once all steps are applied.
+    private func fixOfDrift(_ event: OverviewEvent, _ steps: [JudgedProposal]) throws(Interrupted) -> OverviewEvent.Fix?
+    {
+        guard let last = steps.last, let cure = steps.firstIndex(where: \.isCure),
+            let final = try result(of: event, in: last.after, runs: SampleSize(assessment.model).comparisons),
+            final.trials.harm == nil, Drift(final.trials.map(\.situations), in: last.after.state)?.isLasting != true
+        else { return nil }
+        return OverviewEvent.Fix(step: cure + 1, result: final)
     }
 
     /// The worst result of an event's faults in a changed cluster.

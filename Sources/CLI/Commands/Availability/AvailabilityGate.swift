@@ -60,19 +60,20 @@ struct AvailabilityGate {
 
 extension AvailabilityStudy {
     /// A figure at the expected rates, within its extremes over all three sets of rates.
+    ///
+    /// The range covers the sampling error too. That of the shorter forecasts is left out at the low end, where it would
+    /// often reach zero.
     func range(decimals: Int, _ figure: (YearForecast) -> Estimate) -> RateRange {
-        let all = [low, expected, high].map(figure)
-        let ends = all.flatMap { [$0.interval.low, $0.value, $0.interval.high] }
+        let (all, middle) = ([low, expected, high].map(figure), figure(expected))
+        let lowest = min(all.map(\.value).min() ?? 0, middle.interval.low)
         return RateRange(
-            value: all[1].value.rounded(decimals: decimals), low: (ends.min() ?? 0).rounded(decimals: decimals),
-            high: (ends.max() ?? 0).rounded(decimals: decimals))
+            value: middle.value.rounded(decimals: decimals), low: lowest.rounded(decimals: decimals),
+            high: (all.map(\.interval.high).max() ?? 0).rounded(decimals: decimals))
     }
 
     var availabilityRange: RateRange {
-        range(decimals: 9) { forecast in
-            let (downtime, year) = (forecast.downtime, YearForecast.secondsPerYear)
-            let interval = Interval(low: 1 - downtime.interval.high / year, high: 1 - downtime.interval.low / year)
-            return Estimate(value: forecast.availability, interval: interval)
-        }
+        let downtime = range(decimals: 3, \.downtime)
+        func fraction(_ seconds: Double) -> Double { (1 - seconds / YearForecast.secondsPerYear).rounded(decimals: 9) }
+        return RateRange(value: fraction(downtime.value), low: fraction(downtime.high), high: fraction(downtime.low))
     }
 }

@@ -86,6 +86,11 @@ struct YearReportWords {
             notes.append(
                 "Some events lose keys, or leave a server outside the cluster. The time to repair that is not counted.")
         }
+        if study.strandsReplicas {
+            notes.append(
+                "If a master and its replica are drained together, the replica may keep its master's old address. You are "
+                    + "assumed to notice that (master_link_status:down), and to run CLUSTER REPLICATE.")
+        }
         if !isKubernetes, !operations.failoverFirst, state.model.rate(of: .workerUpgrade).high > 0 {
             notes.append(
                 "Hosts are assumed to reboot without CLUSTER FAILOVER first. If you run it, add --set "

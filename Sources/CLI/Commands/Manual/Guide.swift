@@ -2,7 +2,7 @@ import Foundation
 
 /// The pages under docs/ for users, which are pages of the manual, too.
 enum Guide: String, CaseIterable {
-    case models, scenarios, verdicts, results, recordings, watch, accuracy
+    case models, scenarios, verdicts, availability, results, recordings, watch, accuracy
 
     init?(file: some StringProtocol) {
         guard file.hasSuffix(".md") else { return nil }
@@ -13,7 +13,7 @@ enum Guide: String, CaseIterable {
     var section: Int {
         switch self {
         case .models, .results, .recordings: 5
-        case .scenarios, .watch: 1
+        case .scenarios, .availability, .watch: 1
         case .verdicts, .accuracy: 7
         }
     }
@@ -24,6 +24,7 @@ enum Guide: String, CaseIterable {
         case .models: "what describes a cluster: manifests, redis.conf, environment.yaml, demand.yaml"
         case .scenarios: "what can go wrong, and how to say it"
         case .verdicts: "how survival is decided, missing evidence, and gates"
+        case .availability: "a year of failures and maintenance, SLOs, and the failback job"
         case .results: "answers, their JSON, and exit statuses"
         case .recordings: "recordings of real clusters, and how they are compared with the simulation"
         case .watch: "monitor a cluster and record its incidents"

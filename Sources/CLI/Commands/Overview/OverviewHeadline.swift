@@ -85,6 +85,7 @@ struct OverviewHeadline {
         if let title = event.rescue?.title { return title.prefix(1).lowercased() + title.dropFirst() }
         if aftermath.withoutKeys.value > 0 { return AftermathWords.withoutKeys }
         if result.hangs { return "a PodDisruptionBudget or a pod that is not Ready blocks it" }
+        if result.obstacle == .addressesLost { return "all pods get new addresses at once: run CLUSTER MEET" }
         if result.obstacle == .filesLost { return "a server comes back with a new id, and does not rejoin" }
         if let harm = event.verdict.harm { return harm == .noRecovery && result.isDown ? nil : failure(event, harm) }
         guard event.kind != .freeze else { return nil }

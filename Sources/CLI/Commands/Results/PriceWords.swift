@@ -20,6 +20,7 @@ extension Measure {
             let workers =
                 drainedWorkers.count > 4 ? "any of \(drainedWorkers.count) workers" : Phrase.list(drainedWorkers, "or")
             return "a drain of \(workers) that hangs"
+        case .share where isOfPendingPod: return "drained pods that stay Pending until their worker is back"
         case .share: return "a worse chance (\(what): \(then) instead of \(now))"
         }
     }

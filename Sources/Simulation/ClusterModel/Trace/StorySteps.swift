@@ -51,7 +51,7 @@ extension ClusterSimulation {
                 + (handsOver ? "; masters hand over before" : "")
         case .drain(let target): "kubectl drain \(place(target)), with \(whom) on it"
         case .upgradeWorkers(let target, let strategy):
-            "\(place(target)) are drained in turn, and "
+            "\(place(target)) are drained one at a time, and "
                 + ((strategy ?? model.upgradeStrategy) == .surge ? "replaced by new workers" : "upgraded in place")
         case .uncordon(let target): "kubectl uncordon \(place(target))"
         case .outOfService(let target): "kubectl taint nodes \(place(target)) out-of-service"

@@ -1,0 +1,93 @@
+import Assessment
+import Foundation
+import Statistics
+import Survival
+import SystemModel
+import Testing
+
+@testable import Availability
+
+@Suite("A year agrees with closed forms")
+struct ClosedFormTests {
+    private static let instant = [
+        "operations.repairTime=1s", "operations.upgradeTime=1s", "operations.upgradePause=0s",
+    ]
+
+    private static func settings(failures: Double, upgrades: Double) -> [String] {
+        Ring.only("rates.workerFailure=\(failures)/year", "rates.workerUpgrade=\(upgrades)/year")
+            + instant.map { "environment.\($0)" }
+    }
+
+    /// On three workers the first event leaves one without masters, and no later one evens them out.
+    @Test(arguments: [(0.76, 0.0), (0.76, 12), (0.16, 12), (2.8, 12), (0.05, 1)])
+    func exposureBeginsWithTheFirstEvent(failures: Double, upgrades: Double) throws {
+        let forecast = try Ring(pod: Ring.spread).state(Self.settings(failures: failures, upgrades: upgrades))
+            .forecast(years: 3000)
+        let events = 3 * failures + upgrades
+        #expect(abs(forecast.workerExposure.value - (1 - (1 - exp(-events)) / events)) < 0.015)
+        #expect(forecast.zoneExposure == nil)
+    }
+
+    /// Once a worker has two masters, each failure hits it with probability 1/3.
+    @Test(arguments: [(0.76, 0.0), (0.76, 12), (2.8, 12)])
+    func yearsWithLostQuorum(failures: Double, upgrades: Double) throws {
+        let forecast = try Ring(pod: Ring.spread).state(Self.settings(failures: failures, upgrades: upgrades))
+            .forecast(years: 3000)
+        let events = 3 * failures + upgrades
+        let spared = exp(-events) + events * (exp(-failures) - exp(-events)) / (events - failures)
+        #expect(abs(forecast.yearsWithLastingOutage - (1 - spared)) < 0.025)
+    }
+
+    @Test("With failback, each event exposes the cluster for the quiet time and half of the job's interval")
+    func failback() throws {
+        let settings = Self.settings(failures: 0.76, upgrades: 12) + ["environment.operations.failbackAfter=1h"]
+        let forecast = try Ring(pod: Ring.spread).state(settings).forecast(years: 1000)
+        let expected = 14.28 * (65 * 60) / YearForecast.secondsPerYear
+        #expect(abs(forecast.workerExposure.value / expected - 1) < 0.03)
+        #expect(forecast.yearsWithLastingOutage < 0.006)
+    }
+
+    /// The mean of min(T, r) for an exponential T with mean m is m (1 - exp(-r/m)).
+    @Test("An outage ends with the repair or with the operator, whichever comes first")
+    func responseTime() throws {
+        let settings = Ring.only(
+            "rates.workerFailure=2/year", "operations.repairTime=exponential(1h)", "operations.responseTime=30min")
+        let forecast = try Ring(workers: 2, isKubernetes: false).state(settings).forecast(years: 4000)
+        let lasting = try #require(forecast.causes.first { $0.cause == .lasting(.workerFailure) })
+        #expect(abs(lasting.downtime / lasting.count / (3600 * (1 - exp(-0.5))) - 1) < 0.03)
+        #expect(forecast.workerExposure.value == 1)
+    }
+
+    @Test("The probability of meeting an objective is that of few enough events")
+    func objective() throws {
+        let state = try Ring(workers: 6).state(Ring.only("rates.rollingRestart=12/year"))
+        let forecast = try state.forecast(years: 3000, costs: FixedCosts(seconds: 100))
+        #expect(abs(forecast.downtime.value / 1200 - 1) < 0.01)
+        // The budget holds 12 restarts a year, and one a month.
+        let met = forecast.probability(ofMeeting: 1 - 1250 / YearForecast.secondsPerYear)
+        #expect(abs(met.year - 0.576) < 0.02 && abs(met.month - 2 * exp(-1.0)) < 0.02)
+    }
+
+    @Test func eachZoneIsLostAtItsRate() throws {
+        let state = try Ring(zones: 1, isKubernetes: false).state(Ring.only("rates.zoneFailure=0.5/year"))
+        let forecast = try state.forecast(years: 2000)
+        #expect(forecast.zoneExposure?.value == 1)
+        #expect(abs(forecast.downtime.value / (0.5 * 702 * 60) - 1) < 0.05)
+    }
+
+    @Test(arguments: [0.05, 3, 800])
+    func poissonCounts(mean: Double) {
+        let counts = (0..<2000).map { Double(Arrivals.poisson(mean: mean, at: (Double($0) + 0.5) / 2000)) }
+        let found = counts.reduce(0, +) / 2000
+        let variance = counts.reduce(0) { $0 + ($1 - found) * ($1 - found) } / 2000
+        #expect(abs(found / mean - 1) < 0.01 && abs(variance / mean - 1) < 0.03)
+    }
+
+    @Test("A quiet week hardly changes a rate, and years of counts replace it")
+    func observedRates() {
+        let rate = EventRate(0.76, low: 0.16, high: 2.8, .published, source: "")
+        #expect(abs(rate.updated(events: 0, years: 3 / 52, source: "").value - 0.73) < 0.01)
+        let long = rate.updated(events: 600, years: 100, source: "")
+        #expect(abs(long.value - 5.93) < 0.01 && abs(long.low - 5.54) < 0.03 && abs(long.high - 6.33) < 0.03)
+    }
+}

@@ -1,0 +1,108 @@
+import Assessment
+import Availability
+import Kubernetes
+import ModelFile
+import SavedText
+import ScratchModels
+import Statistics
+import Survival
+import SystemModel
+import Testing
+
+@testable import Advice
+
+@Suite("Advice against drift")
+struct DriftAdviceTests {
+    private func advisor(_ state: ClusterState) -> Advisor {
+        let assessment = Assessment(state, .forTests)
+        return Advisor(assessment, runs: 4, year: YearOutlook(assessment))
+    }
+
+    @Test(arguments: [
+        (Ring(pod: Ring.spread), Proposal.Kind.failback), (Ring(), .hostnameSpread),
+        (Ring(isKubernetes: false), .failback),
+        (Ring(objects: [Ring.budget]), .workerPerPod),
+    ])
+    func cheapestCureThatWorks(ring: Ring, kind: Proposal.Kind) throws {
+        let cure = try #require(try advisor(ring.state()).cure())
+        #expect(cure.proposal.kind == kind)
+        #expect(try #require(try cure.year?.forecast()).workerExposure.value < 0.05)
+    }
+
+    @Test("A hook would let a rolling restart undo today's safety, so it comes with the failback job")
+    func hookNeedsFailback() throws {
+        let advisor = advisor(try Ring(pod: Ring.spread).state())
+        let hook = try #require(advisor.proposals.first { $0.kind == .handOver })
+        let judged = try Advisor(advisor.before, runs: 12).judge(hook)
+        #expect(judged.isAdvised && judged.proposal.model.environment.operations.failback != nil)
+    }
+
+    @Test("Replicas move to the worker that a round of drains has left empty")
+    func emptyWorker() throws {
+        let drained = try Ring(workers: 2).files()
+        let node = try #require(try Ring().state().kubernetes?.objects.nodes.last)
+        try drained.write(
+            "kind: Node\nmetadata: {name: \(node.name)}\nstatus: {allocatable: {cpu: '4', memory: 8Gi, pods: '110'}}\n",
+            to: "kubernetes/empty.yaml")
+        let advisor = advisor(ClusterState(try drained.read().model))
+        let move = try #require(advisor.proposals.first { $0.kind == .anotherWorker })
+        #expect(move.title.hasPrefix("Use w2, which is empty, for redis-"))
+        #expect(ClusterState(move.model).verdict(of: .loseWorker).isSurvival)
+    }
+
+    private func patched(_ ring: Ring) throws -> (files: ScratchModel, text: String) {
+        let files = try ring.files()
+        let loaded = try files.read()
+        let change = try #require(FailbackProposal(ClusterState(loaded.model))).proposal.files
+        let text = try #require(loaded.files(with: change).texts.values.first)
+        try files.write(text, to: "kubernetes/all.yaml")
+        return (files, text)
+    }
+
+    @Test("The job that a patch writes is recognised, and is not advised again")
+    func jobIsRecognised() throws {
+        let loaded = try patched(Ring()).files.read()
+        #expect(loaded.model.environment.operations.failback == .advised)
+        #expect(FailbackProposal(ClusterState(loaded.model)) == nil)
+        #expect(!loaded.warnings.contains { $0.description.contains("on its own") })
+    }
+
+    @Test(
+        "A job that would do nothing is not simulated, and a warning says why",
+        arguments: [
+            ("concurrencyPolicy: Forbid", "suspend: true", "it is suspended"),
+            ("FAILBACK_DRY_RUN, value: \"false\"", "FAILBACK_DRY_RUN, value: \"true\"", "dry runs"),
+            ("\"app=redis\"", "\"app=other\"", "selector"), ("*/10 * * * *", "*/10 * * 2 *", "schedule"),
+            ("kind: CronJob", "status: {lastScheduleTime: '2026-12-01T10:00:00Z'}\nkind: CronJob", "not succeeded"),
+        ])
+    func idleJob(old: String, new: String, reason: String) throws {
+        let files = try patched(Ring()).files
+        try files.replace(old, by: new, in: "kubernetes/all.yaml")
+        let loaded = try files.read()
+        #expect(loaded.model.environment.operations.failback == nil)
+        #expect(loaded.warnings.contains { $0.description.contains(reason) })
+    }
+
+    @Test(arguments: [("0 3 * * *", 1440), ("15,45 * * * *", 30), ("0 9-17/4 * * mon-fri", 64 * 60), ("@hourly", 60)])
+    func schedules(schedule: String, minutes: Int64) throws {
+        let files = try patched(Ring()).files
+        try files.replace("*/10 * * * *", by: schedule, in: "kubernetes/all.yaml")
+        #expect(try files.read().model.environment.operations.failback?.interval == minutes * 60_000_000_000)
+    }
+
+    @Test("The job refers to the servers' Secret, and never copies a literal password")
+    func passwords() throws {
+        func job(_ source: String) throws -> String {
+            let container =
+                #"args: [--requirepass, "$(PASSWORD)", --masterauth, "$(PASSWORD)"], env: [{name: PASSWORD, \#(source)}],"#
+            let (files, text) = try patched(Ring(container: container))
+            #expect(try files.read().model.environment.operations.failback != nil)
+            return String(text.split(separator: "kind: ServiceAccount").dropFirst().joined())
+        }
+        #expect(
+            try job("valueFrom: {secretKeyRef: {name: login, key: word}}").contains(
+                "secretKeyRef: {name: login, key: word}"))
+        let literal = try job("value: hunter2")
+        #expect(!literal.contains("hunter2") && literal.contains("secretKeyRef: {name: redis-failback, key: password}"))
+    }
+}

@@ -1,0 +1,69 @@
+import Assessment
+import Availability
+import ClusterModel
+import Statistics
+import Survival
+import SystemModel
+import Testing
+
+@Suite("Upgrades, spot interruptions, and what they leave behind")
+struct UpgradeTests {
+    private func result(_ kind: FaultKind, _ state: ClusterState) throws -> FaultResult {
+        try #require(Assessment(state, .forTests).results(of: kind, runs: 6).worst)
+    }
+
+    private func drift(_ result: FaultResult, _ state: ClusterState) -> Drift? {
+        Drift(result.trials.map(\.situations), in: state)
+    }
+
+    @Test("An upgrade in place leaves the last worker empty, and so another one fatal")
+    func inPlace() throws {
+        let state = try Ring().state()
+        let upgrade = try result(.upgradeWorkers, state)
+        #expect(upgrade.trials.allSatisfy { $0.isRecovered && Set($0.situations.last?.machines ?? []).count == 2 })
+        #expect(drift(upgrade, state)?.lasting.value == 1)
+    }
+
+    @Test("A cloud replaces its workers, so every pod restarts and no worker stays empty")
+    func surge() throws {
+        let state = try Ring(provider: "aws").state()
+        #expect(state.model.upgradeStrategy == .surge)
+        for trial in try result(.upgradeWorkers, state).trials {
+            #expect(trial.isRecovered && trial.outcome.victims.count == 6)
+            #expect(Set(trial.situations.last?.machines ?? []) == ["w0", "w1", "w2"])
+        }
+    }
+
+    @Test("On two workers the second drain takes all pods at once, unless there is a PodDisruptionBudget")
+    func twoWorkers() throws {
+        #expect(try result(.upgradeWorkers, Ring(workers: 2).state()).obstacle == .addressesLost)
+        #expect(try result(.upgradeWorkers, Ring(workers: 2, objects: [Ring.budget]).state()).trials.harm == nil)
+    }
+
+    @Test("A drain that a PodDisruptionBudget blocks hangs an upgrade, but not a spot interruption")
+    func blockedDrain() throws {
+        let state = try Ring(pod: Ring.spread, objects: [Ring.budget]).state()
+        #expect(try result(.upgradeWorkers, state).hangs)
+        let interruption = try result(.spotInterruption, state)
+        #expect(!interruption.hangs && interruption.trials.allSatisfy { $0.outcome.promoted })
+    }
+
+    @Test("The failback job undoes drift in roles, but can't refill an empty worker")
+    func failback() throws {
+        let job = ["environment.operations.failbackAfter=30min"]
+        let (spread, free) = (try Ring(pod: Ring.spread).state(job), try Ring().state(job))
+        let undone = try #require(drift(try result(.upgradeWorkers, spread), spread))
+        #expect(undone.share.value == 1 && undone.lasting.value == 0 && undone.reason == .masters(2, of: 3))
+        #expect(drift(try result(.upgradeWorkers, free), free)?.isLasting == true)
+    }
+
+    @Test("The year's drains cost as much as whole upgrades in the detailed simulation", arguments: ["", "aws"])
+    func yearAgreesWithDetailedSimulation(provider: String) throws {
+        // At this rate nearly every upgrade begins with today's placement, as the detailed one does.
+        let state = try Ring(workers: 4, provider: provider).state(Ring.only("rates.workerUpgrade=0.1/year"))
+        let assessment = Assessment(state, Effort(replications: 60, seed: 1, workers: 2))
+        let detailed = try #require(assessment.results(of: .upgradeWorkers).first?.downtime.mean)
+        let forecast = try state.forecast(years: 5000, costs: SimulatedCosts(assessment, runs: (4, 16)))
+        #expect(abs(forecast.downtime.value / 0.1 / (detailed.value / 1e9) - 1) < 0.25)
+    }
+}

@@ -1,0 +1,52 @@
+import Foundation
+import Testing
+
+@Suite("The failback script on real servers", .enabled(if: LoneServer.canRun, LoneServer.advice))
+struct FailbackScriptTests {
+    /// Six servers with a password, of which the masters 1 and 2 share host a.
+    private static let cluster = #"""
+        DIR=$(mktemp -d); NET=127.$((RANDOM % 254 + 1)).$((RANDOM % 254 + 1)); PIDS=()
+        trap 'kill -9 "${PIDS[@]}"; rm -rf $DIR' EXIT
+        export REDISCLI_AUTH=secret
+        cli() { n=$1; shift; redis-cli -h $NET.$n "$@"; }
+        for n in 1 2 3 4 5 6; do
+            mkdir $DIR/$n
+            redis-server --bind $NET.$n --bind-source-addr $NET.$n --dir $DIR/$n --save '' --cluster-enabled yes \
+                --requirepass secret --masterauth secret --repl-diskless-sync-delay 0 --repl-ping-replica-period 1 \
+                >$DIR/$n/log & PIDS+=($!)
+            until cli $n ping >/dev/null 2>&1; do sleep 0.05; done
+            cli $n cluster set-config-epoch $n >/dev/null
+        done
+        { cli 1 cluster addslotsrange 0 5460; cli 2 cluster addslotsrange 5461 10922; cli 3 cluster addslotsrange 10923 16383
+          for n in 2 3 4 5 6; do cli 1 cluster meet $NET.$n 6379; done; } >/dev/null
+        for n in 1 2 3; do
+            until [ "$(cli $((n + 3)) cluster replicate $(cli $n cluster myid))" = OK ]; do sleep 0.2; done
+        done
+        printf "$NET.%s %s -\n" 1 a 2 a 3 b 4 b 5 c 6 c >$DIR/places
+        run() {
+            env FAILBACK_PLACES=$DIR/places FAILBACK_QUIET_SECONDS=0 "$@" sh Sources/Analysis/Advice/Scripts/failback.sh 2>&1
+        }
+        masters() { for n in 1 2 3 4 5 6; do [ "$(cli $n role | head -n 1)" != master ] || printf $n; done; }
+        until run FAILBACK_DRY_RUN=true | grep -q '^dry run'; do sleep 0.3; done
+        """#
+
+    @Test("It waits while it is unsure, and then spreads the masters")
+    func failback() throws {
+        let result = try Tool.shell(
+            Self.cluster + "\n" + #"""
+                run FAILBACK_QUIET_SECONDS=1800 | grep -o 'the quiet time is 1800'
+                run REDISCLI_AUTH=wrong | grep -o WRONGPASS
+                cli 1 cluster setslot 0 migrating $(cli 2 cluster myid) >/dev/null
+                run | grep -o 'open slot migration'
+                cli 1 cluster setslot 0 stable >/dev/null
+                echo "before $(masters)"
+                until run | grep -q '^done'; do sleep 0.3; done
+                echo "after $(masters)"
+                run | grep -o 'nothing to do'
+                """#)
+        let expected = [
+            "the quiet time is 1800", "WRONGPASS", "open slot migration", "before 123", "after 135", "nothing to do",
+        ]
+        #expect(result.output.split(separator: "\n").map(String.init) == expected, "\(result.errors)")
+    }
+}
