@@ -86,7 +86,8 @@ struct ClosedFormTests {
     @Test("A quiet week hardly changes a rate, and years of counts replace it")
     func observedRates() {
         let rate = EventRate(0.76, low: 0.16, high: 2.8, .published, source: "")
-        #expect(abs(rate.updated(events: 0, years: 3 / 52, source: "").value - 0.73) < 0.01)
+        let week = rate.updated(events: 0, years: 3 / 52, source: "")
+        #expect(abs(week.value - 0.73) < 0.01 && week.high == 2.8)
         let long = rate.updated(events: 600, years: 100, source: "")
         #expect(abs(long.value - 5.93) < 0.01 && abs(long.low - 5.54) < 0.03 && abs(long.high - 6.33) < 0.03)
     }

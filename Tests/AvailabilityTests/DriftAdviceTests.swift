@@ -73,6 +73,13 @@ struct DriftAdviceTests {
             ("concurrencyPolicy: Forbid", "suspend: true", "it is suspended"),
             ("FAILBACK_DRY_RUN, value: \"false\"", "FAILBACK_DRY_RUN, value: \"true\"", "dry runs"),
             ("\"app=redis\"", "\"app=other\"", "selector"), ("*/10 * * * *", "*/10 * * 2 *", "schedule"),
+            ("value: \"6379\"", "value: \"6380\"", "another port"),
+            (
+                "kind: CronJob",
+                "kind: Pod\nmetadata: {name: exporter, labels: {app: redis}}\n"
+                    + "spec: {containers: [{name: a, image: b}]}\n---\napiVersion: batch/v1\nkind: CronJob",
+                "also matches exporter"
+            ),
             ("kind: CronJob", "status: {lastScheduleTime: '2026-12-01T10:00:00Z'}\nkind: CronJob", "not succeeded"),
         ])
     func idleJob(old: String, new: String, reason: String) throws {
@@ -81,6 +88,20 @@ struct DriftAdviceTests {
         let loaded = try files.read()
         #expect(loaded.model.environment.operations.failback == nil)
         #expect(loaded.warnings.contains { $0.description.contains(reason) })
+    }
+
+    @Test("A lost node that nobody has removed stops the job")
+    func lostNode() throws {
+        let files = try patched(Ring()).files
+        let line = String(repeating: "b", count: 40) + " 10.0.0.9:6379@16379 master,fail - 0 1 0 disconnected\n"
+        try files.replace("connected 0-5460\n", by: "connected 0-5460\n" + line, in: "kubernetes/nodes.txt")
+        #expect(try files.read().model.environment.operations.failback == nil)
+    }
+
+    @Test("Bare hosts are advised to hand over before they reboot")
+    func failoverFirst() throws {
+        let steps = try advisor(Ring(isKubernetes: false).state()).plan().steps
+        #expect(steps.map(\.proposal.kind).suffix(2) == [.failback, .failoverFirst])
     }
 
     @Test(arguments: [("0 3 * * *", 1440), ("15,45 * * * *", 30), ("0 9-17/4 * * mon-fri", 64 * 60), ("@hourly", 60)])
@@ -94,7 +115,8 @@ struct DriftAdviceTests {
     func passwords() throws {
         func job(_ source: String) throws -> String {
             let container =
-                #"args: [--requirepass, "$(PASSWORD)", --masterauth, "$(PASSWORD)"], env: [{name: PASSWORD, \#(source)}],"#
+                #"args: [--requirepass, "$(PASSWORD)", --masterauth, "$(PASSWORD)"], "#
+                + #"env: [{name: PASSWORD, \#(source)}],"#
             let (files, text) = try patched(Ring(container: container))
             #expect(try files.read().model.environment.operations.failback != nil)
             return String(text.split(separator: "kind: ServiceAccount").dropFirst().joined())

@@ -19,10 +19,11 @@ struct Ring {
     var objects: [String] = []
 
     static let spread =
-        "topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, "
-        + "labelSelector: {matchLabels: {app: redis}}}],"
+        "topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, "
+        + "whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: redis}}}],"
     static let budget =
-        "kind: PodDisruptionBudget\nmetadata: {name: redis}\nspec: {maxUnavailable: 1, selector: {matchLabels: {app: redis}}}"
+        "kind: PodDisruptionBudget\nmetadata: {name: redis}\n"
+        + "spec: {maxUnavailable: 1, selector: {matchLabels: {app: redis}}}"
 
     /// Every rate is zero, unless it is among the settings.
     static func only(_ settings: String...) -> [String] {

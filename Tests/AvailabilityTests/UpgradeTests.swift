@@ -57,6 +57,47 @@ struct UpgradeTests {
         #expect(drift(try result(.upgradeWorkers, free), free)?.isLasting == true)
     }
 
+    @Test("A drain that leaves every server with a new address needs an operator, not only the worker's return")
+    func singleWorker() throws {
+        let state = try Ring(workers: 1).state(Ring.only("rates.workerUpgrade=12/year"))
+        let forecast = try state.forecast(years: 50, costs: SimulatedCosts(Assessment(state, .forTests), runs: (2, 2)))
+        #expect(forecast.downtime.value > 0.9 * 12 * 1800)
+    }
+
+    @Test("If a resync outlasts the pause between two drains, the year has the downtime of whole upgrades")
+    func overlappingDrains() throws {
+        let settings = Ring.only("rates.workerUpgrade=1/year", "process.loading=100s", "operations.upgradeTime=10s")
+        let state = try Ring(workers: 6).state(settings)
+        let assessment = Assessment(state, .forTests)
+        let whole = try #require(assessment.results(of: .upgradeWorkers, runs: 2).first).downtime.p50.value / 1e9
+        let forecast = try state.forecast(years: 200, costs: SimulatedCosts(assessment, runs: (2, 2)))
+        #expect(whole > 100 && forecast.downtime.value > 0.9 * min(whole, 1800))
+    }
+
+    @Test("Without persistence, the loss of a whole shard keeps the gate undecided")
+    func lostKeys() throws {
+        let settings = Ring.only("rates.workerFailure=1/year") + ["appendonly=no", "save="]
+        let study = try AvailabilityStudy(
+            Assessment(try Ring(workers: 1, isKubernetes: false).state(settings), .forTests), years: 100)
+        #expect(study.verdict(for: 0.99) == .needsRepairs)
+    }
+
+    @Test("Ten years are too few to pass if a zone's failure could use up the budget")
+    func fewYears() throws {
+        let state = try Ring(zones: 1, isKubernetes: false).state(Ring.only("rates.zoneFailure=0.001/year"))
+        #expect(try AvailabilityStudy(Assessment(state, .forTests), years: 10).verdict(for: 0.9999999) == .tooClose)
+    }
+
+    @Test("A replica that is down makes only its own master's crash fatal, and no event is blamed for that")
+    func replicaThatIsDown() throws {
+        var model = try Ring(workers: 6, isKubernetes: false).state(Ring.only("rates.serverCrash=1/year")).model
+        model.servers[4].report(.down, from: .server)
+        let state = ClusterState(model)
+        let forecast = try state.forecast(years: 500, costs: SimulatedCosts(Assessment(state, .forTests), runs: (4, 2)))
+        #expect(abs(forecast.lastingOutages - 1) < 0.15)
+        #expect(drift(try result(.crash, state), state) == nil)
+    }
+
     @Test("The year's drains cost as much as whole upgrades in the detailed simulation", arguments: ["", "aws"])
     func yearAgreesWithDetailedSimulation(provider: String) throws {
         // At this rate nearly every upgrade begins with today's placement, as the detailed one does.

@@ -85,7 +85,8 @@ struct AvailabilityCommandTests {
         try scratch.write(
             "counts.json",
             """
-            {"format": "rehearse.counts/v1", "seconds": \(year), "workerSeconds": \(3 * year), "serverSeconds": \(6 * year),
+            {"format": "rehearse.counts/v1", "seconds": \(year), "workerSeconds": \(3 * year),
+             "serverSeconds": \(6 * year),
              "workerFailures": 0, "drains": 150, "rollingRestarts": 2, "serverCrashes": 0}
             """)
         let options = [
@@ -96,7 +97,7 @@ struct AvailabilityCommandTests {
             rates.map { $0["basis"] as? String } == [
                 "observed", "published", "observed", "stated", "observed", "estimate",
             ])
-        #expect(abs(try #require(rates[2]["value"] as? Double) - 49) < 0.1)
+        #expect(abs(try #require(rates[2]["value"] as? Double) - 51 / (1 + 1 / 12)) < 0.1)
     }
 
     @Test(arguments: [(0.999869, "99.986 %"), (0.9995, "99.950 %"), (0.99999999, "99.9999990 %"), (0.75, "75 %")])

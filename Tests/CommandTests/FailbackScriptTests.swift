@@ -17,14 +17,16 @@ struct FailbackScriptTests {
             until cli $n ping >/dev/null 2>&1; do sleep 0.05; done
             cli $n cluster set-config-epoch $n >/dev/null
         done
-        { cli 1 cluster addslotsrange 0 5460; cli 2 cluster addslotsrange 5461 10922; cli 3 cluster addslotsrange 10923 16383
+        { cli 1 cluster addslotsrange 0 5460; cli 2 cluster addslotsrange 5461 10922
+          cli 3 cluster addslotsrange 10923 16383
           for n in 2 3 4 5 6; do cli 1 cluster meet $NET.$n 6379; done; } >/dev/null
         for n in 1 2 3; do
             until [ "$(cli $((n + 3)) cluster replicate $(cli $n cluster myid))" = OK ]; do sleep 0.2; done
         done
         printf "$NET.%s %s -\n" 1 a 2 a 3 b 4 b 5 c 6 c >$DIR/places
         run() {
-            env FAILBACK_PLACES=$DIR/places FAILBACK_QUIET_SECONDS=0 "$@" sh Sources/Analysis/Advice/Scripts/failback.sh 2>&1
+            env FAILBACK_PLACES=$DIR/places FAILBACK_QUIET_SECONDS=0 "$@" \
+                sh Sources/Analysis/Advice/Scripts/failback.sh 2>&1
         }
         masters() { for n in 1 2 3 4 5 6; do [ "$(cli $n role | head -n 1)" != master ] || printf $n; done; }
         until run FAILBACK_DRY_RUN=true | grep -q '^dry run'; do sleep 0.3; done

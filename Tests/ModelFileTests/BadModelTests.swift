@@ -183,7 +183,7 @@ struct BadModelTests {
             "scenarios/kill-master.yaml:8:7: a step with no verb: each step does one thing; add one of delete, kill, "
                 + "terminate, freeze, crash, cut, partition, nfs, link, failover, loseVolume, rollout, drain, "
                 + "uncordon, preStop, create, replicate, forget, reset, meet, moveSlots, outOfMemory, outOfService, "
-                + "rollingRestart, fillDisk"),
+                + "rollingRestart, fillDisk, upgrade"),
         BadModel(
             "two verbs", "six-processes", "scenarios/kill-master.yaml", "      kill: {role: master}",
             "      kill: {role: master}\n      freeze: {role: replica}",

@@ -1,4 +1,5 @@
 package import Assessment
+import DiscreteEvent
 import Statistics
 package import Survival
 package import SystemModel
@@ -12,17 +13,12 @@ package struct AvailabilityStudy {
     package let typicalYear: YearStory
     /// The number of workers, zones or servers that each rate applies to.
     package let units: [EventRate.Cause: Int]
-    /// The drains and restarts that would hang, and are assumed to be forced.
+    /// Some drains would hang, and are assumed to be forced.
     package let hangs: Bool
-    /// Some events lose keys or a server's identity, which is assumed to be repaired at once.
-    package let leavesDamage: Bool
-    /// The same for replicas that don't find their master again.
-    package let strandsReplicas: Bool
-
     /// The runs of each event behind its cost.
     package let runs: Int
 
-    /// - Parameter years: nil simulates up to 10,000, and fewer for a large cluster.
+    /// - Parameter years: nil simulates up to 5,000, and fewer for a large cluster.
     package init(_ assessment: Assessment, years: Int?) throws(Interrupted) {
         let (state, forecaster) = (assessment.state, Self.forecaster(assessment))
         let extent = Self.extent(for: state.model, years: years)
@@ -34,14 +30,12 @@ package struct AvailabilityStudy {
         low = hasRanges ? try forecaster.forecast(at: .low, extent.shorter) : expected
         high = hasRanges ? try forecaster.forecast(at: .high, extent.shorter) : expected
         units = Dictionary(uniqueKeysWithValues: EventRate.Cause.allCases.map { ($0, forecaster.units(of: $0)) })
-        hangs = forecaster.usedCosts.values.contains(where: \.hangs)
-        strandsReplicas = forecaster.usedCosts.values.contains(where: \.strandsReplica)
-        leavesDamage = forecaster.usedCosts.values.contains(where: \.leavesDamage)
+        hangs = forecaster.usedCosts.contains { event, cost in event != .rollingRestart && cost.hangs }
     }
 
-    /// A shorter forecast at the expected rates alone.
-    package static func expected(of assessment: Assessment, years: Int?) throws(Interrupted) -> YearForecast {
-        try forecaster(assessment).forecast(extent(for: assessment.model, years: years).shorter)
+    /// The same years, with the same failures, for a changed cluster.
+    package func expected(afterChangeTo changed: Assessment) throws(Interrupted) -> YearForecast {
+        try Self.forecaster(changed).forecast(.init(years: expected.years))
     }
 
     private static func forecaster(_ assessment: Assessment) -> YearForecaster {
@@ -54,7 +48,7 @@ package struct AvailabilityStudy {
     }
 
     private static func extent(for model: SystemModel, years: Int?) -> YearForecaster.Extent {
-        guard let years else { return .init(years: 10_000, work: SampleSize(model).isLarge ? 12_000_000 : 2_500_000) }
+        guard let years else { return .init(years: 5000, work: SampleSize(model).isLarge ? 6_000_000 : 1_500_000) }
         return .init(years: years)
     }
 }
@@ -90,8 +84,24 @@ extension AvailabilityStudy {
             let worst = EventRate.Cause.allCases.filter { increase($0) > 0 }.max { increase($0) < increase($1) }
             return worst.map { .dependsOnRates($0) } ?? .tooClose
         }
-        guard expected.downtime.interval.high <= budget else { return .tooClose }
+        let highest = max(expected.downtime.interval.high, high.downtime.interval.high)
+        guard highest + downtimeOfUnsampledFailures <= budget else { return .tooClose }
         return leavesDamage ? .needsRepairs : .met
+    }
+
+    /// Keys or servers are lost in more than one year of twenty.
+    package var leavesDamage: Bool { expected.damagingEvents > 0.05 }
+
+    /// The worst case for failures that were drawn too seldom for the interval to cover them.
+    private var downtimeOfUnsampledFailures: Double {
+        let operations = state.model.environment.operations
+        let repairs = [
+            (EventRate.Cause.workerFailure, operations.repairTime), (.zoneFailure, operations.zoneRepairTime),
+        ]
+        return repairs.reduce(0) { sum, failure in
+            let perYear = state.model.rate(of: failure.0).high * Double(units[failure.0] ?? 0)
+            return perYear * Double(high.years) < 20 ? sum + perYear * failure.1.mean / 1e9 : sum
+        }
     }
 
     /// The unknown facts that could make the year worse than it was simulated.
@@ -104,9 +114,19 @@ extension AvailabilityStudy {
             if !state.knowsPlacement { needs.insert(.placement) }
             if state.isStrict { needs.formUnion(state.assumptions) }
         }
-        if state.model.rate(of: .rollingRestart).high > 0 {
-            needs.formUnion(
-                state.verdict(of: .rollingRestart).needs.filter { [.restartProcedure, .configuration].contains($0) })
+        if state.servers.contains(where: { $0.conf.origin == .unknown }) { needs.insert(.configuration) }
+        if state.servers.contains(where: { $0.health.origin == .unknown }) { needs.insert(.replicaSync) }
+        if state.servers.contains(where: { $0.writeRefusal.origin == .unknown }) { needs.insert(.writeHealth) }
+        func occurs(_ cause: EventRate.Cause) -> Bool { state.model.rate(of: cause).high > 0 }
+        // Unknown zones are simulated as one zone, which is the worst case.
+        if occurs(.zoneFailure), !state.domains.isEmpty, !state.verdict(of: .loseZone).isSurvival {
+            if !state.knowsRoles { needs.insert(.roles) }
+            if !state.knowsPlacement { needs.insert(.placement) }
+        }
+        let ofRestarts = state.verdict(of: .rollingRestart).needs
+        if occurs(.rollingRestart), ofRestarts.contains(.restartProcedure) { needs.insert(.restartProcedure) }
+        if occurs(.rollingRestart) || occurs(.workerUpgrade), ofRestarts.contains(.manifests) {
+            needs.insert(.manifests)
         }
         return MissingEvidence.allCases.filter(needs.contains)
     }
@@ -119,11 +139,13 @@ extension YearForecast {
 }
 
 extension ClusterState {
-    /// A cluster that refuses writes now, or can't form or replicate, has to be repaired before its year means anything.
+    /// A cluster that refuses writes now, or can't form or replicate, has to be repaired before its year means
+    /// anything.
     package var hasYear: Bool { !isDownAlready && model.defect == nil }
 
-    /// The fewest workers or zones, and the most servers on each, with which no assignment of roles makes one fatal, given that no two servers of a shard share one. Nil
-    /// if no layout is that safe, because there are fewer than three masters or some master has no replica.
+    /// The fewest workers or zones, and the most servers on each, with which no assignment of roles makes one fatal,
+    /// given that no two servers of a shard share one. Nil if no layout is that safe, because there are fewer than
+    /// three masters or some master has no replica.
     package var layoutSafeUnderAllRoles: (places: Int, serversEach: Int)? {
         let shards = situations.likeliest.shards
         let (tolerated, count) = (Quorum(of: shards.count).tolerated, shards.reduce(0) { $0 + $1.count })

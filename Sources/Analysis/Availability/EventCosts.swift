@@ -9,10 +9,10 @@ package struct EventCost: Sendable {
     package var promotion: Double
     /// The same if its replicas are stopped with it.
     package var promotionAlongside = 0.0
-    /// In some runs a shard lost its keys, or a server did not rejoin.
-    package var leavesDamage = false
-    /// In some runs a replica kept looking for its master at an old address.
-    package var strandsReplica = false
+    /// The probability that a shard loses its keys, or that a server does not rejoin.
+    package var damage = 0.0
+    /// The probability that a replica keeps looking for its master at an old address.
+    package var stranding = 0.0
     /// The drain or the restart does not finish by itself.
     package var hangs = false
 
@@ -23,12 +23,16 @@ package struct EventCost: Sendable {
 package enum CostedEvent: Sendable, Hashable {
     /// Masters fall silent, and replicas are elected.
     case failover
+    /// The same for all masters of a zone.
+    case zoneFailover
     case masterCrash
     /// One pod of a master is replaced.
     case podDeletion
     case rollingRestart
     /// CLUSTER FAILOVER.
     case manualFailover
+    /// All workers are drained in turn.
+    case upgrade
     /// A worker is drained.
     case evacuation(Evacuation)
 

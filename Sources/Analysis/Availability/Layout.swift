@@ -9,7 +9,7 @@ struct Layout {
     var masters: [Int]
     /// By worker: it has no power, or reboots.
     var isAway: [Bool]
-    /// By server: it has crashed, and nothing restarts it by itself.
+    /// By server: it is a bare process that has crashed, or a replica that has lost its master's address.
     var isStopped: [Bool]
 
     func isRunning(_ server: Int, _ site: borrowing Site) -> Bool {

@@ -17,6 +17,8 @@ final class PodPlacer {
     private let isCordonedToday: [Bool]
     /// A PodDisruptionBudget lets pods leave a worker only one at a time.
     private let evictsInTurn: Bool
+    /// By pod: the servers of its shard.
+    private let shardMates: [[Int]]
     private var scheduler: Rescheduler?
     private let starts: [Start]
     private var current = 0
@@ -31,6 +33,7 @@ final class PodPlacer {
         isCordonedToday = kubernetes?.objects.nodes.map(\.unschedulable) ?? site.workerNames.map { _ in false }
         isClosed = isCordonedToday
         evictsInTurn = kubernetes?.isBudgeted ?? false
+        shardMates = site.shardOfServer.map { $0 < 0 ? [] : site.shards[$0] }
         let scheduler = kubernetes.map { Rescheduler(objects: $0.objects, roster: $0.roster, version: $0.version) }
         self.scheduler = scheduler
         starts = Self.sample(state.situations, count: SampleSize(state.model).isLarge ? 4 : 32).map { situation in
@@ -72,6 +75,12 @@ final class PodPlacer {
         let node = scheduler?.node(
             for: pod, nodeOfPod: layout.workerOfServer, isClosed: isClosed, volumes: volumes, random: &random)
         layout.workerOfServer[pod] = node ?? -1
+        relink(pod, in: &layout)
+    }
+
+    /// The restart of a pod makes the replicas of its shard look for their master again.
+    func relink(_ pod: Int, in layout: inout Layout) {
+        if starts[current].volumes != nil { for server in shardMates[pod] { layout.isStopped[server] = false } }
     }
 
     /// Evicts a worker's pods in random order, and returns whether one of them stays Pending.

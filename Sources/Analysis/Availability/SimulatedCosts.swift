@@ -66,6 +66,10 @@ package final class SimulatedCosts: EventCosts {
     private func simulateToday(_ event: CostedEvent) throws(Interrupted) -> EventCost {
         switch event {
         case .failover: return EventCost(try survivedLosses())
+        case .zoneFailover:
+            let losses = assessment.state.domains.isEmpty ? [] : failovers(try trials(of: .loseZone))
+            return EventCost(losses.isEmpty ? try survivedLosses() : losses)
+        case .upgrade: return EventCost(try trials(of: .upgradeWorkers))
         case .masterCrash where assessment.state.kubernetes == nil: return EventCost(survivable(try trials(of: .crash)))
         case .masterCrash: return EventCost(try trials(of: .crash))
         case .podDeletion: return EventCost(try trials(of: .deletePod))
@@ -82,9 +86,11 @@ package final class SimulatedCosts: EventCosts {
 
     /// If no worker's loss is survived today, a master that hangs shows how long a failover takes.
     private func survivedLosses() throws(Interrupted) -> [Trial] {
-        let losses = survivable(try trials(of: .loseWorker)).filter { $0.downtime > 0 && $0.downtime.isFinite }
+        let losses = failovers(try trials(of: .loseWorker))
         return losses.count >= runs.today ? losses : survivable(try trials(of: .freeze))
     }
+
+    private func failovers(_ trials: [Trial]) -> [Trial] { survivable(trials).filter { $0.downtime > 0 } }
 
     /// The year applies the protocol's rules itself, so it only needs the runs in which they allow a failover.
     private func survivable(_ trials: [Trial]) -> [Trial] {
@@ -116,7 +122,10 @@ package final class SimulatedCosts: EventCosts {
         if hangs { trials = try assessment.assessing(placed.budgeted([])).trials(of: fault, count: runs.drains) }
         var cost = EventCost(trials)
         cost.hangs = hangs
-        cost.strandsReplica = trials.contains { $0.isRecovered && $0.outcome.missing == .replica }
+        cost.stranding =
+            Double(trials.count { $0.isRecovered && $0.outcome.missing == .replica }) / Double(trials.count)
+        let isReplaced = evacuation.isSpot || model.upgradeStrategy == .surge
+        if isReplaced, assessment.state.kubernetes?.keepsFilesOnWorkers == true { cost.damage = 1 }
         cost.promotion = Self.promotions(in: trials, from: worker, alongside: false)
         cost.promotionAlongside = Self.promotions(in: trials, from: worker, alongside: true)
         return cost
@@ -150,12 +159,14 @@ extension SystemModel {
 }
 
 extension EventCost {
-    /// Without any run, the event is assumed not to end by itself.
+    /// Without any run, the event is assumed not to end by itself. One that hangs counts as damage, because the rest of
+    /// its downtime is unknown.
     fileprivate init(_ trials: [Trial]) {
         self.init(
             downtimes: trials.isEmpty ? [.infinity] : trials.map { $0.downtime / 1e9 },
             promotion: Double(trials.count(where: \.outcome.promoted)) / Double(max(1, trials.count)))
-        leavesDamage = trials.contains { $0.harm == .keysLost || $0.outcome.obstacle == .filesLost }
+        let damaged = trials.count { [.keysLost, .hangs].contains($0.harm) || $0.outcome.obstacle == .filesLost }
+        damage = Double(damaged) / Double(max(1, trials.count))
         hangs = trials.contains { !$0.isDone }
     }
 }

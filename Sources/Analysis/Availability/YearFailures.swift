@@ -5,7 +5,9 @@ import SystemModel
 /// Unplanned events of a year, and the recovery from them.
 extension YearSimulation {
     /// A worker or server is being repaired or upgraded.
-    var isDegraded: Bool { layout.isAway.contains(true) || layout.isStopped.contains(true) || maintenance.isBusy }
+    var isDegraded: Bool {
+        layout.isAway.contains(true) || !site.isKubernetes && layout.isStopped.contains(true) || maintenance.isBusy
+    }
 
     /// Workers lose power. One that is down already does not fail again, unless its whole zone does.
     func fail(_ workers: [Int], for seconds: Double, _ cause: EventRate.Cause) throws(Interrupted) {
@@ -20,7 +22,7 @@ extension YearSimulation {
             takeAway(worker, for: seconds)
             if let replacement, replacement < seconds { schedule(.podsAreReplaced(worker), after: replacement) }
         }
-        try elect(.failover, cause, blame: blame)
+        try elect(cause == .zoneFailure ? .zoneFailover : .failover, cause, blame: blame)
     }
 
     func takeAway(_ worker: Int, for seconds: Double) {
@@ -34,6 +36,9 @@ extension YearSimulation {
     ///
     /// No election follows when a quorum returns later, because the replicas' data is too old by then.
     func elect(_ event: CostedEvent, _ cause: EventRate.Cause, blame: DowntimeCause) throws(Interrupted) {
+        if !site.survivesPowerLoss, site.shards.contains(where: { $0.allSatisfy { !layout.isRunning($0, site) } }) {
+            noteDamage(1)
+        }
         var hasElected = false
         if layout.runningMasters(site) >= site.quorum {
             for shard in layout.masters.indices where !layout.isRunning(layout.masters[shard], site) {
@@ -63,6 +68,9 @@ extension YearSimulation {
     func bringBack(_ worker: Int) {
         guard layout.isAway[worker], awayUntil[worker] <= now else { return }
         layout.isAway[worker] = false
+        for pod in layout.workerOfServer.indices where layout.workerOfServer[pod] == worker {
+            placer.relink(pod, in: &layout)
+        }
         reopen(worker)
     }
 
@@ -90,7 +98,8 @@ extension YearSimulation {
         for pod in pods { placer.place(pod, in: &layout, random: &random) }
     }
 
-    /// The operator runs CLUSTER FAILOVER TAKEOVER. If that is not enough, the pods of lost workers are deleted by force.
+    /// The operator runs CLUSTER FAILOVER TAKEOVER. If that is not enough, the pods of lost workers are deleted by
+    /// force.
     func rescue() {
         for shard in layout.masters.indices where !layout.isRunning(layout.masters[shard], site) {
             promoteReplica(of: shard) { site.isInSync[$0] }

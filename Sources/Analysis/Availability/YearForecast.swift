@@ -15,7 +15,8 @@ package struct YearForecast: Sendable {
     package static let secondsPerYear = Arrivals.secondsPerYear
 
     package let years: Int
-    /// The fraction of the year in which the loss of some worker would stop writes until an operator acts or it returns.
+    /// The fraction of the year in which the loss of some worker would stop writes until an operator acts or it
+    /// returns.
     package let workerExposure: Estimate
     /// The same for zones; nil if they are unknown.
     package let zoneExposure: Estimate?
@@ -28,6 +29,8 @@ package struct YearForecast: Sendable {
     package let lastingOutages: Double
     /// The probability that a year has such an outage.
     package let yearsWithLastingOutage: Double
+    /// Events per year that lose keys or servers. The time to repair that is not in the downtime.
+    package let damagingEvents: Double
     /// The year whose downtime is closest to the mean.
     let typicalYear: Int
     private let byYear: [Double]
@@ -58,6 +61,7 @@ package struct YearForecast: Sendable {
         outages = mean { Double($0.outages) }
         lastingOutages = mean { Double($0.lastingOutages) }
         yearsWithLastingOutage = mean { $0.lastingOutages > 0 ? 1 : 0 }
+        damagingEvents = mean(\.damage)
         typicalYear = totals.indices.min { abs(totals[$0] - downtime.value) < abs(totals[$1] - downtime.value) } ?? 0
     }
 

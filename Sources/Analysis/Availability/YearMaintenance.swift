@@ -20,12 +20,14 @@ extension YearSimulation {
     func continueMaintenance() throws(Interrupted) {
         while maintenance.restarts + maintenance.upgrades + maintenance.waitingWorkers.count > 0, !isDown, !isDegraded {
             if let worker = maintenance.waitingWorkers.popFirst() {
-                if layout.workerOfServer.contains(worker) { try upgrade(worker) }
+                if layout.workerOfServer.contains(worker) || worker == site.storageWorker { try upgrade(worker) }
             } else if maintenance.restarts > 0 {
                 maintenance.restarts -= 1
                 try restartAll()
             } else {
                 maintenance.upgrades -= 1
+                // Each drain is costed from a settled cluster, which misses what one does to the next.
+                if site.hasOverlappingDrains { charge(try cost(of: .upgrade), to: .brief(.workerUpgrade)) }
                 maintenance.waitingWorkers = random.shuffled(site.workers)[...]
             }
         }
@@ -37,6 +39,10 @@ extension YearSimulation {
         maintenance.isBusy = true
         if site.isKubernetes {
             try evacuate(worker, isReplaced: placer.strategy == .surge, .workerUpgrade)
+            if worker == site.storageWorker {
+                takeAway(worker, for: upgradeTime)
+                changed(blaming: .lasting(.workerUpgrade))
+            }
         } else {
             try reboot(worker, .workerUpgrade)
         }
@@ -93,8 +99,15 @@ extension YearSimulation {
                 promoteReplica(of: shard) { site.isInSync[$0] }
             }
         }
+        let together = stopped.first { !site.shards[$0].contains(where: isElsewhere) }
+        if let together, !strandsPod, random.chance(cost.stranding) {
+            for server in site.shards[together] where server != layout.masters[together] {
+                layout.isStopped[server] = true
+            }
+        }
         changed(blaming: .lasting(cause))
-        charge(cost, to: .brief(cause))
+        // The runs of an upgrade include the wait for the worker. Those of an interruption never get a new one.
+        charge(cost, to: .brief(cause), waiting: cause == .workerUpgrade ? upgradeTime : nil)
     }
 
     /// Pods restart from the highest ordinal down, and bare servers replicas first.

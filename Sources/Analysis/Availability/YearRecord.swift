@@ -56,6 +56,8 @@ struct YearRecord {
     /// Interruptions of a second or more.
     var outages = 0
     var lastingOutages = 0
+    /// The expected number of events that lose keys or servers.
+    var damage = 0.0
     var downtimeByMonth = Array(repeating: 0.0, count: 12)
 
     var totalDowntime: Double { downtimeByMonth.reduce(0, +) }

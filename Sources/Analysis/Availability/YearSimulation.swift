@@ -171,14 +171,21 @@ final class YearSimulation {
     }
 
     /// Adds the downtime of an event that the cluster gets through by the protocol's rules.
-    func charge(_ cost: EventCost, to cause: DowntimeCause) {
-        guard !isDown else { return }
+    ///
+    /// - Parameter waiting: the seconds of the cost that an outage under way counts already. Nil skips the cost during
+    ///   an
+    ///   outage.
+    func charge(_ cost: EventCost, to cause: DowntimeCause, waiting: Double? = nil) {
+        guard let counted = isDown ? waiting : 0 else { return }
+        noteDamage(cost.damage)
         let length = cost.downtimes[random.below(cost.downtimes.count)]
-        guard !length.isFinite else { return add(cause, from: now, for: length) }
+        guard !length.isFinite else { return add(cause, from: now + counted, for: length - counted) }
         guard case .brief(let event) = cause else { return }
         isStuck = true
         changed(blaming: .lasting(event))
     }
+
+    func noteDamage(_ probability: Double) { record.damage += probability }
 
     /// - Parameters:
     ///   - worker: the one that the event hits.

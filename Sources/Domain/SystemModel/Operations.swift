@@ -80,7 +80,8 @@ extension SystemModel {
 }
 
 extension KubernetesDeployment {
-    fileprivate var keepsFilesOnWorkers: Bool {
+    /// Files would be lost with a worker that is replaced.
+    package var keepsFilesOnWorkers: Bool {
         let terms = objects.persistentVolumes.filter { $0.claim?.namespace == roster.namespace }
             .flatMap { $0.nodeAffinity ?? [] }
         return files.contains { $0.identity == .worker || $0.dataset == .worker }

@@ -1,7 +1,8 @@
 package import Recording
 import RedisCluster
 
-/// Counts a live cluster's worker failures, drains, rolling restarts and crashes from the way in which its servers stop.
+/// Counts a live cluster's worker failures, drains, rolling restarts and crashes from the way in which its servers
+/// stop.
 ///
 /// Stops that follow each other within ten minutes form one episode, which is counted when it is over.
 package struct EventCounter: Sendable {
@@ -51,6 +52,8 @@ package struct EventCounter: Sendable {
 
     /// Times in µs.
     private static let gap: Int64 = 600_000_000
+    /// A pod that keeps crashing would never leave a gap.
+    private static let longestEpisode: Int64 = 6 * 3_600_000_000
     /// A shorter silence is a pause of the server or the network.
     private static let shortestFailure: Int64 = 60_000_000
 
@@ -80,7 +83,9 @@ package struct EventCounter: Sendable {
         tally.time += elapsed
         tally.workerTime += elapsed * Int64(Set(servers.values.map(Self.worker)).count)
         tally.serverTime += elapsed * Int64(servers.count)
-        if now - lastChange > Self.gap { endEpisode(at: now) }
+        if now - lastChange > Self.gap || now - (episode.first?.since ?? now) > Self.longestEpisode {
+            endEpisode(at: now)
+        }
     }
 
     /// The counts since the last call.

@@ -185,7 +185,7 @@ extension Proposal.Kind {
         case .lazyFlush: [.deletePod, .rollingRestart]
         case .disruptionBudget: [.drain, .upgradeWorkers]
         case .spareWorker: [.loseWorker, .loseZone, .drain]
-        case .failback, .hostnameSpread, .workerPerPod: []
+        case .failback, .hostnameSpread, .workerPerPod, .failoverFirst: []
         }
     }
 
@@ -201,6 +201,6 @@ extension Proposal.Kind {
     /// It changes where servers run or which of them are masters.
     var changesLayout: Bool { onlyMovesServers || self == .anotherReplica }
 
-    /// It is only proposed to keep a cluster safe over time.
-    var isAgainstDrift: Bool { targets.isEmpty }
+    /// Its benefit only shows over a year.
+    var isForTheYear: Bool { targets.isEmpty }
 }

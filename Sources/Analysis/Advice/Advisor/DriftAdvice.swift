@@ -4,12 +4,13 @@ import Statistics
 import Survival
 import SystemModel
 
-/// Advice that keeps a cluster safe while its roles and pods drift.
+/// Advice whose benefit only shows over a year, above all that which keeps a cluster safe while roles and pods drift.
 extension Advisor {
     /// Exposure below this is not worth a change, and neither is a smaller gain.
     private static let tolerableExposure = 0.1
 
-    /// The cheapest change that removes the exposure, or else the one that lowers it most; nil if none lowers it enough.
+    /// The cheapest change that removes the exposure, or else the one that lowers it most; nil if none lowers it
+    /// enough.
     private func bestCure(except rejected: Set<String> = []) throws(Interrupted) -> JudgedProposal? {
         guard let year else { return nil }
         var (best, exposure): (JudgedProposal?, Double) = (nil, try year.forecast().exposure(in: before.state))
@@ -52,6 +53,21 @@ extension Advisor {
             rejected.insert(judged.proposal.title)
         }
         return nil
+    }
+
+    /// A change of the operator's procedure, if it clearly lowers the downtime in a year.
+    func procedure() throws(Interrupted) -> JudgedProposal? {
+        guard let year, let proposal = Proposals(before.state).failoverFirst else { return nil }
+        var judged = unmeasured(proposal, like: year)
+        let now = try year.forecast().downtime.value
+        guard let then = try judged.year?.forecast().downtime.value, then < 0.9 * now - 60 else { return nil }
+        judged.measures = [
+            Measure(
+                name: "downtime in a year", unit: .duration, isBetterWhenSmaller: true, restsOn: "operations",
+                before: Estimate(exactly: now * 1e9), after: Estimate(exactly: then * 1e9))
+        ]
+        judged.isComplete = true
+        return judged
     }
 
     private static func measures(_ now: YearForecast, _ then: YearForecast, hasZones: Bool) -> [Measure] {

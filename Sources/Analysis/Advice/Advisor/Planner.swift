@@ -43,10 +43,13 @@ extension Advisor {
             steps.append(step)
         }
         try addCure()
+        var procedure =
+            steps.first?.proposal.insteadOf == nil ? try (steps.last.map(advisor(after:)) ?? self).procedure() : nil
+        procedure?.step = steps.count + 1
+        steps += [procedure].compactMap(\.self)
         for index in candidates.indices where judgingAll { candidates[index] = try complete(candidates[index]) }
-        if let cure {
-            candidates = candidates.filter { $0.step != nil || $0.proposal.kind != cure.proposal.kind } + [cure]
-        }
+        candidates.removeAll { $0.step == nil && $0.proposal.kind == cure?.proposal.kind }
+        candidates += [cure, procedure].compactMap(\.self)
         return AdvicePlan(steps: steps, candidates: candidates, savings: try savings(of: steps))
     }
 

@@ -49,12 +49,13 @@ extension YearForecast {
 extension Proposal.Kind {
     fileprivate func affects(_ event: CostedEvent) -> Bool {
         if isFundamental || self == .anotherReplica { return true }
-        if onlyMovesServers || isAgainstDrift || self == .spareWorker { return false }
+        if self == .failoverFirst { return event == .rollingRestart }
+        if onlyMovesServers || isForTheYear || self == .spareWorker { return false }
         return switch event {
-        case .failover, .masterCrash: targets.contains(.freeze)
+        case .failover, .zoneFailover, .masterCrash: targets.contains(.freeze)
         case .podDeletion: targets.contains(.deletePod)
         case .rollingRestart: targets.contains(.rollingRestart)
-        case .evacuation: targets.contains(.drain) || self == .dataBeforeNext || self == .minReplicas
+        case .evacuation, .upgrade: targets.contains(.drain) || self == .dataBeforeNext || self == .minReplicas
         case .manualFailover: false
         }
     }

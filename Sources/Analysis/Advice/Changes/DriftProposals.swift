@@ -45,10 +45,18 @@ extension Proposals {
                 set.template.spec.affinity.node.required = [NodeSelectorTerm(matchExpressions: exclusion)]
             }
         }
-        // With an even placement every pod returns to its own worker in the rollout, so no shard is split differently.
+        // Uneven pods move in the rollout, and some may then share a worker with their master.
+        let rolledOut = changed.rolledOut
+        let settled = Situations(rolledOut).likeliest
+        let apart =
+            situations.isKnown && !settled.machines.contains(nil)
+            ? Rearrangement(separating: settled, domains: faults.domains) : nil
         return Proposal(
-            kind: .hostnameSpread, title: "Keep pods on their workers with a topology spread constraint",
-            model: changed.rolledOut, files: FileChange(edits))
+            kind: .hostnameSpread,
+            title: "Keep pods on their workers with a topology spread constraint"
+                + (apart == nil ? "" : ", and separate replicas from their masters"),
+            model: apart.map { rolledOut.placed($0.result) } ?? rolledOut, files: FileChange(edits),
+            commands: apart.map { ["# then, if the pods land as expected:"] + shell.replicate($0.moves) } ?? [])
     }
 
     /// With one pod per worker, no assignment of roles makes a worker fatal.

@@ -26,7 +26,8 @@ struct FailbackProposal {
             ])
             let run = "FAILBACK_PLACES=/opt/failback/places sh /opt/failback/failback.sh"
             commands = [
-                "# copy the folder failback to /opt on a host with redis-cli, and check the addresses in failback/places",
+                "# copy the folder failback to /opt on a host with redis-cli, and check failback/places",
+                "# for a password or TLS, set REDISCLI_AUTH or FAILBACK_CLI_OPTIONS, as the top of the script says",
                 "# try it: \(run) --dry-run",
                 "# add it to that host's crontab: */10 * * * * \(run)",
                 "# tell Rehearse that it runs: --set environment.operations.failbackAfter=30min",

@@ -14,6 +14,20 @@ extension Proposals {
             files: files)
     }
 
+    /// The same for bare servers, whose operator has to hand over; nil if the operator does so already.
+    var failoverFirst: Proposal? {
+        guard !faults.isKubernetes, model.shape.isReplicated, !model.environment.operations.failoverFirst else {
+            return nil
+        }
+        return Proposal(
+            kind: .failoverFirst, title: "Run CLUSTER FAILOVER on a replica before you stop its master for maintenance",
+            model: model.configured { $0.environment.operations.failoverFirst = true },
+            commands: [
+                "# before each reboot or restart: run CLUSTER FAILOVER on a replica of each master on that host",
+                "# tell Rehearse that you do: --set environment.operations.failoverFirst=true",
+            ])
+    }
+
     /// The next pod of a rolling update waits until the last one has its data again; nil if it does so.
     var dataBeforeNext: Proposal? {
         guard let deployment = faults.deployment, deployment.knowsMinReadySeconds, model.shape.isReplicated else {

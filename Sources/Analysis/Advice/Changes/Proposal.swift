@@ -7,6 +7,7 @@ package struct Proposal: Sendable {
         case replicasElsewhere, mastersElsewhere, anotherWorker, anotherWorkerThenReplicas, requiredAntiAffinity
         case setPerShard, anotherReplica, zoneSpread, connection, ownClaims, nodeTimeout, minReplicas, disruptionBudget
         case moreProcessor, handOver, dataBeforeNext, spareWorker, lazyFlush, failback, hostnameSpread, workerPerPod
+        case failoverFirst
     }
 
     /// The line among the commands that `filesAfterCommands` makes needless.

@@ -1,7 +1,8 @@
 import Kubernetes
 import SystemModel
 
-/// The CronJob that runs `FailbackScript`, and the rights that it needs: to list the namespace's pods, and to get nodes.
+/// The CronJob that runs `FailbackScript`, and the rights that it needs: to list the namespace's pods, and to get
+/// nodes.
 struct FailbackManifests {
     private let model: SystemModel
     private let deployment: KubernetesDeployment
@@ -27,7 +28,11 @@ struct FailbackManifests {
         let password =
             "# create Secret \(name) in namespace \(namespace), with the servers' password under the key password"
         let certificates = "# mount the TLS certificates in CronJob \(name), at the paths in its FAILBACK_CLI_OPTIONS"
-        return (login.client.lacksPassword ? [password] : []) + (login.client.lacksCertificates ? [certificates] : [])
+        let mayNeedPassword =
+            login.password == nil && !login.client.lacksPassword && !model.evidence.unreadConfiguration.isEmpty
+        let unknown = "# if the servers have a password, set REDISCLI_AUTH in CronJob \(name) from a Secret"
+        return (login.client.lacksPassword ? [password] : []) + (mayNeedPassword ? [unknown] : [])
+            + (login.client.lacksCertificates ? [certificates] : [])
     }
 
     var objects: [Fragment] {

@@ -92,7 +92,7 @@ survey() {
       known[n]++; announced[$1] = $2; view[n, $1] = "of " $4
       for (i = 9; i <= NF; i++) view[n, $1] = view[n, $1] " " $i
       if ($3 ~ /myself/) { id[n] = $1; flags[n] = $3; masterId[n] = $4; hasSlots[n] = NF > 8 }
-      if (("," $3 ",") ~ /,(fail|fail[?]|handshake|noaddr),/) note("flags " $2 " as " $3)
+      if (("," $3 ",") ~ /,(fail|fail[?]|handshake|noaddr),/) { note("flags " $2 " as " $3); flagged[$1] = $3 }
       if ($8 != "connected") note("has no link to " $2)
       if (index(view[n, $1], "[")) note("has an open slot migration")
       next
@@ -111,6 +111,8 @@ survey() {
         if (id[s] in server) stop("error: " address[server[id[s]]] " and " address[s] " are the same server")
         server[id[s]] = s
       }
+      for (node in flagged) # It would make every later run wait too.
+        if (!(node in server) && flagged[node] !~ /handshake/) stop("error: node " node " is gone; remove it with CLUSTER FORGET")
       if (problem) wait(problem)
       for (node in announced) if (!(node in server)) wait("node " announced[node] " is not in the places file")
       for (s = 1; s <= n; s++) {

@@ -16,7 +16,7 @@ struct AvailabilityCommand: ParsableCommand {
             "Forecast a year: how long one failure would be fatal, the downtime by cause, and the chance of an SLO.",
         discussion: """
             Only masters vote, and nothing moves a master back after a failover, so a cluster that is safe today rarely
-            stays safe. This command simulates years of failures, worker upgrades and rolling restarts, one after another.
+            stays safe. This command simulates years of failures, worker upgrades and rolling restarts.
             Rates have published defaults; set your own under environment.rates, or use those that watch has counted.
 
               rehearse availability my.yaml --slo 99.95%
@@ -33,7 +33,7 @@ struct AvailabilityCommand: ParsableCommand {
     @OptionGroup var gate: GateOptions
 
     @Option(
-        help: ArgumentHelp("Years to simulate, 10 to 1000000. The default is up to 10000, fewer for large clusters."))
+        help: ArgumentHelp("Years to simulate, 10 to 1000000. The default is up to 5000, fewer for large clusters."))
     var years: Int?
 
     @Flag(help: "Skip the fixes.")
@@ -90,7 +90,7 @@ struct AvailabilityCommand: ParsableCommand {
         let reader = loaded.changeReader(options.system.paths, options.system.overrides)
         report.plan = try Advisor(assessment, homes: loaded.homes, reader: reader, year: YearOutlook(assessment)).plan()
         if let last = report.plan.steps.last, last.proposal.insteadOf == nil {
-            report.withFixes = try AvailabilityStudy.expected(of: last.after, years: years)
+            report.withFixes = try report.study.expected(afterChangeTo: last.after)
         }
         return report
     }

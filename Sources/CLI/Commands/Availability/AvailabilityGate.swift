@@ -61,8 +61,8 @@ struct AvailabilityGate {
 extension AvailabilityStudy {
     /// A figure at the expected rates, within its extremes over all three sets of rates.
     ///
-    /// The range covers the sampling error too. That of the shorter forecasts is left out at the low end, where it would
-    /// often reach zero.
+    /// The range covers the sampling error too. That of the shorter forecasts is left out at the low end, where it
+    /// would often reach zero.
     func range(decimals: Int, _ figure: (YearForecast) -> Estimate) -> RateRange {
         let (all, middle) = ([low, expected, high].map(figure), figure(expected))
         let lowest = min(all.map(\.value).min() ?? 0, middle.interval.low)

@@ -31,18 +31,20 @@ extension EventCounts {
 extension SystemModel {
     /// With the rates that `watch` has counted, except those that the user has stated.
     func withRates(from counts: EventCounts) -> SystemModel {
-        let observations: [(cause: EventRate.Cause, count: Int, seconds: Double)] = [
-            (.workerFailure, counts.workerFailures, counts.workerSeconds),
-            (.workerUpgrade, counts.drains, counts.workerSeconds),
-            (.rollingRestart, counts.rollingRestarts, counts.seconds),
-            (.serverCrash, counts.serverCrashes, counts.serverSeconds),
+        // An upgrade drains all workers together, so a quiet week on many workers is still only one week.
+        let upgrades = Double(counts.drains) * counts.seconds / max(1, counts.workerSeconds)
+        let observations: [(cause: EventRate.Cause, count: Double, seconds: Double)] = [
+            (.workerFailure, Double(counts.workerFailures), counts.workerSeconds),
+            (.workerUpgrade, upgrades, counts.seconds),
+            (.rollingRestart, Double(counts.rollingRestarts), counts.seconds),
+            (.serverCrash, Double(counts.serverCrashes), counts.serverSeconds),
         ]
         var model = self
         let period = YearWords.time(minutes: counts.seconds / 60)
         for (cause, count, seconds) in observations where environment.operations.rates[cause] == nil {
             model.environment.operations.rates[cause] = rate(of: cause).updated(
                 events: count, years: seconds / YearForecast.secondsPerYear,
-                source: "watch counted \(count) in \(period)")
+                source: "watch counted \(YearWords.count(count)) in \(period)")
         }
         return model
     }

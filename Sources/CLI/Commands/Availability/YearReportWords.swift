@@ -17,16 +17,18 @@ struct YearReportWords {
 
     var headline: String {
         let exposure = study.expected.workerExposure.value
+        let isExposed = exposure >= 0.01
         let today =
             switch state.verdict(of: .loseWorker) {
-            case .survives: "It survives the loss of any \(worker) today, \(exposure >= 0.01 ? "but" : "and")"
-            case .fails: "The loss of a \(worker) is fatal today, and"
-            case .undecided: "Today's state is not fully known; as simulated,"
+            case .survives: "It survives the loss of any \(worker) today, \(isExposed ? "but" : "and")"
+            case .fails where state.knowsPlacement:
+                "The loss of a \(worker) is fatal today, \(isExposed ? "and" : "but")"
+            case .fails, .undecided: "Today's state is not fully known. As simulated,"
             }
         let zone = study.expected.zoneExposure.map { "For a zone it is \(YearWords.percent($0.value))." }
-        return
-            "\(today) for \(YearWords.percent(exposure)) of the year the loss of one \(worker) would stop writes until "
-            + "an operator acts. \(zone ?? "For a zone it is unknown.")"
+        return "\(today) for \(YearWords.percent(exposure)) of the year the loss of one \(worker) would stop writes "
+            + "until it is back or an operator acts. "
+            + (zone ?? "Zones are unknown, so \(worker)s without one are assumed to share a zone.")
     }
 
     func name(of cause: DowntimeCause) -> String {
@@ -62,6 +64,9 @@ struct YearReportWords {
             ? setting(
                 "upgradeStrategy", state.model.upgradeStrategy.rawValue, byDefault: "from the workers and volumes")
             : setting("failoverFirst", "\(operations.failoverFirst)", byDefault: "default")
+        let hasSpot = isKubernetes && state.model.rate(of: .spotInterruption).high > 0
+        let notice =
+            hasSpot ? setting("spotNotice", time(Double(state.model.spotNotice)), byDefault: "the cloud's") : nil
         let failback = operations.failback.map { job in
             setting("failbackAfter", time(Double(job.quietTime)), byDefault: "the failback job in the manifests")
         }
@@ -69,27 +74,21 @@ struct YearReportWords {
             setting("responseTime", mean(operations.responseTime), byDefault: "estimate"),
             setting("repairTime", mean(operations.repairTime), byDefault: "published"),
             setting("zoneRepairTime", mean(operations.zoneRepairTime), byDefault: "published"),
-            setting("upgradeTime", time(Double(operations.upgradeTime)), byDefault: "estimate"), procedure,
-        ] + [failback].compactMap(\.self)
+            setting("upgradeTime", time(Double(operations.upgradeTime)), byDefault: "estimate"),
+            setting("upgradePause", time(Double(operations.upgradePause)), byDefault: "estimate"), procedure,
+        ] + [notice, failback].compactMap(\.self)
     }
 
     func notes(_ evidence: EvidenceWords) -> [String] {
         var notes: [String] = []
-        if study.expected.zoneExposure == nil, state.model.rate(of: .zoneFailure).high > 0 {
-            notes.append("The input has no zone for some \(worker)s, so they are assumed to share one.")
-        }
         if study.hangs {
             notes.append(
-                "Some drains or restarts hang, for example on a PodDisruptionBudget. They are assumed to be forced.")
+                "Some drains hang on a PodDisruptionBudget. They are assumed to be forced.")
         }
         if study.leavesDamage {
             notes.append(
-                "Some events lose keys, or leave a server outside the cluster. The time to repair that is not counted.")
-        }
-        if study.strandsReplicas {
-            notes.append(
-                "If a master and its replica are drained together, the replica may keep its master's old address. You are "
-                    + "assumed to notice that (master_link_status:down), and to run CLUSTER REPLICATE.")
+                "\(YearWords.count(study.expected.damagingEvents)) events a year lose keys, leave a server outside "
+                    + "the cluster, or never finish. The time to repair that is not counted.")
         }
         if !isKubernetes, !operations.failoverFirst, state.model.rate(of: .workerUpgrade).high > 0 {
             notes.append(

@@ -36,7 +36,8 @@ struct PatchOptions: ParsableArguments {
                 + steps(proposal)
         }
         let change = proposals.reduce(FileChange()) { $0 + $1.files + $1.filesAfterCommands }
-        if !commands.isEmpty, needsFiles == nil, !change.isEmpty { commands += ["", application] }
+        let changesModel = change.edits.contains { if case .file = $0 { false } else { true } }
+        if !commands.isEmpty, needsFiles == nil, changesModel { commands += ["", application] }
         try write(change, commands, of: loaded, isAny: !proposals.isEmpty)
         if let folder, let caution, commands.isEmpty { Console.error("\(folder): \(caution)") }
     }

@@ -9,9 +9,16 @@ struct FailbackJobReader {
     private(set) var notes = Notes()
 
     private let deployment: KubernetesDeployment
+    private let port: Int
 
-    init(_ documents: [YAMLNode], _ deployment: KubernetesDeployment) {
+    /// - Parameters:
+    ///   - port: the servers' port without TLS.
+    ///   - listsLostNodes: CLUSTER NODES has nodes that are gone, and that nobody has removed.
+    init(_ documents: [YAMLNode], _ deployment: KubernetesDeployment, port: Int, listsLostNodes: Bool) {
+        // The same job may be there twice, as a manifest and as the live object. Both must be in order.
+        var (working, broken): ([String: FailbackJob], Set<String>) = ([:], [])
         self.deployment = deployment
+        self.port = deployment.login.tlsPort ?? port
         for object in documents.flatMap({ $0["items"]?.elements ?? $0.elements ?? [$0] }) {
             let namespace = object["metadata"]?["namespace"]?.text ?? deployment.roster.namespace
             guard object["kind"]?.text == "CronJob", namespace == deployment.roster.namespace,
@@ -21,13 +28,20 @@ struct FailbackJobReader {
             let name = PrintableText.line(of: object["metadata"]?["name"]?.text ?? "")
             do throws(Problem) {
                 try requireSelector(pod)
-                job = try read(object, container)
-                notes.assume("cronjob/\(name)", "it is Rehearse's failback job: forecasts over a year include it")
+                if listsLostNodes {
+                    throw Problem(
+                        why: "it does nothing while CLUSTER NODES lists a lost node", instead: "run CLUSTER FORGET")
+                }
+                working[name] = try read(object, container)
             } catch {
+                broken.insert(name)
                 notes.warn(
                     at: object.place, "the failback job \(name) is not simulated", error.why, instead: error.instead)
             }
         }
+        guard let name = Set(working.keys).subtracting(broken).min() else { return }
+        job = working[name]
+        notes.assume("cronjob/\(name)", "it is Rehearse's failback job: forecasts over a year include it")
     }
 
     static func runsScript(_ container: YAMLNode) -> Bool { script(of: container).contains(FailbackJob.marker) }
@@ -61,34 +75,59 @@ struct FailbackJobReader {
         guard let minutes = object["spec"]?["schedule"]?.text.flatMap(CronSchedule.longestGap) else {
             throw Problem(why: "its schedule is invalid, or skips months", instead: "write \"*/10 * * * *\"")
         }
+        try requireLogin(container)
+        try requireSuccess(object["status"], within: TimeInterval(3 * minutes * 60))
+        return FailbackJob(quietTime: quiet * 1_000_000_000, interval: Int64(minutes) * 60_000_000_000)
+    }
+
+    private func requireLogin(_ container: YAMLNode) throws(Problem) {
+        func value(_ name: String) -> String? { variable(name, of: container)?["value"]?.text }
+        guard value("FAILBACK_PORT") ?? "6379" == "\(port)" else {
+            throw Problem(why: "it connects to another port than the servers'", instead: "set FAILBACK_PORT to \(port)")
+        }
         let login = deployment.login
         let passesPassword =
-            variable("REDISCLI_AUTH", of: container) != nil
+            variable("REDISCLI_AUTH", of: container)?["valueFrom"] != nil || value("REDISCLI_AUTH")?.isEmpty == false
             || Self.script(of: container).contains("export REDISCLI_AUTH=")
         if login.password != nil || login.client.lacksPassword, !passesPassword {
             throw Problem(
                 why: "the servers ask for a password, and it has none", instead: "set REDISCLI_AUTH from a Secret")
         }
-        if !login.tlsOptions.isEmpty, value("FAILBACK_CLI_OPTIONS")?.contains("--tls") != true {
+        let options = value("FAILBACK_CLI_OPTIONS")?.split(separator: " ") ?? []
+        if !login.tlsOptions.isEmpty, !options.contains("--tls") {
             throw Problem(why: "the servers only accept TLS", instead: "add --tls to FAILBACK_CLI_OPTIONS")
         }
-        try requireSuccess(object["status"], within: TimeInterval(3 * minutes * 60))
-        return FailbackJob(quietTime: quiet * 1_000_000_000, interval: Int64(minutes) * 60_000_000_000)
+        let mounts = container["volumeMounts"]?.elements?.compactMap { $0["mountPath"]?.text } ?? []
+        if let path = options.first(where: { word in word.hasPrefix("/") && !mounts.contains { word.hasPrefix($0) } }) {
+            throw Problem(
+                why: "no volume provides \(PrintableText.line(of: String(path)))", instead: "mount the certificates")
+        }
     }
 
-    /// The job does nothing unless its selector finds every server.
+    /// The job does nothing unless its selector finds all servers, and no other pod.
     private func requireSelector(_ pod: YAMLNode) throws(Problem) {
         let containers = pod["initContainers"]?.elements ?? []
         let text = containers.lazy.compactMap { variable("FAILBACK_SELECTOR", of: $0)?["value"]?.text }.first ?? ""
-        let (roster, expected) = (deployment.roster, deployment.roster.selector.option)
+        let roster = deployment.roster
         let pairs = text.split(separator: ",").map { $0.split(separator: "=").map(\.trimmed) }
-        let findsAll = roster.seats.indices.allSatisfy { number in
-            let labels = roster.pod(number, version: deployment.version).labels
-            return pairs.allSatisfy { $0.count == 2 && labels[$0[0]] == $0[1] }
+        func matches(_ labels: Labels) -> Bool {
+            guard text != roster.selector.option else { return roster.selector.matches(labels) }
+            return !pairs.isEmpty && pairs.allSatisfy { $0.count == 2 && labels[$0[0]] == $0[1] }
         }
-        guard text == expected || !pairs.isEmpty && findsAll else {
+        guard roster.seats.indices.allSatisfy({ matches(roster.pod($0, version: deployment.version).labels) }) else {
             throw Problem(
-                why: "its selector does not match all servers", instead: "set FAILBACK_SELECTOR to \(expected)")
+                why: "its selector does not match all servers",
+                instead: "set FAILBACK_SELECTOR to \(roster.selector.option)")
+        }
+        let objects = deployment.objects
+        let others = objects.pods + objects.statefulSets.map { $0.pod(ordinal: 0, version: deployment.version) }
+        if let other = others.first(where: {
+            $0.namespace == roster.namespace && !roster.owns($0) && matches($0.labels)
+        }) {
+            throw Problem(
+                why:
+                    "its selector also matches \(PrintableText.line(of: other.name)), which is not a server",
+                instead: "add a label to FAILBACK_SELECTOR that only the servers have")
         }
     }
 

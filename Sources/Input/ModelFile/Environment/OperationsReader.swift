@@ -43,7 +43,8 @@ struct OperationsReader {
         operations.spotNotice = duration(fields, "spotNotice")
         operations.upgradeStrategy = fields.choice("upgradeStrategy", UpgradeStrategy.self)
         operations.failoverFirst = fields.boolean("failoverFirst") ?? false
-        operations.failback = duration(fields, "failbackAfter", upTo: DurationText.limit).map {
+        operations.stated.formUnion(["upgradeStrategy", "failoverFirst"].filter { fields.take($0) != nil })
+        operations.failback = duration(fields, "failbackAfter", upTo: .max).map {
             FailbackJob(quietTime: $0, interval: FailbackJob.advised.interval)
         }
     }

@@ -89,9 +89,7 @@ struct KubernetesModelReader {
         structure.isHypothetical = file.isResized && (roles.source == .stated || directory.listing != nil)
         resolveHealth(deployment, shape, listed)
         describe(&deployment, pods)
-        let failback = FailbackJobReader(directory.manifests, deployment)
-        notes += failback.notes
-        if file.environment.operations.failback == nil { file.environment.operations.failback = failback.job }
+        readFailbackJob(deployment)
         notes.findings += deployment.sharedAddresses
         notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings
         let rollouts = DeploymentRollouts(deployment, manifests, &notes)
@@ -99,6 +97,15 @@ struct KubernetesModelReader {
         deployment.changeRoster(rollouts.apply(to:))
         UpdateGate.settle(&deployment, release, &notes)
         return (deployment, shape)
+    }
+
+    private mutating func readFailbackJob(_ deployment: KubernetesDeployment) {
+        let nodes = directory.listing?.leftOut ?? []
+        let failback = FailbackJobReader(
+            directory.manifests, deployment, port: conf.conf.port,
+            listsLostNodes: nodes.contains { $0.flags.has([.fail, .noAddress]) })
+        notes += failback.notes
+        if file.environment.operations.failback == nil { file.environment.operations.failback = failback.job }
     }
 
     private func shapeReader(_ file: EnvironmentFile, _ sets: [StatefulSet], _ log: DiagnosticLog) -> ShapeReader {

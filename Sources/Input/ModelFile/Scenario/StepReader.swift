@@ -82,17 +82,8 @@ struct StepReader {
             }
         case .rollout: return rollout(entry)
         case .rollingRestart: return mapping(entry) { restartServers($0, place) }
-        case .drain:
-            return mapping(entry) { fields in
-                requireKubernetes(place, "drain", "only a worker of Kubernetes can be drained")
-                return targets.machines(fields).map { .drain($0) }
-            }
-        case .upgrade:
-            return mapping(entry) { fields in
-                requireKubernetes(place, "upgrade", "only workers of Kubernetes can be drained")
-                let strategy = fields.choice("strategy", UpgradeStrategy.self)
-                return targets.machines(fields).map { .upgradeWorkers($0, strategy) }
-            }
+        case .drain: return mapping(entry) { drain($0, place) }
+        case .upgrade: return mapping(entry) { upgrade($0, place) }
         case .uncordon: return mapping(entry) { targets.machines($0).flatMap { uncordon($0, place) } }
         case .outOfService:
             return mapping(entry) { fields in
@@ -141,6 +132,17 @@ struct StepReader {
                 instead: "add when: loaded, or copying, to have it killed again, or leave it out")
         }
         return targets.read(fields).map { .outOfMemory($0, need, duration: duration, restartAfter: after) }
+    }
+
+    private func drain(_ fields: Fields, _ place: Place) -> Action? {
+        requireKubernetes(place, "drain", "only a worker of Kubernetes can be drained")
+        return targets.machines(fields).map { .drain($0) }
+    }
+
+    private func upgrade(_ fields: Fields, _ place: Place) -> Action? {
+        requireKubernetes(place, "upgrade", "only workers of Kubernetes can be drained")
+        let strategy = fields.choice("strategy", UpgradeStrategy.self)
+        return targets.machines(fields).map { .upgradeWorkers($0, strategy) }
     }
 
     private func uncordon(_ target: Target, _ place: Place) -> Action? {

@@ -21,9 +21,12 @@ struct AvailabilityCharts {
             .boxes(boxes(lasting: false), .first, faint: false, name: "writes resume by themselves"),
             .boxes([box(row: causes.count, total)], .muted, faint: false, name: nil),
         ]
+        marks += (causes.map(\.minutes) + [total]).enumerated().map { row, minutes in
+            .text(" \(YearWords.time(minutes: minutes))", at: Chart.Point(minutes, Double(row + 1)), .left, .text)
+        }
         let budget = result.slo?.budgetMinutes
         if let budget { marks.append(.verticalRule(budget, "budget", .text)) }
-        let axis = Chart.Axis("write downtime, minutes a year", low: 0, high: 1.2 * max(total, budget ?? 0))
+        let axis = Chart.Axis("write downtime, minutes a year", low: 0, high: 1.35 * max(total, budget ?? 0))
         let comparison = budget.map { " The dashed line is the error budget of \(YearWords.time(minutes: $0))." } ?? ""
         return .figure(
             Report.Picture(

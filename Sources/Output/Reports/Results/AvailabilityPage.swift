@@ -36,18 +36,20 @@ struct AvailabilityPage {
 
     private var details: [String] {
         let outages = result.outages
+        let availability = [result.availability.value, result.availability.low, result.availability.high]
+            .map(YearWords.availability)
         var sentences = [
             "Outages a year: \(ranged(outages.perYear, YearWords.count)). Of these, "
-                + "\(ranged(outages.lastingPerYear, YearWords.count)) last until an operator acts or a worker is back; "
+                + "\(ranged(outages.lastingPerYear, YearWords.count)) don't end by themselves; "
                 + "\(ranged(outages.yearsWithLasting, YearWords.percent)) of years have such an outage.",
-            "Write downtime a year: \(ranged(result.downtimeMinutes, YearWords.time)). Availability: "
-                + "\(YearWords.availability(result.availability.value)) (\(YearWords.availability(result.availability.low)) "
-                + "to \(YearWords.availability(result.availability.high))).",
+            "Write downtime a year: \(ranged(result.downtimeMinutes, YearWords.time)). "
+                + "Availability: \(availability[0]) (\(availability[1]) to \(availability[2])).",
         ]
         if let slo = result.slo {
             sentences.append(
-                "The SLO of \(YearWords.target(slo.target)) allows \(YearWords.time(minutes: slo.budgetMinutes)) a year. "
-                    + "It is met in \(ranged(slo.year, YearWords.percent)) of years and in "
+                "The SLO of \(YearWords.target(slo.target)) allows "
+                    + "\(YearWords.time(minutes: slo.budgetMinutes)) a year. It is met in "
+                    + "\(ranged(slo.year, YearWords.percent)) of years and in "
                     + "\(ranged(slo.month, YearWords.percent)) of months. The mean year uses "
                     + "\(Phrase.use(slo.budgetUsed)) of the error budget.")
         }
@@ -76,27 +78,29 @@ struct AvailabilityPage {
             let slo = after.sloYear.map { " The SLO is met in \(YearWords.percent($0)) of years." } ?? ""
             blocks.append(
                 .paragraph(
-                    "With the fixes, a \(place) is fatal for \(YearWords.percent(after.workerExposure)) of the year\(zone), "
-                        + "and the downtime is \(YearWords.time(minutes: after.downtimeMinutes)).\(slo) "
-                        + "To get the files: --patch fix"))
+                    "With the fixes, a \(place) is fatal for \(YearWords.percent(after.workerExposure)) of the "
+                        + "year\(zone), and the downtime is \(YearWords.time(minutes: after.downtimeMinutes))."
+                        + "\(slo) To get the files: --patch fix"))
         }
-        let exposure = max(result.exposure.worker.value ?? 0, result.exposure.zone.value ?? 0)
-        if exposure >= 0.01 { blocks.append(.paragraph(safeLayout)) }
+        blocks += [safeLayout].compactMap(\.self).map(Report.Block.paragraph)
         return Report.Section("What to do", blocks)
     }
 
     private var place: String { result.header.platform == .processes ? "host" : "worker" }
 
-    private var safeLayout: String {
+    /// Nil if neither workers nor zones are exposed.
+    private var safeLayout: String? {
+        let exposures = [(place, result.exposure.worker), ("zone", result.exposure.zone)]
+        let exposed = exposures.filter { $1.value ?? 0 >= 0.01 }.map(\.0)
+        guard !exposed.isEmpty else { return nil }
         guard let layout = result.safeLayout else {
             return "No layout is safe under all roles: that takes three masters or more, each with a replica."
         }
+        let places = Phrase.list(exposed.map { Phrase.count(layout.places, $0) })
         let limit =
             layout.serversEach == 1
             ? "one server in each" : "at most \(layout.serversEach) servers in each, all of different shards"
-        return
-            "A layout that is safe under all roles takes \(layout.places) \(place)s, or \(layout.places) zones to survive a "
-            + "zone's loss, with \(limit)."
+        return "A layout that is safe under all roles takes \(places), with \(limit)."
     }
 
     private var rates: Report.Section {

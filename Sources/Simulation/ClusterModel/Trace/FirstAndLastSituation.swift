@@ -6,11 +6,17 @@ package import SystemModel
 extension ClusterSimulation {
     /// Before the first fault.
     package var firstSituation: Situation {
-        let machines = (0..<count).map { machineName(pods?.pods[$0].firstWorker ?? machine(of: $0)) }
+        let down = model.servers.down
+        // A replica may have replaced a master that is down already.
+        if !down.isEmpty, case let situations = Situations(model), situations.isKnown { return situations.likeliest }
+        let machines = (0..<count).map { p in
+            down.contains(p) ? nil : machineName(pods?.pods[p].firstWorker ?? machine(of: p))
+        }
         return Situation(machines: machines, shape: shape).counting(model)
     }
 
-    /// Once the servers that are away have come back to their last worker, as replicas. Nil if some shard has no master.
+    /// Once the servers that are away have come back to their last worker, as replicas. Nil if some shard has no
+    /// master.
     package var lastSituation: Situation? {
         let first = Situation(machines: [], shape: shape).shards
         let masters = first.map { shard in shard.first { role(of: $0) == .master } }
