@@ -97,7 +97,7 @@ struct AvailabilityCommandTests {
             rates.map { $0["basis"] as? String } == [
                 "observed", "published", "observed", "stated", "observed", "estimate",
             ])
-        #expect(abs(try #require(rates[2]["value"] as? Double) - 51 / (1 + 1 / 12)) < 0.1)
+        #expect(abs(try #require(rates[2]["value"] as? Double) - 47.08) < 0.1)
     }
 
     @Test(arguments: [(0.999869, "99.986 %"), (0.9995, "99.950 %"), (0.99999999, "99.9999990 %"), (0.75, "75 %")])

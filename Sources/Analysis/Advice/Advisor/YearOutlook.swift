@@ -26,7 +26,7 @@ package final class YearOutlook {
 
     package func forecast() throws(Interrupted) -> YearForecast {
         if let known { return known }
-        let work = SampleSize(assessment.model).isLarge ? 400_000 : 60_000
+        let work = SampleSize(assessment.model).isLarge ? 1_000_000 : 60_000
         let forecast = try YearForecaster(assessment.state, costs: costs, assessment.effort)
             .forecast(.init(years: 200, work: work))
         known = forecast

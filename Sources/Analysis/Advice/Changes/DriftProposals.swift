@@ -54,7 +54,7 @@ extension Proposals {
         return Proposal(
             kind: .hostnameSpread,
             title: "Keep pods on their workers with a topology spread constraint"
-                + (apart == nil ? "" : ", and separate replicas from their masters"),
+                + (apart == nil ? "" : " and new master-replica pairs"),
             model: apart.map { rolledOut.placed($0.result) } ?? rolledOut, files: FileChange(edits),
             commands: apart.map { ["# then, if the pods land as expected:"] + shell.replicate($0.moves) } ?? [])
     }

@@ -47,10 +47,14 @@ package struct OverviewStudy {
     /// Adds the advisor's plan, and each event's result with it.
     package mutating func advise(by advisor: Advisor) throws(Interrupted) {
         let plan = try advisor.plan()
-        for index in events.indices where events[index].result.hasRoomToImprove {
+        // Another upgrade of a large cluster would take longer than all the other fixes together.
+        let fixable = events.indices.filter {
+            events[$0].kind != .upgradeWorkers || !SampleSize(assessment.model).isLarge
+        }
+        for index in fixable where events[index].result.hasRoomToImprove {
             events[index].fix = try fix(events[index], plan.steps)
         }
-        for index in events.indices where events[index].fix == nil && events[index].drift?.isLasting == true {
+        for index in fixable where events[index].fix == nil && events[index].drift?.isLasting == true {
             events[index].fix = try fixOfDrift(events[index], plan.steps)
         }
         self.plan = plan
