@@ -29,7 +29,8 @@ struct RuleTests {
                     !layout.isRunning($0, site) || layout.workerOfServer[$0] == worker
                 } != nil
             }
-            #expect(layout.hasFatalGroup(nil, site) == byRules)
+            let byCounting = layout.hasFatalGroup(nil, site)
+            #expect(byCounting == byRules)
             if byRules { fatal += 1 }
         }
         #expect((15..<148).contains(fatal))
