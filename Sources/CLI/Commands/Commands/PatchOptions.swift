@@ -26,7 +26,10 @@ struct PatchOptions: ParsableArguments {
     /// Writes all of it or nothing; says on standard error what there is.
     func write(_ proposals: [Proposal], of loaded: LoadedModel) throws {
         // Commands name today's masters, and a rollout changes these: the files come last, unless a step needs them.
-        let needsFiles = proposals.firstIndex { $0.files.restartsPods && !$0.commands.isEmpty }
+        // New workers are the other way round: the files need them.
+        let needsFiles = proposals.firstIndex {
+            $0.files.restartsPods && !$0.commands.isEmpty && $0.kind != .workerPerPod
+        }
         let caution = proposals.compactMap(\.caution).first
         let application =
             "pause \(Phrase.shellQuoted("apply the changed files now" + (caution.map { "; \($0)" } ?? "")))"
