@@ -24,9 +24,17 @@ struct DriftAdviceTests {
         (Ring(objects: [Ring.budget]), .workerPerPod),
     ])
     func cheapestCureThatWorks(ring: Ring, kind: Proposal.Kind) throws {
-        let cure = try #require(try advisor(ring.state()).cure())
+        var model = try ring.state().model
+        if kind == .hostnameSpread { model = model.handingOver }
+        let cure = try #require(try advisor(ClusterState(model)).cure())
         #expect(cure.proposal.kind == kind)
         #expect(try #require(try cure.year?.forecast()).workerExposure.value < 0.05)
+    }
+
+    @Test("Without a hook, pods that wait for their worker would add downtime, so that advice waits for the hook")
+    func spreadNeedsHook() throws {
+        let state = try Ring().state(["environment.operations.upgradeTime=20min"])
+        #expect(try advisor(state).cure(mayWait: true) == nil)
     }
 
     @Test("A hook would let a rolling restart undo today's safety, so it comes with the failback job")

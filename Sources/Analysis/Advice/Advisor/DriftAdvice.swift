@@ -40,17 +40,24 @@ extension Advisor {
     }
 
     /// The cheapest change that removes most of the exposure and harms nothing else.
-    func cure() throws(Interrupted) -> JudgedProposal? {
+    ///
+    /// - Parameter mayWait: other steps follow, so a change that would add downtime now is not replaced by a dearer
+    ///   one. Pods that wait for their worker do that until a hook hands their roles over.
+    func cure(mayWait: Bool = false) throws(Interrupted) -> JudgedProposal? {
         guard let now = try year?.forecast() else { return nil }
         var rejected = Set<String>()
         while var judged = try bestCure(except: rejected), let then = try judged.year?.forecast() {
+            rejected.insert(judged.proposal.title)
+            if then.downtime.interval.low > now.downtime.interval.high {
+                if mayWait { return nil }
+                continue
+            }
             judged.measures = Self.measures(now, then, hasZones: !before.state.domains.isEmpty)
             // The job alone changes no single event, so there is nothing else to compare.
             judged.isComplete = judged.proposal.kind == .failback
             if !judged.isComplete { judged = try compare(judged, on: [.loseWorker, .loseZone, .drain]) }
             let blocksDrain = judged.prices.contains { !$0.drainedWorkers.isEmpty }
             if judged.isAdvised, !blocksDrain { return judged }
-            rejected.insert(judged.proposal.title)
         }
         return nil
     }

@@ -17,11 +17,11 @@ extension Advisor {
         candidates = try rankedBySaving(candidates.bestFirst.filter(\.isWorthTelling))
         var steps: [JudgedProposal] = []
         var cure: JudgedProposal?
-        var isCureDue = true
-        func addCure() throws(Interrupted) {
-            guard isCureDue, steps.first?.proposal.insteadOf == nil else { return }
-            isCureDue = false
-            cure = try (steps.last.map(advisor(after:)) ?? self).cure()
+        var hasTriedCure = false
+        func addCure(isLastTry: Bool) throws(Interrupted) {
+            guard cure == nil, isLastTry || !hasTriedCure, steps.first?.proposal.insteadOf == nil else { return }
+            hasTriedCure = true
+            cure = try (steps.last.map(advisor(after:)) ?? self).cure(mayWait: !isLastTry)
             cure?.step = steps.count + 1
             steps += [cure].compactMap(\.self)
         }
@@ -33,7 +33,7 @@ extension Advisor {
             let kind = candidates[index].proposal.kind
             let followsMove = steps.last?.proposal.kind.changesLayout ?? false
             if !kind.changesLayout, !kind.isFundamental, followsMove || savingOfCure > candidates[index].saving {
-                try addCure()
+                try addCure(isLastTry: false)
             }
             if steps.isEmpty { candidates[index] = try complete(candidates[index]) }
             guard var step = steps.isEmpty ? candidates[index] : try next(candidates[index], after: steps),
@@ -42,7 +42,7 @@ extension Advisor {
             (step.step, candidates[index].step) = (steps.count + 1, steps.count + 1)
             steps.append(step)
         }
-        try addCure()
+        try addCure(isLastTry: true)
         var procedure =
             steps.first?.proposal.insteadOf == nil ? try (steps.last.map(advisor(after:)) ?? self).procedure() : nil
         procedure?.step = steps.count + 1

@@ -22,7 +22,9 @@ struct AvailabilityCharts {
             .boxes([box(row: causes.count, total)], .muted, faint: false, name: nil),
         ]
         marks += (causes.map(\.minutes) + [total]).enumerated().map { row, minutes in
-            .text(" \(YearWords.time(minutes: minutes))", at: Chart.Point(minutes, Double(row + 1)), .left, .text)
+            .text(
+                YearWords.time(minutes: minutes), at: Chart.Point(minutes + 0.015 * total, Double(row + 1)), .left,
+                .text)
         }
         let budget = result.slo?.budgetMinutes
         if let budget { marks.append(.verticalRule(budget, "budget", .text)) }
