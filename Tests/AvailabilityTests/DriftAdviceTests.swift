@@ -109,7 +109,7 @@ struct DriftAdviceTests {
     @Test("Bare hosts are advised to hand over before they reboot")
     func failoverFirst() throws {
         let steps = try advisor(Ring(isKubernetes: false).state()).plan().steps
-        #expect(Set(steps.map(\.proposal.kind)).isSuperset(of: [.failback, .failoverFirst]))
+        #expect(steps.first?.proposal.kind == .failoverFirst && steps.contains { $0.proposal.kind == .failback })
     }
 
     @Test(arguments: [("0 3 * * *", 1440), ("15,45 * * * *", 30), ("0 9-17/4 * * mon-fri", 64 * 60), ("@hourly", 60)])

@@ -14,6 +14,7 @@ extension Advisor {
         var candidates: [JudgedProposal] = []
         for proposal in proposals { candidates.append(try judgeOnTargets(proposal)) }
         if let timeout = try TimeoutAdvice(before, reader: reader).judged() { candidates.append(timeout) }
+        if let procedure = try procedure() { candidates.append(procedure) }
         candidates = try rankedBySaving(candidates.bestFirst.filter(\.isWorthTelling))
         var steps: [JudgedProposal] = []
         var cure: JudgedProposal?
@@ -27,10 +28,13 @@ extension Advisor {
         }
         let savingOfCure = try saving(of: nil)
         for index in candidates.indices where candidates[index].isAdvised {
-            guard steps.count - (cure == nil ? 0 : 1) < SampleSize(model).steps, steps.first?.proposal.insteadOf == nil
-            else { break }
-            // A cure follows the steps that move servers, because it keeps them from being undone.
             let kind = candidates[index].proposal.kind
+            // Steps for the year need few runs, so they don't count towards the limit.
+            let counted = steps.count { !$0.isCure && !$0.proposal.kind.isForTheYear }
+            guard counted < SampleSize(model).steps || kind.isForTheYear, steps.first?.proposal.insteadOf == nil else {
+                continue
+            }
+            // A cure follows the steps that move servers, because it keeps them from being undone.
             let followsMove = steps.last?.proposal.kind.changesLayout ?? false
             if !kind.changesLayout, !kind.isFundamental, followsMove || savingOfCure > candidates[index].saving {
                 try addCure(isLastTry: false)
@@ -43,13 +47,9 @@ extension Advisor {
             steps.append(step)
         }
         try addCure(isLastTry: true)
-        var procedure =
-            steps.first?.proposal.insteadOf == nil ? try (steps.last.map(advisor(after:)) ?? self).procedure() : nil
-        procedure?.step = steps.count + 1
-        steps += [procedure].compactMap(\.self)
         for index in candidates.indices where judgingAll { candidates[index] = try complete(candidates[index]) }
         candidates.removeAll { $0.step == nil && $0.proposal.kind == cure?.proposal.kind }
-        candidates += [cure, procedure].compactMap(\.self)
+        candidates += [cure].compactMap(\.self)
         return AdvicePlan(steps: steps, candidates: candidates, savings: try savings(of: steps))
     }
 
@@ -60,6 +60,7 @@ extension Advisor {
     private func next(_ wanted: JudgedProposal, after steps: [JudgedProposal]) throws(Interrupted) -> JudgedProposal? {
         guard let last = steps.last else { return nil }
         let advisor = advisor(after: last)
+        if wanted.proposal.kind == .failoverFirst { return try advisor.procedure() }
         guard wanted.proposal.kind != .nodeTimeout else {
             var proposal = wanted.proposal
             proposal.model = last.after.model.configured {
