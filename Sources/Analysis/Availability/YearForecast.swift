@@ -25,7 +25,7 @@ package struct YearForecast: Sendable {
     package let causes: [Cause]
     /// Interruptions of a second or more, per year.
     package let outages: Double
-    /// Those that last until an operator acts or a worker returns.
+    /// Outages that last until an operator acts or a worker returns.
     package let lastingOutages: Double
     /// The probability that a year has such an outage.
     package let yearsWithLastingOutage: Double

@@ -82,8 +82,8 @@ extension Advisor {
 
     // MARK: Downtime in a year
 
-    /// Seconds that a change saves in a year; nil stands for no change but the cure. A change of the layout would soon
-    /// be undone, so it is credited together with its cure.
+    /// Seconds that a change saves in a year; with nil, those that the cure alone saves. A change of the layout would
+    /// soon be undone, so it is credited together with its cure.
     private func saving(of judged: JudgedProposal?) throws(Interrupted) -> Double {
         guard let now = try year?.forecast().downtime.value else { return 0 }
         guard let judged else { return now - (try downtimeWithCure() ?? now) }

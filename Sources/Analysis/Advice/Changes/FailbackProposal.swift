@@ -8,7 +8,7 @@ struct FailbackProposal {
     private let model: SystemModel
     private let files: FileChange
     private let commands: [String]
-    /// The job is too long to print, so these lines stand in for it.
+    /// The job is too long to print, so results show these lines instead.
     private let summary: [String]
 
     private static let words = "failback job that moves masters back after 30 quiet minutes"

@@ -85,7 +85,7 @@ extension Proposals {
         let empty = deployment.objects.nodes.filter { node in
             !placement.contains(node.name) && (node.unschedulable || faults.machines.contains(node.name))
         }
-        // One worker stands for all those of its zone.
+        // Only the first empty worker of each zone is tried.
         var tried: [KubernetesNode] = []
         for node in empty
         where !tried.contains(where: { ($0.zone, $0.unschedulable) == (node.zone, node.unschedulable) }) {

@@ -81,7 +81,7 @@ package struct OverviewStudy {
         return OverviewEvent.Fix(step: credited, result: final)
     }
 
-    /// The step against drift, if the event leaves nothing fatal behind for good once all steps are applied.
+    /// The step against drift, if no worker or zone stays fatal after the event once all steps are applied.
     private func fixOfDrift(_ event: OverviewEvent, _ steps: [JudgedProposal]) throws(Interrupted) -> OverviewEvent.Fix?
     {
         guard let last = steps.last, let cure = steps.firstIndex(where: \.isCure),

@@ -32,7 +32,7 @@ package struct AvailabilityResult: CommandResult {
     package struct Outages: Codable, Sendable {
         /// Downtime of a second or more.
         package var perYear: RateRange
-        /// Those that last until an operator acts or a worker is back.
+        /// Outages that last until an operator acts or a worker is back.
         package var lastingPerYear: RateRange
         /// The probability that a year has a lasting outage.
         package var yearsWithLasting: RateRange
