@@ -85,8 +85,8 @@ struct FollowedAdviceTests {
     func steps() throws {
         // PinnedAnswerTests holds that this is what advise prints.
         let answer = try Tool.shell("cat Tests/CommandTests/Answers/advise.json").object()
-        let second = try #require((answer["proposals"] as? [[String: Any]])?.first { $0["step"] as? Int == 2 })
-        #expect((second["dangerous"] as? [String])?.count == 2)
-        #expect((second["afterEarlierSteps"] as? [String: Any])?["dangerous"] as? [String] == [])
+        let hook = try #require((answer["proposals"] as? [[String: Any]])?.first { $0["step"] as? Int == 3 })
+        #expect((hook["dangerous"] as? [String])?.count == 2)
+        #expect((hook["afterEarlierSteps"] as? [String: Any])?["dangerous"] as? [String] == [])
     }
 }
