@@ -7,7 +7,7 @@ import PackageDescription
 /// The targets of each folder under Sources.
 let layers: [String: [String]] = [
     "Foundations": ["Randomness", "DiscreteEvent", "Statistics", "Quantities", "JSON", "YAML", "Wording"],
-    "Domain": ["RedisCluster", "Kubernetes", "SystemModel", "Survival"],
+    "Domain": ["RedisCluster", "Kubernetes", "SystemModel", "Survival", "Runbook"],
     "Input": ["SavedText", "ContainerScripts", "ModelFile", "Dataset"],
     "Simulation": ["ClusterModel", "Clients", "Experiments"],
     "Analysis": ["Assessment", "Availability", "Advice", "Findings", "Capacity", "Replay"],
@@ -120,6 +120,10 @@ let package = Package(
         hot("SystemModel", ["Quantities", "DiscreteEvent", "Kubernetes", "RedisCluster"]),
         // Whether a cluster survives a fault, given what is known about it.
         busy("Survival", ["SystemModel", "Kubernetes", "RedisCluster"]),
+        // The commands that carry out a fix, for screens and for scripts.
+        seldom(
+            "Runbook", ["SystemModel", "Kubernetes", "RedisCluster", "Wording"],
+            resources: [.embedInCode("Scripts/steps.sh")]),
         // How much a system needs and how much it has: memory, files, traffic, threads, and load by simulation.
         hot(
             "Capacity",
@@ -132,6 +136,7 @@ let package = Package(
         seldom(
             "ModelFile",
             [
+                "Runbook",
                 "ContainerScripts", "SavedText", "YAML", "SystemModel", "Quantities", "Kubernetes", "DiscreteEvent",
                 "RedisCluster",
             ]),
@@ -179,6 +184,7 @@ let package = Package(
             [
                 "Clients", "Experiments", "ClusterModel", "SystemModel", "Quantities", "Statistics", "DiscreteEvent",
                 "RedisCluster", "Kubernetes", "Randomness", "Wording", "Survival", "Assessment", "Availability",
+                "Runbook",
             ], resources: [.embedInCode("Scripts/failback.sh"), .embedInCode("Scripts/places.sh")]),
         // Bytes in, values out: RESP2 and RESP3. No I/O.
         busy("RESP"),
@@ -240,6 +246,7 @@ let package = Package(
         seldom(
             "Commands",
             [
+                "Runbook",
                 "YAML", "Wording", "JSON", "Reports", "RESP", "RedisClient", "Recording", "FlightRecorder",
                 "StatusServer", "Results", "Survival", "Assessment", "Availability",
                 "LiveCluster", "Lab", "Replay",
@@ -316,6 +323,7 @@ let package = Package(
         tests(
             "AdviceTests",
             [
+                "Runbook",
                 "Advice", "Assessment", "Survival", "Clients", "Experiments", "ClusterModel", "SystemModel",
                 "ModelFile", "Kubernetes",
                 "Statistics", "DiscreteEvent",

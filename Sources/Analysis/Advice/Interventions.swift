@@ -2,6 +2,7 @@ package import Assessment
 import ClusterModel
 import Kubernetes
 import RedisCluster
+import Runbook
 package import Statistics
 package import SystemModel
 import Wording
@@ -129,12 +130,10 @@ package struct InterventionSearch {
         }
         guard isOfAll, faults.isKubernetes, model.shape.nodes > 1 else { return nil }
         let others = Array(1..<model.shape.nodes)
-        let first = faults.name(of: 0)
-        let address = "\"$(\(shell.kubectl("get pod", "\(Phrase.shellQuoted(first)) -o jsonpath='{.status.podIP}'")))\""
         return Candidate(
             title: "Run CLUSTER MEET with the new addresses",
             actions: [.meet(.union(others.map { .process($0) }), with: .process(0))],
-            commands: others.map { shell.redis($0, "CLUSTER MEET \(address) \(model.clientPort)") }, risk: nil)
+            commands: shell.reconnection.flatMap(\.shown), risk: nil)
     }
 
     /// Machines that don't come back.

@@ -3,15 +3,38 @@ package struct ServerLogin: Sendable, Equatable {
     /// Where the password is. The password itself is never kept.
     package enum Password: Sendable, Equatable {
         case variable(String)
+        /// A file that holds only the password, at this path.
+        case file(String)
         /// `requirepass` in the configuration file at this path.
         case configuration(String)
+        /// The user's rule in the ACL file or configuration file at this path.
+        case rule(String)
+    }
+
+    /// A TLS port that the servers open in addition to their plain port.
+    package struct SecondPort: Sendable, Equatable {
+        package var port: Int
+        /// `--tls`, and the certificates that go with it.
+        package var options: [String]
+        /// `tls-replication`: INFO replication lists replicas with this port.
+        package var carriesReplication: Bool
+        /// `tls-cluster`: the cluster bus port is derived from this port.
+        package var carriesBus: Bool
+
+        package init(port: Int, options: [String], carriesReplication: Bool, carriesBus: Bool) {
+            (self.port, self.options) = (port, options)
+            (self.carriesReplication, self.carriesBus) = (carriesReplication, carriesBus)
+        }
     }
 
     package var password: Password?
-    /// `tls-port`, where the server has no other port.
+    /// The ACL user; nil for the default user.
+    package var user: String?
+    /// `tls-port`, if the server has no other port.
     package var tlsPort: Int?
-    /// `--tls`, and the certificates that go with it; empty without TLS.
+    /// `--tls`, and the certificates that go with it; empty if the server has a plain port.
     package var tlsOptions: [String] = []
+    package var secondPort: SecondPort?
 
     /// The entries of `env`, `envFrom`, `volumeMounts` and `volumes` that another pod needs to connect in the same way.
     /// They only refer to Secrets and ConfigMaps, and hold no secret.

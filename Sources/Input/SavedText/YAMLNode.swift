@@ -1,17 +1,17 @@
 import YAML
 
 /// One value of a YAML or JSON document, with its place. Anchors are expanded and merge keys applied.
-package struct YAMLNode {
-    package enum Content {
+package struct YAMLNode: Sendable {
+    package enum Content: Sendable {
         case scalar(String, Style)
         case mapping([Entry])
         case sequence([YAMLNode])
     }
 
     /// How a scalar was written: only a plain one can be null, and only a literal block has lines of its own.
-    package enum Style { case plain, quoted, block }
+    package enum Style: Sendable { case plain, quoted, block }
 
-    package struct Entry {
+    package struct Entry: Sendable {
         package var key: String
         package var keyPlace: Place
         package var value: YAMLNode

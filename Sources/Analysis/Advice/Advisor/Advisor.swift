@@ -16,6 +16,8 @@ package final class Advisor {
     let homes: [ServerHome]
     private let processor: MoreProcessor?
     let reader: ChangeReader?
+    /// The model has earlier steps in it. The reader knows only the original files, so it only checks changes.
+    var followsOtherSteps = false
     /// Runs per fault in a comparison, and in one whose result is promising but not yet proven.
     private let runs: (usual: Int, most: Int)
 
@@ -38,7 +40,7 @@ package final class Advisor {
 
     /// Everything that could be changed, whether or not it helps.
     package var proposals: [Proposal] {
-        Proposals(before.state, homes: homes, processor: processor, reader: reader).all
+        Proposals(before.state, homes: homes, processor: processor, reader: followsOtherSteps ? nil : reader).all
     }
 
     // MARK: One proposal
@@ -101,9 +103,23 @@ package final class Advisor {
         var judged = judged
         judged.measures += try Comparison(before: before, after: judged.after, runs: runs.usual).measures(of: kinds)
         noteNewlyFatal(&judged, before.state)
-        if !judged.proposal.files.isEmpty { judged.problems += reader?(judged.proposal.files)?.problems() ?? [] }
+        try checkFiles(of: &judged)
         judged.isComplete = true
         return judged
+    }
+
+    /// Writes the change into the user's files, and notes what applying them costs.
+    func checkFiles(of judged: inout JudgedProposal) throws(Interrupted) {
+        let (files, later) = (judged.proposal.files, judged.proposal.filesAfterSteps)
+        if files.restartsPods {
+            judged.proposal.rolloutDowntime = try before.results(of: .rollingRestart, runs: runs.usual).worst?.downtime.p50.value
+        }
+        guard let reader else { return }
+        if !later.isEmpty { judged.proposal.linesAfterSteps = reader(later).lines }
+        guard !files.isEmpty else { return }
+        let reading = reader(files)
+        judged.proposal.fileLines = reading.lines
+        judged.problems += reading.problems()
     }
 
     /// A change must not make a safe worker or zone fatal. The exception is a change of roles that makes every worker
@@ -143,9 +159,8 @@ package final class Advisor {
             let judged = needsGain ? try judge(proposal) : try judgeOnAll(proposal)
             guard needsGain ? judged.isAdvised : judged.verdict != .harms else { continue }
             (best.price, best.proposal) = (judged.prices.first, judged.proposal)
-            if judged.proposal.title != proposal.title {
-                (best.title, best.apply) = (judged.proposal.title, judged.proposal.apply)
-            }
+            best.title = judged.proposal.title
+            if !best.apply.isEmpty { best.apply = judged.proposal.apply }
             return best
         }
         return nil

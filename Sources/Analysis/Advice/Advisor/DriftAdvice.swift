@@ -55,7 +55,11 @@ extension Advisor {
             judged.measures = Self.measures(now, then, hasZones: !before.state.domains.isEmpty)
             // The job alone changes no single event, so there is nothing else to compare.
             judged.isComplete = judged.proposal.kind == .failback
-            if !judged.isComplete { judged = try compare(judged, on: [.loseWorker, .loseZone, .drain]) }
+            if judged.isComplete {
+                try checkFiles(of: &judged)
+            } else {
+                judged = try compare(judged, on: [.loseWorker, .loseZone, .drain])
+            }
             let blocksDrain = judged.prices.contains { !$0.drainedWorkers.isEmpty }
             if judged.isAdvised, !blocksDrain { return judged }
         }

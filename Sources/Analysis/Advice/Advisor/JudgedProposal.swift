@@ -4,7 +4,7 @@ import SystemModel
 
 /// A proposal that was compared with the cluster as it is.
 package struct JudgedProposal {
-    package let proposal: Proposal
+    package internal(set) var proposal: Proposal
     package internal(set) var measures: [Measure]
     /// The assessment of the changed model.
     package let after: Assessment

@@ -54,7 +54,9 @@ extension Advisor {
     }
 
     private func advisor(after step: JudgedProposal) -> Advisor {
-        Advisor(step.after, homes: homes, year: step.year ?? YearOutlook(step.after))
+        let advisor = Advisor(step.after, homes: homes, reader: reader, year: step.year ?? YearOutlook(step.after))
+        advisor.followsOtherSteps = true
+        return advisor
     }
 
     private func next(_ wanted: JudgedProposal, after steps: [JudgedProposal]) throws(Interrupted) -> JudgedProposal? {
@@ -74,10 +76,7 @@ extension Advisor {
         // The commands must match the roles after the earlier steps.
         guard let again = advisor.proposals.first(where: { $0.kind == wanted.proposal.kind }), again.insteadOf == nil
         else { return nil }
-        var judged = try advisor.judge(again)
-        // The reader knows only the original files, so the earlier steps are not in this check.
-        if judged.isAdvised, !again.files.isEmpty { judged.problems += reader?(again.files)?.problems() ?? [] }
-        return judged
+        return try advisor.judge(again)
     }
 
     // MARK: Downtime in a year

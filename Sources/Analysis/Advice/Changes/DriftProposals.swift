@@ -1,5 +1,6 @@
 import Assessment
 import Kubernetes
+import Runbook
 import Survival
 import SystemModel
 import Wording
@@ -56,7 +57,7 @@ extension Proposals {
             title: "Keep pods on their workers with a topology spread constraint"
                 + (apart == nil ? "" : " and new master-replica pairs"),
             model: apart.map { rolledOut.placed($0.result) } ?? rolledOut, files: FileChange(edits),
-            commands: apart.map { ["# then, if the pods land as expected:"] + shell.replicate($0.moves) } ?? [])
+            steps: pairsAfterRollout(apart))
     }
 
     /// With one pod per worker, no assignment of roles makes a worker fatal.
@@ -77,7 +78,7 @@ extension Proposals {
             kind: .workerPerPod,
             title:
                 "\(Phrase.count(missing, "more worker")) and required anti-affinity, so that each worker has one pod",
-            model: apart.model, files: apart.files, commands: names.map { join($0, in: grown) })
+            model: apart.model, files: apart.files, steps: names.map { join($0, in: grown) } + [.applyingFiles])
     }
 }
 

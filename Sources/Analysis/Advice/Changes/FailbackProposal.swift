@@ -1,5 +1,6 @@
 import Assessment
 import Kubernetes
+import Runbook
 import Survival
 import SystemModel
 
@@ -7,9 +8,8 @@ import SystemModel
 struct FailbackProposal {
     private let model: SystemModel
     private let files: FileChange
-    private let commands: [String]
-    /// The job is too long to print, so results show these lines instead.
-    private let summary: [String]
+    private let steps: [Step]
+    private var settings: [String] = []
 
     private static let words = "failback job that moves masters back after 30 quiet minutes"
 
@@ -25,35 +25,34 @@ struct FailbackProposal {
                 .file(name: "failback/places", lines: FailbackScript.places(ofHosts: state)),
             ])
             let run = "FAILBACK_PLACES=/opt/failback/places sh /opt/failback/failback.sh"
-            commands = [
-                "# copy the folder failback to /opt on a host with redis-cli, and check failback/places",
-                "# for a password or TLS, set REDISCLI_AUTH or FAILBACK_CLI_OPTIONS, as the top of the script says",
-                "# try it: \(run) --dry-run",
-                "# add it to that host's crontab: */10 * * * * \(run)",
-                "# tell Rehearse that it runs: --set environment.operations.failbackAfter=30min",
+            settings = ["environment.operations.failbackAfter=30min"]
+            steps = [
+                .manual("copy the folder failback to /opt on a host with redis-cli, and check failback/places"),
+                .note("for a password or TLS, set REDISCLI_AUTH or FAILBACK_CLI_OPTIONS, as the top of the script says"),
+                .manual("try it: \(run) --dry-run"), .manual("add it to that host's crontab: */10 * * * * \(run)"),
+                .note("tell Rehearse that it runs: --set \(settings[0])"),
             ]
-            summary = ["# --patch FOLDER writes the script into FOLDER/failback"] + commands
             return
         }
         let manifests = FailbackManifests(model, deployment)
         files = FileChange(manifests.objects.map(FileChange.Edit.object))
-        commands = manifests.manualSteps
-        summary = ["# --patch FOLDER adds CronJob \(manifests.name) and its RBAC objects to your manifests"] + commands
+        steps = manifests.manualSteps
     }
 
     var proposal: Proposal {
-        Proposal(
-            kind: .failback, title: "A \(Self.words)", model: Self.withJob(model), files: files, commands: commands,
-            apply: summary)
+        var proposal = Proposal(
+            kind: .failback, title: "A \(Self.words)", model: Self.withJob(model), files: files, steps: steps)
+        proposal.settings = settings
+        return proposal
     }
 
     /// Another change together with the job.
     func added(to other: Proposal) -> Proposal {
-        Proposal(
+        var proposal = Proposal(
             kind: other.kind, title: "\(other.title), and a \(Self.words)", model: Self.withJob(other.model),
-            files: other.files + files, commands: other.commands + commands,
-            apply: other.files.lines(template: model.podTemplate) + other.commands + summary, names: other.names,
-            condition: other.condition)
+            files: other.files + files, steps: other.steps + steps, names: other.names, condition: other.condition)
+        (proposal.filesAfterSteps, proposal.settings) = (other.filesAfterSteps, other.settings + settings)
+        return proposal
     }
 
     private static func withJob(_ model: SystemModel) -> SystemModel {

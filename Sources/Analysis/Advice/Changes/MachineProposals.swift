@@ -1,5 +1,6 @@
 import Assessment
 import Kubernetes
+import Runbook
 import Survival
 import SystemModel
 import Wording
@@ -32,7 +33,7 @@ extension Proposals {
         var proposals = [
             Proposal(
                 kind: .anotherWorker, title: "One more worker, \(name)\(place), before the pods are created",
-                model: grown, commands: [join])
+                model: grown, steps: [join])
         ]
         let settled = Situations(grown).likeliest
         guard !settled.machines.contains(nil) else { return proposals }
@@ -42,8 +43,8 @@ extension Proposals {
                     kind: .anotherWorkerThenReplicas,
                     title: "One more worker, \(name)\(place), and then replicas that follow masters of another machine",
                     model: grown.placed(apart.result),
-                    commands: [join, "# then create the pods; where \(placementText(settled)):"]
-                        + shell.replicate(apart.moves),
+                    steps: [join, .manual("create the pods"), .hint("an example, for \(placementText(settled)):")]
+                        + ifPlaced(as: settled, shell.replicate(moves: apart.moves)),
                     names: names(in: apart.result)))
         }
         return proposals
@@ -67,14 +68,15 @@ extension Proposals {
     }
 
     /// How a worker joins, in the zone that it has in a model.
-    func join(_ worker: String, in grown: SystemModel) -> String {
+    func join(_ worker: String, in grown: SystemModel) -> Step {
         let nodes = StandardFaults(grown).deployment?.objects.nodes ?? []
         return join(worker, nodes.first { $0.name == worker }?.zone.map { ", in \($0)" } ?? "")
     }
 
-    private func join(_ worker: String, _ place: String) -> String {
-        "kubeadm token create --print-join-command    # and run what it prints on \(worker)\(place)"
-            + (place.isEmpty ? "" : " (a cloud sets the zone label; elsewhere use kubectl label node)")
+    private func join(_ worker: String, _ place: String) -> Step {
+        let label = place.isEmpty ? "" : "; a cloud sets the zone label, elsewhere use kubectl label node"
+        return .manual(
+            "add worker \(worker)\(place) and wait until it is Ready (kubeadm: kubeadm token create --print-join-command)\(label)")
     }
 
     /// Moves replicas to a worker that has none of the pods, such as the last one of a round of drains.
@@ -91,7 +93,7 @@ extension Proposals {
         where !tried.contains(where: { ($0.zone, $0.unschedulable) == (node.zone, node.unschedulable) }) {
             tried.append(node)
             let (state, preparation) =
-                node.unschedulable ? ("cordoned", ["kubectl uncordon \(Phrase.shellQuoted(node.name))"]) : ("empty", [])
+                node.unschedulable ? ("cordoned", [shell.uncordon(node.name)]) : ("empty", [])
             let title = "Use \(node.name), which is \(state),"
             if let found = relocation(to: node.name, title, in: model.uncordoning(node.name), preparation) {
                 return found
@@ -101,7 +103,7 @@ extension Proposals {
     }
 
     private func relocation(
-        to worker: String, _ title: String, in grown: SystemModel, _ join: [String]
+        to worker: String, _ title: String, in grown: SystemModel, _ join: [Step]
     ) -> Proposal? {
         guard case .kubernetes(let deployment) = grown.deployment else { return nil }
         let (now, study) = (situations.likeliest, deployment.placementStudy)
@@ -114,22 +116,21 @@ extension Proposals {
                 of: now, moving: movable, to: worker, among: state.occupiedWorkers + [worker],
                 domains: deployment.faultDomains)
         else { return nil }
-        let others = StandardFaults(grown).machines.filter { $0 != worker }.map(Phrase.shellQuoted)
-            .joined(separator: " ")
+        let others = StandardFaults(grown).machines.filter { $0 != worker }
         let pods = plan.moved.map(faults.name(of:))
-        let deletions = pods.enumerated().map { index, pod in
-            shell.kubectl("delete pod", Phrase.shellQuoted(pod))
-                + (index == 0 ? "    # a replica; wait for master_link_status:up in its INFO" : "")
-        }
-        var commands = join + ["kubectl cordon \(others)    # so that pods that are deleted now come back on \(worker)"]
-        commands += deletions + ["kubectl uncordon \(others)"] + shell.replicate(plan.pairs)
+        let hint = Step.hint("after each deletion, wait for master_link_status:up in that replica's INFO")
+        var steps = join
+        steps += shell.cordoning(
+            others, because: "cordon the other workers, so that deleted pods come back on \(worker)",
+            [hint] + plan.moved.map(shell.recreate))
+        steps += shell.replicate(moves: plan.pairs)
         if !plan.promoted.isEmpty {
-            commands += ["# wait until all replicas are in sync with their masters"] + plan.promoted.map(shell.failover)
+            steps += [.hint("wait until all replicas are in sync with their masters")] + plan.promoted.map(shell.promote)
         }
         let named = pods.count > 4 ? "\(pods.count) of the replicas" : pods.joined(separator: " and ")
         return Proposal(
             kind: .anotherWorker, title: "\(title) for \(named)", model: grown.placed(plan.result),
-            commands: commands, names: names(in: plan.result))
+            steps: steps, names: names(in: plan.result))
     }
 
     /// Adds a worker like the fullest one whose pods fit nowhere else, so that they can move when it is drained or
@@ -172,10 +173,7 @@ extension Proposals {
         }
         return Proposal(
             kind: .spareWorker, title: "A spare worker\(place)", model: changed,
-            commands: [
-                "# a worker like \(worker)\(place): add one, so that the pods and their volumes have "
-                    + "somewhere to go"
-            ])
+            steps: [.manual("add a worker like \(worker)\(place), so that the pods and their volumes have somewhere to go")])
     }
 }
 

@@ -1,6 +1,7 @@
 import Assessment
 import DiscreteEvent
 import Kubernetes
+import Runbook
 import SystemModel
 
 /// Changes that reduce the downtime of a rolling restart, a drain or a pod deletion.
@@ -19,13 +20,16 @@ extension Proposals {
         guard !faults.isKubernetes, model.shape.isReplicated, !model.environment.operations.failoverFirst else {
             return nil
         }
-        return Proposal(
+        let setting = "environment.operations.failoverFirst=true"
+        var proposal = Proposal(
             kind: .failoverFirst, title: "Run CLUSTER FAILOVER on a replica before you stop its master for maintenance",
             model: model.configured { $0.environment.operations.failoverFirst = true },
-            commands: [
-                "# before each reboot or restart: run CLUSTER FAILOVER on a replica of each master on that host",
-                "# tell Rehearse that you do: --set environment.operations.failoverFirst=true",
+            steps: [
+                .note("before each reboot or restart: run CLUSTER FAILOVER on a replica of each master on that host"),
+                .note("tell Rehearse that you do: --set \(setting)"),
             ])
+        proposal.settings = [setting]
+        return proposal
     }
 
     /// The next pod of a rolling update waits until the last one has its data again; nil if it does so.

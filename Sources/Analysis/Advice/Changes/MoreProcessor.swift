@@ -2,6 +2,7 @@ import ClusterModel
 import DiscreteEvent
 import Kubernetes
 import Quantities
+import Runbook
 package import SystemModel
 
 /// Requests and limits that let servers load their dataset faster. The gain depends on the demand, so the caller
@@ -25,35 +26,27 @@ package struct MoreProcessor: Sendable {
             change.map { "\(name).cpu \(Self.text($0.then)) instead of \($0.now > 0 ? Self.text($0.now) : "none")" }
         }
         return Proposal(
-            kind: .moreProcessor, title: changes.joined(separator: ", and "), model: model, commands: apply)
+            kind: .moreProcessor, title: changes.joined(separator: ", and "), model: model, files: files, steps: room)
     }
 
     private static func text(_ milli: Int) -> String { milli % 1000 == 0 ? "\(milli / 1000)" : "\(milli)m" }
 
-    /// As the simulated model has them.
-    private var apply: [String] {
-        guard case .kubernetes(let deployment) = model.deployment else { return [] }
-        var lines: [String] = []
-        for container in deployment.containers {
+    /// The amounts of the simulated model.
+    private var files: FileChange {
+        guard case .kubernetes(let deployment) = model.deployment else { return FileChange() }
+        let edits = deployment.containers.map { container -> FileChange.Edit in
             let amounts = [("requests", container.requests.cpuMilli), ("limits", container.limits.cpuMilli)]
             let resources = amounts.compactMap { name, milli in
-                milli.map { "      \(name): {cpu: \(Self.quoted($0))}" }
+                milli.map { Fragment.Entry(name, ["cpu": .string(Self.text($0))]) }
             }
-            let entry = ["  - name: \(container.name)", "    resources:"] + resources
-            if !lines.joined(separator: "\n").contains(entry.joined(separator: "\n")) { lines += entry }
+            return .container([.init("resources", .map(resources))])
         }
-        return [
-            "# in \(model.podTemplate).spec, beside what is there; this restarts every pod (rehearse maintenance has "
-                + "the cost)"
-        ] + room + ["containers:"] + lines
+        guard edits.contains(where: { $0 != edits[0] }) else { return FileChange([edits[0]]) }
+        return FileChange(zip(deployment.roster.sets, edits).map { .only($0.name, $1) })
     }
 
     /// Files often show one namespace's pods alone.
-    private var room: [String] {
-        request == nil
-            ? [] : ["# a pod waits where no worker has so much left: kubectl describe nodes tells what is requested"]
+    private var room: [Step] {
+        request == nil ? [] : [.note("a pod stays Pending if no worker has that much left: see kubectl describe nodes")]
     }
-
-    /// YAML would read a whole number as an integer; Kubernetes accepts either form.
-    private static func quoted(_ milli: Int) -> String { milli % 1000 == 0 ? "\"\(milli / 1000)\"" : "\(milli)m" }
 }

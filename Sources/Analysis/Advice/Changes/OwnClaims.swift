@@ -1,5 +1,6 @@
 import Kubernetes
 import RedisCluster
+import Runbook
 import SystemModel
 
 /// Where the servers of a set keep nodes.conf.
@@ -45,7 +46,7 @@ struct OwnClaims {
     func proposal(_ reader: ChangeReader?) -> Proposal {
         Proposal(
             kind: .ownClaims, title: "A PersistentVolumeClaim for each pod, so that nodes.conf survives a restart",
-            model: reader?(files)?.model ?? changed, files: files, commands: commands, apply: apply)
+            model: reader?(files).model ?? changed, files: files, steps: steps)
     }
 
     // MARK: The files with it
@@ -81,18 +82,6 @@ struct OwnClaims {
         ]
     }
 
-    /// The commands to run after the files are changed.
-    private var commands: [String] {
-        let sets = needs.map { deployment.roster.sets[$0.set] }
-        let deletions = sets.filter { $0.controller != .deployment }.map { set in
-            ServerShell(model).kubectl("delete statefulset", "\(set.name) --cascade=orphan")
-        }
-        let replacement =
-            ["# kubectl apply refuses to add claims to a StatefulSet that exists: it is deleted now, and its pods stay"]
-            + deletions + ["# apply the changed manifests"]
-        return (deletions.isEmpty ? [] : replacement) + joining(sets[0])
-    }
-
     // MARK: The model with it
 
     private var changed: SystemModel {
@@ -123,76 +112,32 @@ struct OwnClaims {
                 name: "default", provisioner: "unknown", bindingMode: .waitForFirstConsumer, isDefault: true)
     }
 
-    // MARK: The lines that do it
+    // MARK: The steps
 
-    private var apply: [String] {
-        guard let first = needs.first else { return [] }
-        let set = deployment.roster.sets[first.set]
-        let alike = needs.filter { $0.home == first.home && $0.volume == first.volume }
-        let others = alike.dropFirst().prefix(3).map { deployment.roster.sets[$0.set].name }.joined(separator: ", ")
-        let likewise = others.isEmpty ? [] : ["# likewise for \(others)" + (alike.count > 4 ? ", ..." : "")]
-        return (set.controller == .deployment ? claim(of: set, first.home, first.volume) : template(of: set, first))
-            + likewise + joining(set)
-    }
-
-    private var claimSpec: [String] {
-        let storage = storageClass
-        let named = storage.isDefault ? [] : ["  storageClassName: \(storage.name)"]
-        return ["spec:"] + named
-            + [
-                "  accessModes: [ReadWriteOnce]",
-                "  resources: {requests: {storage: 1Gi}}    # room for AOF and snapshots",
-            ]
-    }
-
-    /// Where nothing is mounted yet.
-    private func mount(_ home: ServerHome, _ volume: String, of set: StatefulSet) -> [String] {
-        let container = deployment.containers[deployment.roster.sets.firstIndex { $0.name == set.name } ?? 0].name
-        return home.volume != nil
-            ? []
-            : [
-                "      containers:", "        - name: \(container)", "          volumeMounts:",
-                "            - {name: \(volume), mountPath: \(home.directory)}",
-            ]
-    }
-
-    private func template(of set: StatefulSet, _ need: (set: Int, home: ServerHome, volume: String)) -> [String] {
-        let space = set.namespace == "default" ? "" : " -n \(set.namespace)"
-        let mounts = mount(need.home, need.volume, of: set)
-        return [
-            "# claims can't be added to a StatefulSet that exists: delete it without its pods, and apply it with this",
-            "kubectl delete statefulset \(set.name)\(space) --cascade=orphan",
-            "spec:",
-        ] + (mounts.isEmpty ? [] : ["  template:", "    spec:"] + mounts)
-            + (need.home.volume.map { ["  # and without \($0) under template.spec.volumes"] } ?? [])
-            + ["  volumeClaimTemplates:", "    - metadata: {name: \(need.volume)}"] + claimSpec.map { "      " + $0 }
-    }
-
-    /// A Deployment has no templates for claims: one is made by hand, for its one pod.
-    private func claim(of set: StatefulSet, _ home: ServerHome, _ volume: String) -> [String] {
-        [
-            "apiVersion: v1", "kind: PersistentVolumeClaim",
-            "metadata: {name: \(set.name), namespace: \(set.namespace)}",
-        ] + claimSpec + [
-            "---", "# in Deployment \(set.name); Recreate, because two pods must not open the same directory", "spec:",
-            "  strategy: {type: Recreate, rollingUpdate: null}", "  template:", "    spec:",
-        ] + mount(home, volume, of: set) + [
-            "      volumes:", "        - name: \(volume)", "          persistentVolumeClaim: {claimName: \(set.name)}",
-        ]
-    }
-
-    /// Claims begin empty: each server gets a new identity and must join the cluster again. A StatefulSet's controller
-    /// tries to give pods that run the claims they lack, fails, and does not look at later ones (processReplica).
-    private func joining(_ set: StatefulSet) -> [String] {
-        let (port, shell) = (model.clientPort, ServerShell(model))
-        let replace = set.controller == .deployment ? "apply its Deployment" : "delete it, from ordinal 0 up"
-        return [
-            "# on a running cluster, replace one pod at a time. For a master, first CLUSTER FAILOVER on its replica",
-            "# then \(replace). It comes back with a new id: add it as a replica, wait for its sync, forget its old id",
-            // Where the servers have a password, redis-cli has it in their container.
-            shell.redis(
-                0, "--cluster add-node ADDRESS-OF-THE-NEW-POD:\(port) ADDRESS-OF-ANOTHER:\(port) --cluster-slave"),
-            shell.redis(0, "--cluster call ADDRESS-OF-ANOTHER:\(port) CLUSTER FORGET ID-OF-THE-OLD-ONE"),
-        ]
+    /// Claims begin empty, so each server gets a new identity and must join the cluster again. A StatefulSet's
+    /// controller fails to give a running pod the claim that it lacks, and does not look at later pods
+    /// (processReplica). So it replaces none by itself, and the pods must be deleted from ordinal 0 up.
+    private var steps: [Step] {
+        let (shell, roster) = (ServerShell(model), deployment.roster)
+        let sets = needs.map { roster.sets[$0.set] }
+        let rejoin = "it comes back with a new ID: CLUSTER FORGET the old one, add it as a replica, and wait for its sync"
+        guard sets.allSatisfy({ $0.controller != .deployment }) else {
+            return [.manual("apply one Deployment at a time, for a master after CLUSTER FAILOVER on its replica; \(rejoin)")]
+        }
+        let deletions = sets.map { Step(shown: shell.run("delete statefulset", [$0.name, "--cascade=orphan"]).shown) }
+        let servers = needs.flatMap { need in
+            (0..<roster.sets[need.set].replicas).map { roster.number(set: need.set, ordinal: $0) }
+        }
+        let hasReplicas = (0..<model.shape.masters).allSatisfy(model.shape.hasReplicas)
+        let replacement =
+            hasReplicas
+            ? servers.map(shell.replace)
+            : [.manual("a master without a replica loses its data with its pod: back it up, then replace the pods")]
+        return [.hint("claims can't be added to a StatefulSet that exists: delete it without its pods, then apply this")]
+            + deletions + [
+                .applyingFiles,
+                .hint("delete one pod at a time, from ordinal 0 up, and for a master run CLUSTER FAILOVER on its replica first"),
+                .hint(rejoin),
+            ] + replacement
     }
 }

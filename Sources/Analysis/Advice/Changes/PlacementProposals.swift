@@ -1,5 +1,6 @@
 import Assessment
 import Kubernetes
+import Runbook
 import Survival
 import SystemModel
 
@@ -58,10 +59,11 @@ extension Proposals {
         return Proposal(
             kind: .setPerShard, title: "A StatefulSet for each shard, with required anti-affinity within it",
             model: model.placed(situation),
-            commands: [
-                "# for a new cluster: \(model.shape.masters) StatefulSets like \(name) in its place,",
-                "# with N from 0 to \(model.shape.masters - 1), each with this changed or added",
-            ] + set.yaml(), names: namesByShard(name))
+            steps: [
+                .manual(
+                    "for a new cluster: replace \(name) by \(model.shape.masters) StatefulSets like it, with N from 0 to "
+                        + "\(model.shape.masters - 1), and change or add this in each", details: set.yaml())
+            ], names: namesByShard(name))
     }
 
     /// A shard's pods are numbered within their own set.

@@ -1,5 +1,8 @@
 import Assessment
+package import Kubernetes
+package import Runbook
 package import SystemModel
+import Wording
 
 /// Something to change, with the model as it would be then and how to bring it about.
 package struct Proposal: Sendable {
@@ -10,72 +13,91 @@ package struct Proposal: Sendable {
         case failoverFirst
     }
 
-    /// The line among the commands that `filesAfterCommands` makes needless.
-    package static let keepReplicas =
-        "# set the same replicas in the manifest, or the next kubectl apply removes the new pods"
-
     package let kind: Kind
     /// What to do, as a headline.
     package let title: String
     package internal(set) var model: SystemModel
-    /// Commands or YAML, as they are typed.
-    package let apply: [String]
     /// The part that changes the user's files.
     package let files: FileChange
-    /// What the files must say once the commands have run, or applying them would undo the commands.
-    package var filesAfterCommands = FileChange()
-    /// The commands to run as well, in order.
-    package let commands: [String]
+    /// What the files must say once the steps have run, or applying them would undo the steps.
+    package var filesAfterSteps = FileChange()
+    /// What to do besides, in order.
+    package let steps: [Step]
+    /// `--set` options that tell Rehearse of a change which no file or server shows.
+    package var settings: [String] = []
     /// The baseline for the comparison, if it is not the unchanged model.
     package internal(set) var insteadOf: SystemModel?
     /// The servers' names in the changed model; nil if they are not renumbered.
     package var names: [String]?
     /// The condition under which it helps, in a sentence; nil if there is none.
     package let condition: String?
-    /// What applying its files does to a running cluster; nil if that restarts no pod.
-    package let caution: String?
+    /// How to change the files, in the form that the user edits.
+    var fileLines: [String]
+    /// The same for `filesAfterSteps`.
+    var linesAfterSteps: [String] = []
+    /// The median downtime of the rolling restart that installs the change, ns; nil if it was not simulated.
+    var rolloutDowntime: Double?
 
-    /// - Parameter apply: needed only if it differs from the file fragments followed by the commands.
     init(
-        kind: Kind, title: String, model: SystemModel, files: FileChange = FileChange(), commands: [String] = [],
-        apply: [String]? = nil, insteadOf: SystemModel? = nil, names: [String]? = nil,
-        condition: String? = nil
+        kind: Kind, title: String, model: SystemModel, files: FileChange = FileChange(), steps: [Step] = [],
+        insteadOf: SystemModel? = nil, names: [String]? = nil, condition: String? = nil
     ) {
-        self.condition = condition
-        self.kind = kind
-        self.title = title
-        self.model = model
-        self.files = files
-        self.commands = commands
-        let lines = apply ?? files.lines(template: model.podTemplate) + commands
-        caution = files.restartsPods && kind != .ownClaims ? model.rolloutCaution : nil
-        self.apply = [caution.map { "# \($0)" }].compactMap(\.self) + PasswordHint.lines(for: lines, model) + lines
-        self.insteadOf = insteadOf
-        self.names = names
+        (self.kind, self.title, self.model, self.files, self.steps) = (kind, title, model, files, steps)
+        (self.insteadOf, self.names, self.condition) = (insteadOf, names, condition)
+        fileLines = files.lines(template: model.podTemplate)
+    }
+
+    /// Commands or YAML, as they are typed.
+    package var apply: [String] {
+        let before = steps.firstIndex { $0.role == .applyingFiles } ?? 0
+        let lines = steps[..<before].flatMap(\.shown) + fileLines + steps[before...].flatMap(\.shown) + linesAfterSteps
+        return [caution.map(Step.comment)].compactMap(\.self) + ServerShell(model).passwordHint(for: lines) + lines
+    }
+
+    /// What applying its files does to a running cluster; nil if that restarts no pod.
+    package var caution: String? {
+        guard files.restartsPods, kind != .ownClaims, let deployment = StandardFaults(model).deployment else {
+            return nil
+        }
+        if deployment.files.contains(where: { $0.identity < .worker }) {
+            return "WARNING: applying this restarts every pod, and these pods lose their files then: add claims first"
+        }
+        let restart =
+            deployment.roster.sets.allSatisfy(\.rollsOutByItself)
+            ? "applying this restarts every pod once" : "the updateStrategy leaves it to you to restart every pod once"
+        let installsHook = files.edits.contains { if case .preStop = $0 { true } else { false } }
+        let cost = rolloutDowntime.map { downtime in
+            downtime.isFinite ? ": about \(Phrase.duration(downtime)) of downtime" : ", after which writes don't resume"
+        }
+        return restart + (installsHook ? ", still without the hook" : "") + (cost ?? "") + "; masters may change"
     }
 }
 
-extension SystemModel {
-    fileprivate var rolloutCaution: String {
-        let files = StandardFaults(self).deployment?.files ?? []
-        return files.contains { $0.identity < .worker }
-            ? "WARNING: applying this restarts every pod, and these pods lose their files then: add claims first"
-            : "applying this restarts every pod once, and masters may change: run rehearse advise again afterwards"
+extension StatefulSet {
+    /// The controller replaces every pod after a change of the template.
+    package var rollsOutByItself: Bool {
+        switch updateStrategy {
+        case .onDelete: false
+        case .rollingUpdate(let partition): partition == 0
+        default: true
+        }
     }
 }
 
 /// What a model's files say with a change in them.
 package struct ChangedReading: Sendable {
-    package let model: SystemModel
-    /// What `check` calls a problem now, and did not before. Finding them may take seconds, and most changes are
-    /// dismissed earlier.
+    /// Nil if the change can't be written into the files.
+    package let model: SystemModel?
+    /// How to make the change, in the form that the user edits.
+    package let lines: [String]
+    /// Why the change must not be advised, such as a new problem that `check` finds. Finding them may take seconds,
+    /// and most changes are dismissed earlier.
     package let problems: @Sendable () -> [String]
 
-    package init(model: SystemModel, problems: @escaping @Sendable () -> [String]) {
-        self.model = model
-        self.problems = problems
+    package init(model: SystemModel?, lines: [String], problems: @escaping @Sendable () -> [String]) {
+        (self.model, self.lines, self.problems) = (model, lines, problems)
     }
 }
 
-/// Writes a change into copies of the model's files, and reads these; nil if they have no place for it.
-package typealias ChangeReader = @Sendable (FileChange) -> ChangedReading?
+/// Writes a change into copies of the model's files, and reads these.
+package typealias ChangeReader = @Sendable (FileChange) -> ChangedReading

@@ -1,6 +1,7 @@
 import Assessment
 import Kubernetes
 import RedisCluster
+import Runbook
 import Survival
 import SystemModel
 
@@ -31,7 +32,7 @@ struct Proposals {
         let repair = Repair(model)?.proposal
         // If the servers can't form a cluster, no other change helps.
         if let repair, model.defect?.separatesServers == true { return [repair] }
-        let repairs = [runningServers, workingReplicas, finishedMigrations, acceptedWrites].compactMap(\.self)
+        let repairs = [reconnectedServers ?? runningServers, workingReplicas, finishedMigrations, acceptedWrites].compactMap(\.self)
         // Replicas are not rearranged or added while some can't take their roles.
         let placing =
             repairs.isEmpty
@@ -59,7 +60,7 @@ struct Proposals {
 
     /// The model as its files have it with a change, or else the one that the change makes.
     func model(with files: FileChange, or changed: @autoclosure () -> SystemModel) -> SystemModel {
-        reader?(files)?.model ?? changed()
+        reader?(files).model ?? changed()
     }
 
     /// Which pod lands in which zone is up to the scheduler.
@@ -68,6 +69,22 @@ struct Proposals {
     /// Each server is named after the one that has its role in the situation.
     func names(in situation: Situation) -> [String] {
         situation.cast(in: model.shape).map { $0.map(faults.name(of:)) ?? "" }
+    }
+
+    /// Steps that are right only if the scheduler puts the pods where the situation has them.
+    func ifPlaced(as situation: Situation, _ steps: [Step]) -> [Step] {
+        let known = Set(faults.machines)
+        let places = situation.machines.enumerated().compactMap { server, worker in
+            worker.flatMap { known.contains($0) ? (server, $0) : nil }
+        }
+        return shell.ifPlaced(places, steps)
+    }
+
+    /// New pairs for after a rollout, which needs the changed files.
+    func pairsAfterRollout(_ apart: Rearrangement?) -> [Step] {
+        guard let apart else { return [] }
+        return [.applyingFiles, .hint("then, if the pods land as expected:")]
+            + ifPlaced(as: apart.result, shell.replicate(moves: apart.moves))
     }
 
     func placementText(_ situation: Situation) -> String {

@@ -1,3 +1,4 @@
+import Runbook
 import SystemModel
 
 /// Fixes a configuration that keeps the servers from forming a cluster, or replicas from getting any data.
@@ -12,7 +13,8 @@ struct Repair {
         for (replica, hindrance) in model.hinderedReplicas where defect == .refusedReplicas {
             if hindrance.isOnlyStaleData || hindrance == .outOfSync { repaired.servers[replica].health.value = .ready }
         }
-        proposal = Proposal(kind: .connection, title: defect.remedy, model: repaired, commands: defect.lines)
+        let step = Step.manual("change the manifests by hand, and apply them", details: defect.lines)
+        proposal = Proposal(kind: .connection, title: defect.remedy, model: repaired, steps: [step])
     }
 }
 

@@ -1,6 +1,7 @@
 import Assessment
 import Kubernetes
 import RedisCluster
+import Runbook
 import Survival
 import SystemModel
 import Wording
@@ -17,8 +18,6 @@ extension Proposals {
         let first = NewReplicas(of: larger, beside: model, domains: faults.domains)
         let settled = first?.model ?? larger.settledBeside(model)
         let count = model.shape.masters
-        let grown = ServerShell(settled)
-        var commands = workers.map { join($0, in: settled) } + scaling(to: settled, cordons: first?.cordons ?? [])
         let news = (0..<count).map { model.shape.nodes + $0 }
         // Each new server follows a master of another machine, as far as that can be had.
         let situation = first?.situation ?? Situations(settled).likeliest
@@ -28,13 +27,17 @@ extension Proposals {
         let chosen = first?.situation ?? apart?.result
         let changed = chosen.map(settled.placed) ?? settled
         let shards = (chosen ?? situation).shards
-        commands += grown.add(
-            news.enumerated().map { index, server in (server, shards.first { $0.contains(server) }?.first ?? index) })
-        if first?.mayMeetTheirMasters == true {
-            commands.append(
-                "# kubectl get pods -o wide: if a new pod shares a worker with its master, run rehearse advise again")
+        let pairs = news.enumerated().map { index, server in
+            (server: server, master: shards.first { $0.contains(server) }?.first ?? index)
         }
-        commands += shell.replicate(apart?.moves.filter { !news.contains($0.replica) } ?? [])
+        var steps = workers.map { join($0, in: settled) }
+        steps += faults.isKubernetes ? scaling(to: settled, pairs, first?.cordons ?? []) : starting(pairs, situation, in: settled)
+        if first?.mayMeetTheirMasters == true {
+            steps.append(
+                .note("kubectl get pods -o wide: if a new pod shares a worker with its master, run rehearse advise again"))
+        }
+        steps += shell.replicate(moves: apart?.moves.filter { !news.contains($0.replica) } ?? [])
+        steps += ServerShell(settled).awaitSync(news).map { $0.as(.scaling) }
         let counts = Set((0..<count).map { model.shape.replicas(of: $0).count })
         let title = counts.count > 1 || replicas == 0 ? "One more replica" : "\(replicas + 1) replicas"
         let place =
@@ -44,7 +47,7 @@ extension Proposals {
             default: ", on \(workers.count) more workers"
             }
         var proposal = Proposal(
-            kind: .anotherReplica, title: "\(title) for each master\(place)", model: changed, commands: commands,
+            kind: .anotherReplica, title: "\(title) for each master\(place)", model: changed, steps: steps,
             names: chosen.map { chosen in
                 let faults = StandardFaults(settled)
                 return chosen.cast(in: settled.shape).map { $0.map(faults.name(of:)) ?? "" }
@@ -52,7 +55,7 @@ extension Proposals {
             condition: first?.mayMeetTheirMasters == true
                 ? "This holds only if the scheduler puts no new pod on its master's worker"
                     + (faults.domains.isEmpty ? "." : ", or in its zone.") : nil)
-        proposal.filesAfterCommands = FileChange(
+        proposal.filesAfterSteps = FileChange(
             grownSets(of: settled).map { .only($0.name, .workload([.init("replicas", .plain("\($0.replicas)"))])) })
         return proposal
     }
@@ -82,23 +85,41 @@ extension Proposals {
         return zip(larger.sets, roster.sets).filter { $0.replicas != $1.replicas }.map(\.0)
     }
 
-    private func scaling(to changed: SystemModel, cordons: [NewReplicas.Cordon]) -> [String] {
+    private typealias Pair = (server: Int, master: Int)
+
+    /// For bare servers.
+    private func starting(_ pairs: [Pair], _ situation: Situation, in grown: SystemModel) -> [Step] {
+        let starts = pairs.map { server, master in
+            Step.manual(
+                "start a new, empty server (\(grown.name(ofProcess: server))) on host \(situation.machines[server] ?? "-"), "
+                    + "with the configuration of \(faults.name(of: master)), a free port and its own directory")
+        }
+        return starts + pairs.flatMap { ServerShell(grown).add($0.server, asReplicaOf: $0.master) }
+    }
+
+    private func scaling(to changed: SystemModel, _ pairs: [Pair], _ cordons: [NewReplicas.Cordon]) -> [Step] {
         guard let grown = StandardFaults(changed).deployment else { return [] }
+        let shell = ServerShell(changed)
         let isByHand = !grown.objects.persistentVolumes.isEmpty && !grown.makesVolumes
-        let volumes = isByHand ? ["# \(model.shape.masters) more PersistentVolumes, like the existing ones"] : []
-        func scale(_ set: StatefulSet) -> String {
-            shell.kubectl("scale", "statefulset/\(set.name) --replicas=\(set.replicas)")
+        let volumes =
+            isByHand ? [Step.manual("create \(model.shape.masters) more PersistentVolumes, like the existing ones")] : []
+        func scale(_ set: StatefulSet) -> Step {
+            shell.run("scale", ["statefulset/\(set.name)", "--replicas=\(set.replicas)"])
         }
-        let steered = cordons.flatMap { cordon -> [String] in
+        let steered = cordons.flatMap { cordon in
             let scaled = cordon.masters.map { scale(grown.roster.set(of: $0)) }
-            guard !cordon.workers.isEmpty else { return scaled }
-            let workers = cordon.workers.map(Phrase.shellQuoted).joined(separator: " ")
-            return ["kubectl cordon \(workers)"] + scaled + [
-                "# wait until the new pods run: the cordon keeps them away from their masters",
-                "kubectl uncordon \(workers)",
-            ]
+            let started = cordon.masters.map { shell.awaitStart(model.shape.nodes + $0) }
+            return shell.cordoning(
+                cordon.workers, because: "the cordon keeps the new pods away from their masters until they run",
+                scaled + started)
         }
-        return volumes + (cordons.isEmpty ? grownSets(of: changed).map(scale) : steered)
-            + [Proposal.keepReplicas]
+        // One at a time and in order: under OrderedReady a pod that is not Ready until it joins holds up the next.
+        let joins = pairs.sorted { grown.roster.seats[$0.server].ordinal < grown.roster.seats[$1.server].ordinal }
+            .flatMap { [shell.awaitStart($0.server)] + shell.add($0.server, asReplicaOf: $0.master) }
+        let steps =
+            (cordons.isEmpty ? grownSets(of: changed).map(scale) : steered)
+            + [.hint("add each new pod as soon as it is Running; it may not become Ready before that")] + joins
+            + [.hint("set the same replicas in the manifest, or the next kubectl apply removes the new pods")]
+        return volumes + steps.map { $0.as(.scaling) }
     }
 }

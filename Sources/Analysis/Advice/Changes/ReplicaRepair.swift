@@ -1,6 +1,7 @@
 import Assessment
 import Kubernetes
 import RedisCluster
+import Runbook
 import SystemModel
 import Wording
 
@@ -15,14 +16,14 @@ extension Proposals {
         for server in broken { repaired.servers[server].health = Fact(.ready, .option) }
         let next = "when all replicas are in sync, run rehearse advise again"
         guard faults.isKubernetes else {
-            return running(broken, in: repaired, commands: ["# fix what the log of \(spoken(broken)) says; \(next)"])
+            return running(broken, in: repaired, steps: [.manual("fix what the log of \(spoken(broken)) says; \(next)")])
         }
-        let looks = broken.map { shell.kubectl("describe", "pod \(Phrase.shellQuoted(faults.name(of: $0)))") }
-        return running(broken, in: repaired, commands: looks + ["# fix what its events say; \(next)"])
+        let looks = broken.map { shell.describe($0) }
+        return running(broken, in: repaired, steps: looks + [.manual("fix what its events say; \(next)")])
     }
 
     /// A master that was replaced comes back as a replica. If several could replace it, the worst one is assumed.
-    private func running(_ servers: [Int], in repaired: SystemModel, commands: [String]) -> Proposal {
+    private func running(_ servers: [Int], in repaired: SystemModel, steps: [Step]) -> Proposal {
         let whole = Situations(repaired).likeliest
         let ways = situations.all.map { way in
             way.situation.masters.filter { !whole.masters.contains($0) }.reduce(whole) { $0.promoting($1) }
@@ -32,7 +33,7 @@ extension Proposals {
         return Proposal(
             kind: .connection, title: "Get \(spoken(servers)) running again",
             model: after.map(repaired.placed) ?? repaired,
-            commands: commands, names: after.map(names(in:)))
+            steps: steps, names: after.map(names(in:)))
     }
 
     /// A StatefulSet has yet to create some pod, or the dump lacks it.
@@ -62,19 +63,20 @@ extension Proposals {
         func master(_ server: Int) -> Int {
             (apart?.result ?? situation).shards.first { $0.contains(server) }?.first ?? 0
         }
-        var commands = servers(.outOfSync, .linkDown, .neverSynced).map {
-            "# find out from its log why \(faults.name(of: $0)) is not in sync with its master, and fix that"
+        var steps = servers(.outOfSync, .linkDown, .neverSynced).map {
+            Step.manual("find out from its log why \(faults.name(of: $0)) is not in sync with its master, and fix that")
         }
-        commands += servers(.noFailover).map { shell.redis($0, "CONFIG SET cluster-replica-no-failover no") }
-        if !servers(.noFailover).isEmpty { commands.append("# set the same in redis.conf, or a restart undoes it") }
-        commands += shell.add(unlisted.map { ($0, master($0)) })
-        commands += (empty + servers(.chained)).map { shell.redis($0, "CLUSTER REPLICATE \(shell.id(of: master($0)))") }
-        commands += shell.replicate(apart?.moves.filter { !(unlisted + empty).contains($0.replica) } ?? [])
+        steps += servers(.noFailover).map { shell.configure($0, "cluster-replica-no-failover", "no") }
+        if !servers(.noFailover).isEmpty { steps.append(.manual("set the same in redis.conf, or a restart undoes it")) }
+        steps += unlisted.flatMap { shell.add($0, asReplicaOf: master($0)) }
+        let moves = (apart?.moves ?? []).filter { !(unlisted + empty).contains($0.replica) }
+        steps += shell.replicate((empty + servers(.chained)).map { ($0, master($0)) } + moves.map { ($0.replica, $0.master) })
+        steps += shell.awaitSync(unlisted)
         let role = hindered.count == 1 ? "a replica" : "replicas"
         return Proposal(
             kind: .connection, title: "Make \(spoken(hindered.keys.sorted())) \(role) that can take over",
             model: apart.map { repaired.placed($0.result) } ?? repaired,
-            commands: commands + ["# when all replicas are in sync, run rehearse advise again"],
+            steps: steps + [.note("when all replicas are in sync, run rehearse advise again")],
             names: apart.map { names(in: $0.result) })
     }
 

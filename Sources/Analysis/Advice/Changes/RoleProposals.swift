@@ -1,4 +1,5 @@
 import Assessment
+import Runbook
 import SystemModel
 
 /// The servers where they are, in other roles.
@@ -11,7 +12,7 @@ extension Proposals {
             proposals.append(
                 Proposal(
                     kind: .replicasElsewhere, title: "Let replicas follow masters of another \(place(now))",
-                    model: model.placed(apart.result), commands: shell.replicate(apart.moves),
+                    model: model.placed(apart.result), steps: shell.replicate(moves: apart.moves),
                     names: names(in: apart.result)))
             proposals += [thenMasters(apart)].compactMap(\.self)
         }
@@ -19,7 +20,7 @@ extension Proposals {
             proposals.append(
                 Proposal(
                     kind: .mastersElsewhere, title: title(promoting: moved.replicas),
-                    model: model.placed(moved.result), commands: moved.replicas.map(shell.failover),
+                    model: model.placed(moved.result), steps: moved.replicas.map(shell.promote),
                     names: names(in: moved.result)))
         }
         return proposals
@@ -38,8 +39,8 @@ extension Proposals {
             kind: .replicasElsewhere,
             title: "Let replicas follow masters of another \(place(situations.likeliest)), and then move masters",
             model: model.placed(moved.result),
-            commands: shell.replicate(apart.moves) + ["# wait until all replicas are in sync with their masters"]
-                + moved.replicas.map(shell.failover), names: names(in: moved.result))
+            steps: shell.replicate(moves: apart.moves) + [.hint("wait until all replicas are in sync with their masters")]
+                + moved.replicas.map(shell.promote), names: names(in: moved.result))
     }
 
     /// What must separate a shard's servers: a machine if they share one, otherwise a zone.
@@ -57,10 +58,10 @@ extension Proposals {
                 kind: .replicasElsewhere,
                 title: "Once the pods are placed, let replicas follow masters of another \(place(situation))",
                 model: model.placed(apart.result),
-                commands: [
-                    "# where \(placementText(situation));",
-                    "# for yours: rehearse advise, with the pods in the manifests",
-                ] + shell.replicate(apart.moves), insteadOf: model.placed(situation))
+                steps: [
+                    .hint("an example, for \(placementText(situation));"),
+                    .hint("for your placement, run rehearse advise on a dump with the pods"),
+                ] + ifPlaced(as: situation, shell.replicate(moves: apart.moves)), insteadOf: model.placed(situation))
         }
         return nil
     }

@@ -1,5 +1,6 @@
 import Assessment
 import RedisCluster
+import Runbook
 import SystemModel
 import Wording
 
@@ -13,9 +14,9 @@ extension Proposals {
         for master in importers { repaired.servers[master].importsFrom = Fact([], .option) }
         return Proposal(
             kind: .connection, title: "Finish the slot migration to \(spoken(importers))", model: repaired,
-            commands: [
-                "# skip this if a resharding is running; otherwise it moves the remaining keys",
-                shell.fixCluster(first),
+            steps: [
+                .manual("check that no resharding is running: the next command moves the remaining keys"),
+                shell.finishMigrations(from: first),
             ])
     }
 
@@ -31,19 +32,25 @@ extension Proposals {
         let title =
             full.isEmpty
             ? "Let \(spoken(unsaved)) save to disk again" : "Raise maxmemory on \(spoken(full)), or delete keys"
-        let commands =
+        let steps =
             (full.isEmpty ? [] : raisingMaxmemory(of: full))
-            + unsaved.map { "# find out from its log why \(faults.name(of: $0)) can't save, and fix that" }
-        return Proposal(kind: .connection, title: title, model: repaired, commands: commands)
+            + unsaved.map { Step.manual("find out from its log why \(faults.name(of: $0)) can't save, and fix that") }
+        return Proposal(kind: .connection, title: title, model: repaired, steps: steps)
     }
 
-    private func raisingMaxmemory(of servers: [Int]) -> [String] {
-        let commands = servers.map { server in
-            let needed =
-                shell.redis(server, "INFO memory") + " | awk -F: '/^used_memory:/ {printf \"%.0f\", $2 * 1.25}'"
-            return shell.redis(server, "CONFIG SET maxmemory \"$(\(needed))\"")
-        }
-        return ["# first check that there is room for 25 % more than used_memory"] + commands
-            + ["# set the same in redis.conf, or a restart undoes it"]
+    private func raisingMaxmemory(of servers: [Int]) -> [Step] {
+        [.manual("check that there is room for 25 % more than used_memory")] + servers.map(shell.raiseMaxmemory)
+            + [.manual("set the same in redis.conf, or a restart undoes it")]
+    }
+
+    /// Nil unless the servers look for each other at addresses that their pods no longer have.
+    var reconnectedServers: Proposal? {
+        guard model.evidence.hasStaleAddresses else { return nil }
+        var repaired = model
+        repaired.evidence.hasStaleAddresses = false
+        for server in 0..<model.shape.nodes { repaired.servers[server].health = Fact(.ready, .option) }
+        return Proposal(
+            kind: .connection, title: "Run CLUSTER MEET with the new addresses", model: repaired,
+            steps: shell.reconnection)
     }
 }

@@ -1,6 +1,7 @@
 import Assessment
 import DiscreteEvent
 import RedisCluster
+import Runbook
 import SystemModel
 
 /// Directives of redis.conf.
@@ -10,7 +11,7 @@ extension Proposals {
         guard model.shape.isReplicated else { return nil }
         let now = (0..<model.shape.nodes).map { model.conf(of: $0).minReplicasToWrite }.max() ?? 0
         let other = now == 0 ? 1 : 0
-        let warning = now == 0 ? [] : ["# a lost master may take more acknowledged writes with it: rehearse losses"]
+        let warning = now == 0 ? [] : [Step.note("a lost master may take more acknowledged writes with it: rehearse losses")]
         return setting(
             .minReplicas, "min-replicas-to-write", "\(other)",
             title: "min-replicas-to-write \(other)" + (now == 0 ? "" : " instead of \(now)"), warning)
@@ -38,20 +39,13 @@ extension Proposals {
             .nodeTimeout, "cluster-node-timeout", "\(timeout)", title: timeout < now ? words : "A longer \(words)")
     }
 
-    /// Command-line options override redis.conf. If the files don't show where a directive is set, the user must find
-    /// the place.
+    /// CONFIG SET changes the running servers, and the files keep the value after a restart.
     private func setting(
-        _ kind: Proposal.Kind, _ name: String, _ value: String, title: String, _ remarks: [String] = []
+        _ kind: Proposal.Kind, _ name: String, _ value: String, title: String, _ remarks: [Step] = []
     ) -> Proposal {
-        let source = faults.isKubernetes ? "the container's command" : "the command line"
-        let files = FileChange([.directive(name: name, value: value)])
-        let changed = model.configured { $0.setEverywhere(name, to: value) }
-        let commands = remarks + shell.everywhere("CONFIG SET \(name) \(value)")
+        let steps = remarks + (0..<model.shape.nodes).map { shell.configure($0, name, value) }
         return Proposal(
-            kind: kind, title: title, model: changed, files: files,
-            commands: commands,
-            apply: commands + [
-                "# and for the next start, where the server gets it from (redis.conf or \(source)): \(name) \(value)"
-            ])
+            kind: kind, title: title, model: model.configured { $0.setEverywhere(name, to: value) },
+            files: FileChange([.directive(name: shell.cli.name(ofDirective: name), value: value)]), steps: steps)
     }
 }

@@ -23,7 +23,7 @@ extension Proposals {
             title: "Spread the pods evenly over the \(first.kind)s"
                 + (apart == nil ? "" : ", and then let replicas follow masters of another \(first.kind)"),
             model: changed.placed(apart?.result ?? settled), files: files,
-            commands: apart.map { ["# then, if the pods land as expected:"] + shell.replicate($0.moves) } ?? [],
+            steps: pairsAfterRollout(apart),
             names: situations.isKnown ? nil : anyPods)
     }
 

@@ -1,4 +1,5 @@
 import Kubernetes
+import Runbook
 import SystemModel
 
 /// The CronJob that runs `FailbackScript`, and the rights that it needs: to list the namespace's pods, and to get
@@ -24,15 +25,15 @@ struct FailbackManifests {
     private var login: ServerLogin { deployment.login }
 
     /// Steps for the user, if the manifests don't let another pod log in.
-    var manualSteps: [String] {
+    var manualSteps: [Step] {
         let password =
-            "# create Secret \(name) in namespace \(namespace), with the servers' password under the key password"
-        let certificates = "# mount the TLS certificates in CronJob \(name), at the paths in its FAILBACK_CLI_OPTIONS"
+            "create Secret \(name) in namespace \(namespace), with the servers' password under the key password"
+        let certificates = "mount the TLS certificates in CronJob \(name), at the paths in its FAILBACK_CLI_OPTIONS"
         let mayNeedPassword =
             login.password == nil && !login.client.lacksPassword && !model.evidence.unreadConfiguration.isEmpty
-        let unknown = "# if the servers have a password, set REDISCLI_AUTH in CronJob \(name) from a Secret"
-        return (login.client.lacksPassword ? [password] : []) + (mayNeedPassword ? [unknown] : [])
-            + (login.client.lacksCertificates ? [certificates] : [])
+        let unknown = "if the servers have a password, set REDISCLI_AUTH in CronJob \(name) from a Secret"
+        return (login.client.lacksPassword ? [.manual(password)] : []) + (mayNeedPassword ? [.note(unknown)] : [])
+            + (login.client.lacksCertificates ? [.manual(certificates)] : [])
     }
 
     var objects: [Fragment] {
@@ -114,21 +115,22 @@ struct FailbackManifests {
     }
 
     private var failbackContainer: Fragment {
+        let cli = RedisCLI(model)
         var env = [
-            variable("FAILBACK_PORT", "\(model.clientPort)"),
+            variable("FAILBACK_PORT", "\(cli.port())"),
             variable("FAILBACK_QUIET_SECONDS", "\(FailbackJob.advised.quietTime / 1_000_000_000)"),
             variable("FAILBACK_DRY_RUN", "false"),
         ]
-        if !login.tlsOptions.isEmpty {
-            env.append(variable("FAILBACK_CLI_OPTIONS", login.tlsOptions.joined(separator: " ")))
+        if !cli.accessOptions().isEmpty {
+            env.append(variable("FAILBACK_CLI_OPTIONS", cli.accessOptions().joined(separator: " ")))
         }
         var preamble: [String] = []
         if login.client.lacksPassword {
             env.append([
                 "name": "REDISCLI_AUTH", "valueFrom": ["secretKeyRef": ["name": .string(name), "key": "password"]],
             ])
-        } else if case .configuration = login.password, let export = login.export {
-            preamble = [export]
+        } else if login.client.env.isEmpty, let line = cli.loginLine {
+            preamble = [line]
         }
         return container(
             "failback", image: deployment.containers[0].image, script: FailbackScript.lines(preamble: preamble),

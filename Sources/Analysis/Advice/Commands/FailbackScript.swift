@@ -1,3 +1,4 @@
+import Runbook
 import Survival
 import SystemModel
 
@@ -20,7 +21,7 @@ enum FailbackScript {
         let shell = ServerShell(state.model)
         return ["# ADDRESS HOST ZONE"]
             + state.servers.enumerated().map { number, server in
-                [shell.address(of: number), server.worker.value ?? "-", server.zone.value ?? "-"]
+                [shell.plainAddress(of: number), server.worker.value ?? "-", server.zone.value ?? "-"]
                     .map { $0.split(whereSeparator: \.isWhitespace).joined(separator: "_") }.joined(separator: " ")
             }
     }

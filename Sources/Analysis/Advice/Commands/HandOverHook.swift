@@ -1,6 +1,7 @@
 import Assessment
 import Kubernetes
 import RedisCluster
+import Runbook
 package import SystemModel
 
 /// A preStop hook that does what rehearsals call "CLUSTER FAILOVER first": a master hands its slots to a replica in
@@ -11,30 +12,41 @@ package enum HandOverHook {
     /// YAML, for the container in the StatefulSet's template, and what it needs.
     package static func lines(for model: SystemModel) -> [String] {
         let yaml = change(for: model).lines(template: model.podTemplate)
-        return PasswordHint.lines(for: yaml, model) + yaml
+        return ServerShell(model).passwordHint(for: yaml) + yaml
     }
 
     static func change(for model: SystemModel) -> FileChange {
-        let command: Fragment = ["sh", "-c", .script(script(for: model))]
-        return FileChange([.container([.init("lifecycle", ["preStop": ["exec": ["command": command]]])])])
+        FileChange([.preStop(HookScript(definition: script(for: model), function: "hand_over"))])
     }
 
-    /// The hook ends before the grace period does, also where the replica hangs or never takes over.
+    /// The hook ends before the grace period does, even if the replica hangs or never takes over.
+    ///
+    /// A failure gives the pod a FailedPreStopHook event. Recent kubelets leave the hook's output out of that event,
+    /// so the reason also goes to the container's log and to its termination message.
     private static func script(for model: SystemModel) -> [String] {
-        let client = "redis-cli \(model.clientOptions)"
-        let peer = (["timeout 2 redis-cli"] + model.login.tlsOptions).joined(separator: " ")
-        let sets = StandardFaults(model).deployment?.roster.sets ?? []
-        let grace = sets.map(\.template.spec.terminationGraceSeconds).min() ?? 30
-        // A turn takes a tenth of a second and what redis-cli needs.
-        let turns = min(100, max(5, (grace - 5) * 7))
-        return [model.login.export].compactMap(\.self) + [
-            "master() { \(client)ROLE | head -n 1 | grep -q master; }",
-            "master || exit 0",
-            "replica=$(\(client)INFO replication | tr -d '\\r' |",
+        let cli = RedisCLI(model)
+        let deployment = StandardFaults(model).deployment
+        let grace = deployment?.roster.sets.map(\.template.spec.terminationGraceSeconds).min() ?? 30
+        let sleep = Int((deployment?.stops.map(\.longestSleep).max() ?? 0) / 1_000_000_000)
+        // A turn takes 0.1 s and the time that redis-cli needs.
+        let turns = min(100, max(5, (Int(grace) - sleep - 5) * 7))
+        let body = [
+            "role=$(role)",
+            "[ \"$role\" != slave ] || exit 0",
+            "[ \"$role\" = master ] || fail \"ROLE answered: $role\"",
+            "replica=$(\(cli.call("INFO replication")) | tr -d '\\r' |",
             "  sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)",
-            "[ -n \"$replica\" ] && \(peer) $replica CLUSTER FAILOVER || exit 0",
-            "for turn in $(seq \(turns)); do master || exit 0; sleep 0.1; done",
+            "[ -n \"$replica\" ] || fail 'no replica is in sync'",
+            "reply=$(\(cli.call("CLUSTER FAILOVER", for: .replica, peer: "$replica")))",
+            "[ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"",
+            "for turn in $(seq \(turns)); do [ \"$(role)\" != slave ] || exit 0; sleep 0.1; done",
+            "fail 'the replica did not take over'",
         ]
+        return [
+            "role() { \(cli.call("ROLE")) | head -n 1; }",
+            "fail() { echo \"preStop: no handover: $1\" | tee /dev/termination-log /proc/1/fd/1; exit 1; }",
+            "hand_over() (",
+        ] + ([cli.loginLine].compactMap(\.self) + body).map { "  \($0)" } + [")"]
     }
 }
 

@@ -7,6 +7,8 @@ package struct FileChange: Sendable, Equatable {
         case pod([Fragment.Entry])
         /// Keys of the container in which the server runs.
         case container([Fragment.Entry])
+        /// A shell function for the server's preStop hook, which runs before the hook that the container has.
+        case preStop(HookScript)
         /// One more item of a list in the pods' spec.
         case podItem(String, Fragment)
         /// One more object, beside the first of these workloads.
@@ -35,7 +37,7 @@ package struct FileChange: Sendable, Equatable {
     package var restartsPods: Bool {
         edits.contains { edit in
             switch edit {
-            case .pod, .container, .podItem, .containerItem, .withoutVolume: true
+            case .pod, .container, .preStop, .podItem, .containerItem, .withoutVolume: true
             case .workload, .workloadItem, .object, .directive, .file: false
             case .only(_, let edit): FileChange([edit]).restartsPods
             }
@@ -46,18 +48,29 @@ package struct FileChange: Sendable, Equatable {
 }
 
 extension FileChange {
+    /// New objects with more lines than this are only named.
+    private static let longestListing = 40
+
     /// The change for applying by hand: each fragment follows a comment that says where it belongs.
     ///
     /// - Parameter template: "the StatefulSet's spec.template".
     package func lines(template: String) -> [String] {
         let workload = template.replacing(".template", with: "")
         var lines: [String] = []
+        let objects = edits.compactMap { edit in if case .object(let object) = edit { object } else { nil } }
+        let isLong = objects.reduce(0) { $0 + $1.yaml().count } > Self.longestListing
         for edit in edits {
             switch edit {
+            case .object(let object) where isLong:
+                let kinds = objects.compactMap { $0["kind"]?.text }.joined(separator: ", ")
+                if object == objects[0] { lines.append("# --patch FOLDER writes these objects: \(kinds)") }
             case .workload(let entries): lines += ["# in \(workload)"] + Fragment.map(entries).yaml()
             case .pod(let entries): lines += ["# in \(template).spec"] + Fragment.map(entries).yaml()
             case .container(let entries):
                 lines += ["# in \(template).spec.containers, beside the image"] + Fragment.map(entries).yaml()
+            case .preStop(let hook):
+                let lifecycle: Fragment = ["preStop": ["exec": ["command": hook.command()]]]
+                lines += FileChange([.container([.init("lifecycle", lifecycle)])]).lines(template: template)
             case .podItem(let key, let item):
                 lines += ["# in \(template).spec"] + Fragment.map([.init(key, .list([item]))]).yaml()
             case .object(let object): lines += (lines.isEmpty ? [] : ["---"]) + object.yaml()
@@ -67,7 +80,7 @@ extension FileChange {
             case .containerItem(let key, let item):
                 lines += FileChange([.container([.init(key, .list([item]))])]).lines(template: template)
             case .withoutVolume(let name): lines.append("# remove \(name) from \(template).spec.volumes")
-            case .file(let name, let text): lines += ["# in a new file, \(name):"] + text
+            case .file(let name, _): lines.append("# --patch FOLDER writes FOLDER/\(name)")
             case .only(let name, let edit): lines += FileChange([edit]).lines(template: "\(name)'s spec.template")
             }
         }

@@ -18,6 +18,15 @@ package indirect enum Fragment: Sendable, Equatable {
     case list([Fragment])
     case map([Entry])
 
+    /// The text of a scalar.
+    package var text: String? {
+        switch self {
+        case .plain(let text), .string(let text): text
+        case .script(let lines): lines.joined(separator: "\n") + "\n"
+        case .list, .map: nil
+        }
+    }
+
     /// The value under a key of a mapping.
     package subscript(key: String) -> Fragment? {
         guard case .map(let entries) = self else { return nil }

@@ -1,5 +1,4 @@
 package import Kubernetes
-package import SystemModel
 
 /// Copies of a model with other roles, placement or PodDisruptionBudgets.
 extension SystemModel {

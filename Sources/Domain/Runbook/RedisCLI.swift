@@ -1,0 +1,117 @@
+import Kubernetes
+import RedisCluster
+package import SystemModel
+import Wording
+
+/// Builds every redis-cli call that Rehearse prints or writes: for hooks, scripts and screens. A password is never
+/// part of a call. It is read inside the server's container, and passed in the environment or on standard input.
+package struct RedisCLI: Sendable {
+    /// The port that a call needs. They differ only if the servers have both a plain port and a TLS port.
+    package enum Purpose: Sendable {
+        case client
+        /// A replica at the address that INFO replication lists. The caller passes its port.
+        case replica
+        /// A command that makes servers meet.
+        case bus
+    }
+
+    /// `redis-cli` or `valkey-cli`.
+    package let program: String
+    /// Redis 4 has neither `--cluster` nor REDISCLI_AUTH.
+    package let isRedis4: Bool
+    private let login: ServerLogin
+    private let plainPort: Int
+    private let version: ServerVersion
+
+    package init(_ model: SystemModel) {
+        var image = ""
+        if case .kubernetes(let deployment) = model.deployment {
+            login = deployment.login
+            image = String(deployment.containers[0].image.split(separator: "/").last ?? "")
+        } else {
+            login = ServerLogin()
+        }
+        version = model.engine.version
+        plainPort = model.conf.port
+        // The image decides, because `--set engine` may ask about a server that it does not contain.
+        let isValkey = image.contains("valkey") || !image.contains("redis") && version.product == .valkey
+        program = isValkey ? "valkey-cli" : "redis-cli"
+        isRedis4 = version.product == .redis && version.major < 5
+    }
+
+    /// The name under which the servers know a directive.
+    package func name(ofDirective name: String) -> String {
+        RedisDirective.named(name)?.names(knownTo: version).first ?? name
+    }
+
+    // MARK: Connection
+
+    private func secondPort(for purpose: Purpose) -> ServerLogin.SecondPort? {
+        guard let second = login.secondPort else { return nil }
+        switch purpose {
+        case .client: return nil
+        case .replica: return second.carriesReplication ? second : nil
+        case .bus: return second.carriesBus ? second : nil
+        }
+    }
+
+    package func port(for purpose: Purpose = .client) -> Int {
+        secondPort(for: purpose)?.port ?? login.tlsPort ?? plainPort
+    }
+
+    /// The options for TLS and the ACL user, without host and port.
+    package func accessOptions(for purpose: Purpose = .client) -> [String] {
+        (secondPort(for: purpose)?.options ?? login.tlsOptions) + (login.user.map { ["--user", $0] } ?? [])
+    }
+
+    package func options(for purpose: Purpose = .client) -> [String] {
+        let port = port(for: purpose)
+        return accessOptions(for: purpose) + (port == 6379 || purpose == .replica ? [] : ["-p", "\(port)"])
+    }
+
+    /// A shell line, for the server's container, that puts the password in REDISCLI_AUTH. Nil if none is needed.
+    package var loginLine: String? {
+        switch login.password {
+        case nil, .variable("REDISCLI_AUTH"): return nil
+        case .variable(let name): return "export REDISCLI_AUTH=\"$\(name)\""
+        case .file(let path): return "export REDISCLI_AUTH=\"$(cat \(path))\""
+        case .configuration(let path):
+            // xargs removes the quotes.
+            return "export REDISCLI_AUTH=\"$(sed -n \"s/^ *requirepass  *//p\" \(path) | tail -n 1 | xargs printf %s)\""
+        case .rule(let path):
+            let rule = "s/^ *user  *\(login.user ?? "default") .*>\\([^ ]*\\).*/\\1/p"
+            return "export REDISCLI_AUTH=\"$(sed -n \"\(rule)\" \(path) | tail -n 1)\""
+        }
+    }
+
+    // MARK: Calls
+
+    /// A pipeline for a shell in the server's container, after `loginLine` has run.
+    ///
+    /// - Parameters:
+    ///   - words: the command, as the shell reads it.
+    ///   - peer: shell words that choose another server. Such a call gives up after 2 seconds.
+    package func call(_ words: String, for purpose: Purpose = .client, peer: String? = nil) -> String {
+        let parts = (peer == nil ? [] : ["timeout 2"]) + [program] + options(for: purpose) + [peer].compactMap(\.self)
+        let client = parts.joined(separator: " ")
+        guard sendsAuth else { return "\(client) \(words)" }
+        let command = words == "\"$@\"" ? "$*" : words
+        return "printf \"%s\\n\" \"AUTH \\\"$REDISCLI_AUTH\\\"\" \"\(command)\" | \(client) | sed 1d"
+    }
+
+    private var sendsAuth: Bool { isRedis4 && login.password != nil }
+
+    /// The words after `kubectl exec POD --`, to which the command is appended.
+    package func inContainer(for purpose: Purpose = .client) -> String {
+        guard loginLine != nil || sendsAuth else { return ([program] + options(for: purpose)).joined(separator: " ") }
+        return "sh -c \(Phrase.shellQuoted(afterLogin(call("\"$@\"", for: purpose)))) sh"
+    }
+
+    package func afterLogin(_ script: String) -> String { loginLine.map { "\($0); \(script)" } ?? script }
+
+    /// The words for a server at an address, to which the command is appended.
+    package static func at(host: String, port: String, client: String) -> String {
+        let address = host.hasPrefix("[") && host.hasSuffix("]") ? String(host.dropFirst().dropLast()) : host
+        return "\(client) -h \(Phrase.shellQuoted(address)) -p \(Phrase.shellQuoted(port))"
+    }
+}

@@ -1,0 +1,227 @@
+#!/bin/sh
+# The functions of commands.sh, one in each paragraph. StepScript.swift copies those that the steps need, and adds
+# cli, manage, address, container and kube, which depend on the cluster. A SERVER is a pod's name, or IP:PORT.
+
+say() { printf '== %s\n' "$1"; }
+
+fail() {
+  printf 'error: %s\n' "$1" >&2
+  exit 1
+}
+
+manual() {
+  printf 'MANUAL STEP: %s\n' "$1"
+  shift
+  [ $# -eq 0 ] || printf '    %s\n' "$@"
+  printf 'Press Enter when it is done.\n'
+  read -r _ || fail 'stopped at a manual step, because the input has ended'
+}
+
+# ask VARIABLE PROMPT: reads a value, unless the environment has it.
+ask() {
+  eval "answer=\${$1:-}"
+  if [ -z "$answer" ]; then
+    printf 'MANUAL STEP: enter %s\n' "$2"
+    read -r answer || true
+  fi
+  [ -n "$answer" ] || fail "no answer; you can also set the variable $1"
+  eval "$1=\$answer"
+}
+
+# await WHAT COMMAND...: repeats a command until it succeeds.
+await() (
+  what=$1 end=$(($(date +%s) + ${WAIT_SECONDS:-600}))
+  shift
+  until ("$@") >/dev/null 2>&1; do
+    [ "$(date +%s)" -lt "$end" ] || fail "gave up waiting until $what"
+    sleep 1
+  done
+)
+
+# query SERVER WORD...: prints the reply. redis-cli exits with 0 after an error reply, so the reply is checked.
+query() (
+  reply=$(cli "$@") || fail "$*: no reply${reply:+: $reply}"
+  reply=$(printf '%s\n' "$reply" | tr -d '\r')
+  case $reply in
+  NOAUTH* | WRONGPASS*) fail "$*: $reply (give redis-cli the password in REDISCLI_AUTH)" ;;
+  '' | ERR* | NOPERM* | LOADING* | BUSY* | DENIED* | MASTERDOWN* | CLUSTERDOWN*) fail "$*: ${reply:-no reply}" ;;
+  esac
+  printf '%s\n' "$reply"
+)
+
+# send SERVER WORD...: runs a command whose reply must be OK.
+send() (
+  printf '%s\n' "$*"
+  reply=$(query "$@") || exit 1
+  case $reply in OK*) ;; *) fail "$*: $reply" ;; esac
+)
+
+# field SERVER SECTION NAME: prints a field of INFO.
+field() (
+  reply=$(query "$1" INFO "$2") || exit 1
+  printf '%s\n' "$reply" | sed -n "s/^$3://p"
+)
+
+has_role() { [ "$(field "$1" replication role)" = "$2" ]; }
+
+require_role() (
+  role=$(field "$1" replication role) || exit 1
+  [ "$role" = "$2" ] || fail "$1 is a $role, not a $2: the roles have changed, so run rehearse again"
+)
+
+in_sync() { [ "$(field "$1" replication master_link_status)" = up ]; }
+
+has_replica() { query "$1" INFO replication | grep -q state=online; }
+
+await_sync() (
+  for server; do await "$server is in sync with its master" in_sync "$server" || exit 1; done
+)
+
+master_id() { query "$1" CLUSTER NODES | awk '$3 ~ /myself/ { print $4 }'; }
+
+knows_master() { query "$1" CLUSTER NODES | grep -q "^$2 [^ ]* master"; }
+
+# replicate REPLICA MASTER
+replicate() (
+  require_role "$2" master
+  id=$(query "$2" CLUSTER MYID)
+  query "$1" PING >/dev/null
+  await "$1 knows $2" knows_master "$1" "$id"
+  send "$1" CLUSTER REPLICATE "$id"
+)
+
+# promote SERVER: makes it a master, unless it is one. A server abandons a manual failover after 5 seconds.
+promote() (
+  role=$(field "$1" replication role)
+  [ "$role" != master ] || exit 0
+  await_sync "$1"
+  for _ in 1 2 3; do
+    send "$1" CLUSTER FAILOVER
+    for _ in 1 2 3 4 5 6 7; do
+      if has_role "$1" master; then
+        await "the old master follows $1" has_replica "$1"
+        exit 0
+      fi
+      sleep 1
+    done
+  done
+  fail "$1 did not take over: read its log"
+)
+
+# add_replica NEW MASTER
+add_replica() (
+  require_role "$2" master
+  id=$(query "$2" CLUSTER MYID)
+  [ "$(master_id "$1")" != "$id" ] || exit 0
+  new=$(address "$1") old=$(address "$2")
+  printf 'adding %s as a replica of %s\n' "$1" "$2"
+  output=$(manage "$2" --cluster add-node "$new" "$old" --cluster-slave --cluster-master-id "$id" 2>&1) ||
+    fail "add-node failed: $output"
+  await "$1 is a replica" has_role "$1" slave
+)
+
+# meet SERVER OTHER
+meet() (
+  other=$(address "$2")
+  send "$1" CLUSTER MEET "${other%:*}" "${other##*:}"
+)
+
+is_connected() { query "$1" CLUSTER INFO | grep -q cluster_state:ok && ! query "$1" CLUSTER NODES | grep -q disconnected; }
+
+await_cluster() (
+  for server; do await "$server reaches all servers" is_connected "$server" || exit 1; done
+)
+
+# reattach SERVER...: a replica may still try its master's old address. CLUSTER REPLICATE resets it.
+reattach() (
+  for server; do
+    link=$(field "$server" replication master_link_status)
+    [ "$link" != down ] || send "$server" CLUSTER REPLICATE "$(master_id "$server")"
+  done
+  for server; do has_role "$server" master || await_sync "$server"; done
+)
+
+raise_maxmemory() (
+  used=$(field "$1" memory used_memory)
+  send "$1" CONFIG SET maxmemory "$((used + used / 4))"
+)
+
+finish_migrations() (
+  own=$(address "$1")
+  manage "$1" --cluster fix "$own" --cluster-yes || fail 'redis-cli --cluster fix failed'
+)
+
+pod_ip() (
+  case $1 in
+  deploy/*) ip=$(kube exec "$1" -c "$(container "$1")" -- hostname -i) ;;
+  *) ip=$(kube get pod "$1" -o 'jsonpath={.status.podIP}') ;;
+  esac
+  [ -n "$ip" ] || fail "$1 has no address"
+  printf '%s\n' "${ip%% *}"
+)
+
+answers() { pod_ip "$1" && cli "$1" PING; }
+
+# await_start SERVER: waits for the server, not for Ready, which may need the server to join first.
+await_start() {
+  await "$1 runs (see: kubectl describe pod $1)" answers "$1"
+}
+
+cordon() {
+  cordoned=$*
+  trap 'kubectl uncordon $cordoned' EXIT
+  trap 'exit 130' INT TERM
+  kubectl cordon "$@"
+}
+
+uncordon() {
+  kubectl uncordon "$@"
+  trap - EXIT
+}
+
+# recreate REPLICA
+recreate() (
+  require_role "$1" slave
+  kube delete pod "$1"
+  await_start "$1"
+  await_sync "$1"
+)
+
+# replace_server SERVER OTHER...: the server comes back empty with a new ID, and joins its shard again.
+replace_server() (
+  server=$1 heir='' master=''
+  shift
+  id=$(query "$server" CLUSTER MYID)
+  if has_role "$server" master; then
+    for other; do if [ "$(master_id "$other")" = "$id" ]; then heir=$other; fi; done
+    [ -n "$heir" ] || fail "$server has no replica, so its data would be lost"
+    promote "$heir"
+    await_sync "$server"
+  fi
+  followed=$(master_id "$server")
+  for other; do if [ "$(query "$other" CLUSTER MYID)" = "$followed" ]; then master=$other; fi; done
+  [ -n "$master" ] || fail "the master of $server is none of the pods"
+  kube delete pod "$server"
+  await_start "$server"
+  # Since Redis 7.2 the servers tell each other, so some no longer know the ID.
+  for other; do cli "$other" CLUSTER FORGET "$id" >/dev/null; done
+  add_replica "$server" "$master"
+  await_sync "$server"
+)
+
+# placed POD=WORKER...
+placed() (
+  for pair; do
+    worker=$(kube get pod "${pair%=*}" -o 'jsonpath={.spec.nodeName}') || worker=''
+    [ "$worker" != "${pair##*=}" ] || continue
+    printf 'SKIPPED: the steps for the roles expect %s on %s, but it is on %s.\n' \
+      "${pair%=*}" "${pair##*=}" "${worker:-no worker}"
+    printf 'The forecast of this fix may not hold. Run rehearse on the cluster again.\n'
+    exit 1
+  done
+)
+
+# await_rollout WORKLOAD PODS
+await_rollout() {
+  kube rollout status "$1" --timeout "$(($2 * ${WAIT_SECONDS:-600}))s"
+}

@@ -1,0 +1,105 @@
+import Kubernetes
+package import SystemModel
+import Wording
+
+/// The commands that reach a model's servers: through kubectl, or at their addresses. Every name is quoted.
+package struct ServerShell: Sendable {
+    let model: SystemModel
+    let deployment: KubernetesDeployment?
+    package let cli: RedisCLI
+
+    package init(_ model: SystemModel) {
+        self.model = model
+        cli = RedisCLI(model)
+        deployment = if case .kubernetes(let deployment) = model.deployment { deployment } else { nil }
+    }
+
+    func name(of server: Int) -> String { model.name(ofProcess: server) }
+
+    /// redis-cli on a server.
+    ///
+    /// - Parameter words: as the user's shell reads them.
+    package func redis(_ server: Int, _ words: String, for purpose: RedisCLI.Purpose = .client) -> String {
+        guard deployment != nil else {
+            let (host, port) = endpoint(of: server) ?? (placeholder(for: server), "\(cli.port())")
+            return "\(RedisCLI.at(host: host, port: port, client: cli.program)) \(words)"
+        }
+        return exec(server, "\(cli.inContainer(for: purpose)) \(words)")
+    }
+
+    func exec(_ server: Int, _ command: String) -> String {
+        kubectl("exec", "\(Phrase.shellQuoted(target(server)))\(containerOption(of: server)) -- \(command)")
+    }
+
+    package func kubectl(_ verb: String, _ words: String) -> String {
+        let namespace = deployment?.roster.namespace ?? "default"
+        return "kubectl \(verb)\(namespace == "default" ? "" : " -n \(Phrase.shellQuoted(namespace))") \(words)"
+    }
+
+    /// A server's pod as kubectl exec takes it.
+    package func target(_ server: Int) -> String {
+        let isDeployment = deployment?.roster.set(of: server).controller == .deployment
+        return (isDeployment ? "deploy/" : "") + name(of: server)
+    }
+
+    /// kubectl uses a pod's first container by default.
+    private func containerOption(of server: Int) -> String {
+        guard let deployment else { return "" }
+        let name = deployment.container(of: server).name
+        let first = deployment.roster.set(of: server).template.spec.containers.first
+        return name.isEmpty || first?.name == name ? "" : " -c \(Phrase.shellQuoted(name))"
+    }
+
+    // MARK: Addresses
+
+    /// The address of a bare server, if CLUSTER NODES gave it.
+    func endpoint(of server: Int) -> (host: String, port: String)? {
+        let name = name(of: server)
+        guard deployment == nil, let colon = name.lastIndex(of: ":") else { return nil }
+        return (String(name[..<colon]), String(name[name.index(after: colon)...]))
+    }
+
+    private func placeholder(for server: Int) -> String {
+        "ADDRESS-OF-\(name(of: server).uppercased().split(separator: " ").joined(separator: "-"))"
+    }
+
+    /// A shell word for a server's host. A pod's address changes, so the shell looks it up.
+    func host(of server: Int) -> String {
+        guard deployment != nil else { return Phrase.shellQuoted(endpoint(of: server)?.host ?? placeholder(for: server)) }
+        let lookup =
+            target(server).hasPrefix("deploy/")
+            ? exec(server, "hostname -i")
+            : kubectl("get pod", "\(Phrase.shellQuoted(name(of: server))) -o jsonpath='{.status.podIP}'")
+        return "\"$(\(lookup))\""
+    }
+
+    func busPort(of server: Int) -> String {
+        endpoint(of: server).map { Phrase.shellQuoted($0.port) } ?? "\(cli.port(for: .bus))"
+    }
+
+    /// A shell word for HOST:PORT, as `redis-cli --cluster` takes it.
+    func address(of server: Int) -> String { "\(host(of: server)):\(busPort(of: server))" }
+
+    /// HOST:PORT of a bare server as plain text, or a placeholder.
+    package func plainAddress(of server: Int) -> String {
+        endpoint(of: server) == nil ? "\(placeholder(for: server)):\(cli.port())" : name(of: server)
+    }
+
+    /// The master is asked for its ID, because the ID in the files may belong to another cluster.
+    func id(of server: Int) -> String { "\"$(\(redis(server, "CLUSTER MYID")))\"" }
+
+    // MARK: Passwords
+
+    /// A note to print before these commands; empty if they need no password or already pass it.
+    ///
+    /// A model can't rule out a password: it may come from a Secret, an ACL file or CONFIG SET.
+    package func passwordHint(for commands: [String]) -> [String] {
+        guard commands.contains(where: { $0.contains(cli.program) }) else { return [] }
+        guard let deployment else {
+            return ["# if the servers have a password: \(cli.program) reads it from the variable REDISCLI_AUTH"]
+        }
+        let isSet = deployment.containers.allSatisfy { $0.variables.contains { $0.name == "REDISCLI_AUTH" } }
+        guard !isSet, deployment.login.password == nil else { return [] }
+        return ["# if the servers have a password: set REDISCLI_AUTH in the container's env, or redis-cli gets NOAUTH"]
+    }
+}

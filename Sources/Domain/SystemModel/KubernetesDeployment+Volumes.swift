@@ -1,0 +1,50 @@
+import Kubernetes
+
+/// Volumes for pods that are added to a cluster.
+extension KubernetesDeployment {
+    /// Every claim of a set gets a volume that is made for it.
+    package var makesVolumes: Bool {
+        roster.sets.flatMap(\.volumeClaimTemplates).allSatisfy {
+            VolumeBinder.storageClass(of: $0, in: objects)?.provisions == true
+        }
+    }
+
+    /// Ties the volumes of some pods to the nodes that these are on, as those of the others are tied.
+    package mutating func tieVolumes(of pods: Range<Int>, to places: [String?]) {
+        guard let tied = objects.persistentVolumes.first(where: { $0.claim != nil && $0.nodeAffinity != nil }),
+            let terms = tied.nodeAffinity
+        else { return }
+        for pod in pods {
+            guard let node = objects.nodes.first(where: { $0.name == places[pod] }) else { continue }
+            for claim in roster.set(of: pod).claims(ordinal: roster.seats[pod].ordinal) {
+                guard
+                    let free = objects.persistentVolumes.firstIndex(where: { $0.claim == nil && $0.nodeAffinity == nil }
+                    )
+                else { return }
+                objects.persistentVolumes[free].claim = ClaimReference(namespace: claim.namespace, name: claim.name)
+                objects.persistentVolumes[free].nodeAffinity = terms.map { term in
+                    var term = term
+                    for index in term.matchExpressions.indices {
+                        guard let value = node.labels[term.matchExpressions[index].key] else { continue }
+                        term.matchExpressions[index].values = [value]
+                    }
+                    return term
+                }
+            }
+        }
+    }
+
+    /// Adds `count` copies of the last unreserved volume, if volumes are not provisioned dynamically. They are created
+    /// where the pods will run.
+    package mutating func addVolumes(_ count: Int) {
+        guard !makesVolumes, var volume = objects.persistentVolumes.last else { return }
+        volume.claim = nil
+        volume.phase = .available
+        volume.nodeAffinity = nil
+        let name = volume.name
+        for number in 1...max(1, count) {
+            volume.name = "\(name)-more-\(number)"
+            objects.persistentVolumes.append(volume)
+        }
+    }
+}
