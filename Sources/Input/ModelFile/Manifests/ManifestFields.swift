@@ -19,6 +19,16 @@ final class ManifestNotes {
 
     func warn(_ warning: Diagnostic) { all.warnings.append(warning) }
 
+    func assume(_ subject: String, _ text: String, at place: Place) { all.assume(subject, text, at: place) }
+
+    /// Adds the assumptions and warnings that are new.
+    func add(_ others: Notes) {
+        all.assumed += others.assumed.filter { line in
+            !all.assumed.contains { $0.subject == line.subject && $0.text == line.text }
+        }
+        all.warnings += others.warnings.filter { !all.warnings.contains($0) }
+    }
+
     /// Returns whether it is the first at that path.
     @discardableResult
     func ignore(_ path: String, at place: Place) -> Bool {

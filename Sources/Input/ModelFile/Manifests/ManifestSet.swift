@@ -13,6 +13,7 @@ struct ManifestSet {
 
     private(set) var objects = ClusterObjects()
     private(set) var sources: [Source] = []
+    private(set) var operatorResources: [OperatorResource] = []
     private var known: [String: YAMLNode] = [:]
     private let notes: ManifestNotes
 
@@ -104,6 +105,13 @@ struct ManifestSet {
         settle(&objects.podDisruptionBudgets, \.namespace) { "PodDisruptionBudget/\($0.name)" }
         settle(&objects.otherWorkloads, \.namespace) { "\($0.kind.rawValue)/\($0.name)" }
         return home
+    }
+
+    /// Adds a model's documents, with operators' custom resources expanded into their objects.
+    mutating func add(all documents: [YAMLNode]) {
+        let expansion = OperatorExpansion(documents, notes)
+        operatorResources = expansion.resources
+        for document in expansion.documents { add(document) }
     }
 
     /// Adds a document: an object, or a list of objects as kubectl prints it.

@@ -10,7 +10,9 @@ package struct FindingPlaces: Sendable {
 
     init(_ directory: ModelDirectory, _ conf: RedisConfReader) {
         var objects: [String: Place] = [:]
-        for object in directory.manifests.flatMap({ $0["items"]?.elements ?? [$0] }) {
+        let expansion = OperatorExpansion(directory.manifests, ManifestNotes(log: DiagnosticLog()))
+        for object in (expansion.resources.map(\.node) + expansion.documents).flatMap({ $0["items"]?.elements ?? [$0] })
+        {
             guard let kind = object["kind"]?.text, let name = object["metadata"]?["name"]?.text else { continue }
             objects["\(kind.lowercased())/\(name)"] = object.place
         }

@@ -41,7 +41,7 @@ struct KubernetesModelReader {
 
     /// Nil, with errors logged, if the files don't describe a Redis Cluster.
     mutating func read() -> (deployment: KubernetesDeployment, shape: ClusterShape)? {
-        for document in directory.manifests { manifests.add(document) }
+        manifests.add(all: directory.manifests)
         refuseProcessSettings()
         // An unreadable field now has its default, which would cause misleading errors.
         guard log.errors.isEmpty else { return nil }

@@ -10,7 +10,7 @@ extension ModelReader {
             directory.environment?["spec"]?["redis"] == nil
         else { return [] }
         var manifests = ManifestSet(notes: ManifestNotes(log: log))
-        for document in directory.manifests { manifests.add(document) }
+        manifests.add(all: directory.manifests)
         _ = manifests.findNamespace()
         _ = manifests.takeInServers(named: [])
         let choice = RedisChoice(manifests: manifests, directory: directory, log: log)

@@ -31,10 +31,15 @@ struct SetLayout {
             (0..<sets[set].replicas).map { PodRoster.Seat(set: set, ordinal: $0) }
         }
         let objects = Self.objects(of: seats, sets, pods)
-        let told = seats.indices.map { Self.role(of: objects[$0], sets[seats[$0].set], isAlone: sets.count == 1) }
+        // OT-Container-Kit's operator makes every leader a master, even if there are no followers.
+        let areLeaders = sets.filter { $0.replicas > 0 }.allSatisfy { set in
+            set.template.labels["redis_setup_type"] == "cluster" && set.template.labels["role"] == "leader"
+        }
+        let isAlone = sets.count == 1 && !areLeaders
+        let told = seats.indices.map { Self.role(of: objects[$0], sets[seats[$0].set], isAlone: isAlone) }
         let isTold =
             !told.contains { $0 == nil } && told.contains { $0?.role == .master }
-            && told.contains { $0?.role == .replica }
+            && (areLeaders || told.contains { $0?.role == .replica })
         let labels = zip(seats, objects).map { seat, pod in
             sets[seat.set].template.labels.merging(pod?.labels ?? [:])
         }

@@ -1,0 +1,141 @@
+import SavedText
+
+/// A custom resource from which an operator creates a Redis Cluster.
+struct OperatorResource {
+    enum Kind: String, CaseIterable {
+        case redisCluster = "RedisCluster"
+        case valkeyCluster = "ValkeyCluster"
+
+        /// Other operators have kinds of the same names.
+        var group: String {
+            switch self {
+            case .redisCluster: "redis.redis.opstreelabs.in"
+            case .valkeyCluster: "valkey.io"
+            }
+        }
+
+        /// The operator, with the version whose source was read.
+        var source: String {
+            switch self {
+            case .redisCluster: "OT-Container-Kit's redis-operator 0.26"
+            case .valkeyCluster: "valkey-operator 0.5"
+            }
+        }
+
+        /// The operator of an object or an owner reference, by its API group.
+        init?(groupOf node: YAMLNode) {
+            let group = node["apiVersion"]?.text?.split(separator: "/").first ?? ""
+            guard let kind = Self.allCases.first(where: { $0.group == group }) else { return nil }
+            self = kind
+        }
+    }
+
+    /// Marks a resource whose spec was changed after it was dumped.
+    static let patchedAnnotation: String = "rehearse/patched"
+
+    let kind: Kind
+    let node: YAMLNode
+
+    /// Nil for any other object.
+    init?(_ node: YAMLNode) {
+        guard let written = node["kind"]?.text, Kind(rawValue: written) != nil, let kind = Kind(groupOf: node),
+            kind.rawValue == written
+        else { return nil }
+        (self.kind, self.node) = (kind, node)
+    }
+
+    var name: String { node["metadata"]?["name"]?.text ?? "" }
+
+    var namespace: String? { node["metadata"]?["namespace"]?.text }
+
+    /// As findings name it: `rediscluster/cache`.
+    var reference: String { "\(kind.rawValue.lowercased())/\(name)" }
+
+    /// It comes unchanged from a running cluster, so the operator's objects already reflect it.
+    var isApplied: Bool { node["status"]?.entries != nil && annotation(Self.patchedAnnotation) != "true" }
+
+    func annotation(_ key: String) -> String? { node["metadata"]?["annotations"]?[key]?.text }
+
+    /// A resource without a namespace is applied with `-n`, so it matches any.
+    func sharesNamespace(with object: YAMLNode) -> Bool {
+        guard let namespace, let other = object["metadata"]?["namespace"]?.text else { return true }
+        return namespace == other
+    }
+
+    func isSame(as other: OperatorResource) -> Bool {
+        kind == other.kind && name == other.name && sharesNamespace(with: other.node)
+    }
+
+    /// Whether the operator created an object for this resource.
+    func owns(_ object: YAMLNode) -> Bool {
+        guard let metadata = object["metadata"], let owners = metadata["ownerReferences"]?.elements,
+            sharesNamespace(with: object)
+        else { return false }
+        return owners.contains { owner in
+            guard Kind(groupOf: owner) == kind else { return false }
+            if owner["kind"]?.text == kind.rawValue { return owner["name"]?.text == name }
+            // valkey-operator has a ValkeyNode for each server, which owns its workload and its claim.
+            return metadata["labels"]?[ValkeyScheduling.clusterLabel]?.text == name
+        }
+    }
+
+    /// An object of this resource, at the resource's place.
+    func object(_ kind: String, name: String, _ body: [(key: String, value: YAMLDraft)]) -> YAMLNode {
+        let owner: YAMLDraft = [
+            "apiVersion": .taken(node["apiVersion"]), "kind": .text(self.kind.rawValue), "name": .text(self.name),
+            "controller": "true",
+        ]
+        let metadata: YAMLDraft = [
+            "name": .text(name), "namespace": .taken(node["metadata"]?["namespace"]), "ownerReferences": [owner],
+        ]
+        return YAMLDraft.mapping([("kind", .text(kind)), ("metadata", metadata)] + body).node(at: node.place)
+    }
+
+    /// A ConfigMap with a configuration file. All lines of a value share one place, so each directive that comes from
+    /// a field is a value of its own, which the file includes.
+    func configMap(
+        _ name: String, file: String, lines: [YAMLDraft], others: [(key: String, value: YAMLDraft)] = []
+    ) -> YAMLNode {
+        var (text, data) = ("", others)
+        for (index, line) in lines.enumerated() {
+            if case .text(let directive) = line {
+                text += directive + "\n"
+            } else {
+                text += "include field-\(index).conf\n"
+                data.append(("field-\(index).conf", line))
+            }
+        }
+        return object("ConfigMap", name: name, [("data", .mapping([(file, .text(text))] + data))])
+    }
+}
+
+extension ManifestFields {
+    /// Reports a required field that is absent.
+    func require(_ key: String, example: String) {
+        guard !has(key) else { return }
+        notes.log.error(
+            at: node.place, "\(path) has no \(key)", "the operator's schema requires it",
+            instead: "add \(key): \(example)")
+    }
+
+    /// Warns about a field that is valid, but does not do what its name suggests.
+    func warn(of key: String, _ why: String, instead: String) {
+        guard let value = value(key) else { return }
+        notes.warn(Diagnostic(at: value.place, "\(path).\(key)", why, instead: instead))
+    }
+
+    /// Ends the reading of a part of a custom resource. An unknown field may be one of another version of the operator
+    /// that changes the pods, so each gets a warning.
+    func finishResource() {
+        let (ignored, warnings) = (notes.all.ignored.count, notes.all.warnings.count)
+        finish()
+        let suspected = notes.all.warnings.dropFirst(warnings).map(\.place)
+        for field in notes.all.ignored.dropFirst(ignored) where !suspected.contains(field.first) {
+            notes.warn(
+                Diagnostic(
+                    at: field.first, "an unknown field \(YAMLNode.shortened(field.path))",
+                    "the pods are simulated without it",
+                    instead: "if your version of the operator has it, ask about the running cluster: kubectl rehearse"))
+        }
+    }
+}

@@ -1,0 +1,106 @@
+import SavedText
+
+/// The objects that OT-Container-Kit's redis-operator creates for a RedisCluster. Files and functions are those of
+/// internal/k8sutils in version 0.26.
+struct RedisClusterObjects {
+    private let resource: OperatorResource
+    private let spec: ManifestFields
+    private let kubernetes: ManifestFields?
+    private let pod: RedisClusterPod
+    private let size: Int
+
+    private static let webhookAnnotation: String = "redisclusters.redis.redis.opstreelabs.in/role-anti-affinity"
+
+    init(_ resource: OperatorResource, _ spec: ManifestFields, running: [YAMLNode]) {
+        (self.resource, self.spec) = (resource, spec)
+        spec.require("clusterSize", example: "3")
+        spec.require("kubernetesConfig", example: "{image: quay.io/opstree/redis:v7.0.15}")
+        size = spec.integer("clusterSize", in: 1...WorkloadManifest.replicaLimit) ?? 0
+        kubernetes = spec.child("kubernetesConfig")
+        pod = RedisClusterPod(spec, kubernetes, running: running.first { $0["kind"]?.text == "StatefulSet" })
+    }
+
+    func objects() -> [YAMLNode] {
+        let (leader, follower) = (spec.child("redisLeader"), spec.child("redisFollower"))
+        // rediscluster_types.go, GetReplicaCounts.
+        let leaders = leader?.integer("replicas", in: 1...WorkloadManifest.replicaLimit) ?? size
+        let followers = follower?.integer("replicas", in: 0...WorkloadManifest.replicaLimit) ?? size
+        if (1..<max(1, leaders)).contains(followers) {
+            // redis.go, ExecuteRedisReplicationCommand: followers / leaders is 0, and its loop never advances.
+            spec.notes.log.error(
+                at: (follower?.value("replicas") ?? leader?.value("replicas") ?? spec.node).place,
+                "\(followers) followers for \(leaders) leaders",
+                "the operator adds no follower to the cluster if there are fewer followers than leaders",
+                instead: "write redisFollower.replicas: \(leaders)")
+        }
+        let objects =
+            objects(of: "leader", leader, count: leaders) + objects(of: "follower", follower, count: followers)
+        warnOfIdleFields()
+        spec.skip("podSecurityContext", "serviceAccountName")
+        kubernetes?.skip("imagePullSecrets", "persistentVolumeClaimRetentionPolicy", "ignoreAnnotations")
+        for fields in [kubernetes, leader, follower] { fields?.finishResource() }
+        return objects
+    }
+
+    private func objects(of role: String, _ fields: ManifestFields?, count: Int) -> [YAMLNode] {
+        let name = "\(resource.name)-\(role)"
+        // labels.go, getRedisStableLabels; redis-cluster.go, CreateRedisClusterSetup.
+        let stable: [(key: String, value: YAMLDraft)] = [
+            ("app", .text(name)), ("redis_setup_type", "cluster"), ("role", .text(role)),
+        ]
+        var labels = YAMLDraft.mapping(stable).node(at: resource.node.place)
+        let own = resource.node["metadata"]?["labels"]?.entries ?? []
+        labels.content = .mapping(
+            (labels.entries ?? []).filter { entry in !own.contains { $0.key == entry.key } } + own)
+        labels = labels.setting(["cluster"], to: YAMLDraft.text(resource.name).node(at: labels.place))
+        let selector = YAMLDraft.mapping(stable.map { (key: $0.key, value: .taken(labels[$0.key])) })
+        // statefulset.go, generateStatefulSetsDef.
+        let set: YAMLDraft = [
+            "replicas": .number(count), "serviceName": "\(name)-headless", "selector": ["matchLabels": selector],
+            "podManagementPolicy": .taken(spec.value("podManagementPolicy")),
+            "updateStrategy": .taken(kubernetes?.value("updateStrategy")),
+            "minReadySeconds": .taken(kubernetes?.value("minReadySeconds")),
+            "template": ["metadata": ["labels": .taken(labels)], "spec": pod.spec(name: name, fields)],
+            "volumeClaimTemplates": pod.claimTemplates(name: name),
+        ]
+        let budget = budget(name, role, fields?.child("pdb"))
+        guard count > 0 else { return [] }
+        // redis-cluster.go, CreateRedisClusterService. The other Services carry no traffic between servers.
+        let service: YAMLDraft = ["clusterIP": "None", "selector": selector, "ports": [["port": .number(pod.port)]]]
+        return [
+            resource.object("StatefulSet", name: name, [("spec", set)]),
+            resource.object("Service", name: "\(name)-headless", [("spec", service)]),
+        ] + budget
+    }
+
+    /// poddisruption.go, generatePodDisruptionBudgetDef.
+    private func budget(_ name: String, _ role: String, _ fields: ManifestFields?) -> [YAMLNode] {
+        guard let fields else { return [] }
+        defer { fields.finishResource() }
+        let (most, least) = (fields.integer("maxUnavailable"), fields.integer("minAvailable"))
+        guard fields.boolean("enabled") else { return [] }
+        let limit: (key: String, value: YAMLDraft) =
+            if let most { ("maxUnavailable", .number(most)) } else { ("minAvailable", .number(least ?? size / 2 + 1)) }
+        let selector: YAMLDraft = ["matchLabels": ["app": .text(name), "role": .text(role)]]
+        let body = YAMLDraft.mapping([limit, ("selector", selector)]).placed(at: fields.node)
+        var budget = resource.object("PodDisruptionBudget", name: name, [("spec", body)])
+        budget.place = fields.node.place
+        return [budget]
+    }
+
+    private func warnOfIdleFields() {
+        spec.warn(
+            of: "resources", "the operator does not read it", instead: "move it to spec.kubernetesConfig.resources")
+        spec.warn(
+            of: "priorityClassName", "priority classes are not read, so the pods have priority 0",
+            instead: "expect them to be evicted and preempted in another order")
+        // internal/webhook/pod_webhook.go, Handle.
+        guard resource.annotation(Self.webhookAnnotation) == "true" else { return }
+        spec.notes.warn(
+            Diagnostic(
+                at: resource.node["metadata"]?["annotations"]?[Self.webhookAnnotation]?.place ?? resource.node.place,
+                "the annotation role-anti-affinity",
+                "it needs the operator's webhook, which is off by default, so the pods are scheduled without it",
+                instead: "write podAntiAffinity under affinity of redisLeader and redisFollower"))
+    }
+}

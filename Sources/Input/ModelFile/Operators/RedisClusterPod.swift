@@ -1,0 +1,239 @@
+import Kubernetes
+import SavedText
+
+/// The pods of a RedisCluster. Functions are those of internal/k8sutils/statefulset.go in redis-operator 0.26.
+struct RedisClusterPod {
+    let port: Int
+    private let cluster: ManifestFields
+    private let kubernetes: ManifestFields?
+    /// A running StatefulSet, which shows the preStop hook of the operator's version.
+    private let running: YAMLNode?
+    private let hasTLS: Bool
+    private var memoryPercent: Int?
+    /// The claim templates; nil without that volume.
+    private var dataClaim: YAMLDraft?
+    private var nodeConfClaim: YAMLDraft?
+    /// Those that leaders and followers have in common.
+    private var variables: [YAMLDraft] = []
+    private var mounts: [YAMLDraft] = []
+    private var volumes: [YAMLDraft] = []
+
+    init(_ cluster: ManifestFields, _ kubernetes: ManifestFields?, running: YAMLNode?) {
+        (self.cluster, self.kubernetes, self.running) = (cluster, kubernetes, running)
+        port = cluster.integer("port", in: 1...55_535) ?? 6379
+        hasTLS = cluster.has("TLS")
+        kubernetes?.require("image", example: "quay.io/opstree/redis:v7.0.15")
+        // getEnvironmentVariables.
+        variables = [
+            .variable("SETUP_MODE", "cluster"), .variable("REDIS_PORT", String(port)),
+            .variable("REDIS_MAJOR_VERSION", cluster.text("clusterVersion") ?? "v7"),
+        ]
+        readStorage()
+        readAccess()
+        readConfig()
+        let service = kubernetes?.child("service")
+        // redis-cluster.go, generateRedisClusterContainerParams.
+        if service?.text("serviceType") == "NodePort" {
+            variables += [.variable("NODEPORT", "true"), .variable("HOST_IP", field: "status.hostIP")]
+        }
+        variables += YAMLDraft.each(cluster.elements("env"))
+    }
+
+    /// generateStatefulSetsDef, getVolumeMount.
+    private mutating func readStorage() {
+        let isPersistent = cluster.boolean("persistenceEnabled")
+        guard let storage = cluster.child("storage") else {
+            if isPersistent {
+                cluster.warn(
+                    of: "persistenceEnabled", "it has no effect without spec.storage",
+                    instead: "add storage.volumeClaimTemplate")
+            }
+            return
+        }
+        if isPersistent {
+            dataClaim = Self.claim("volumeClaimTemplate", of: storage)
+            variables.append(.variable("PERSISTENCE_ENABLED", "true"))
+        } else {
+            storage.warn(
+                of: "volumeClaimTemplate", "it has no effect without persistenceEnabled, so the data is on no volume",
+                instead: "add persistenceEnabled: true under spec")
+        }
+        if storage.boolean("nodeConfVolume") {
+            nodeConfClaim = Self.claim("nodeConfVolumeClaimTemplate", of: storage)
+            mounts.append(.mount("node-conf", at: "/node-conf"))
+        }
+        let more = storage.child("volumeMount")
+        volumes += YAMLDraft.each(more?.elements("volume") ?? [])
+        mounts += YAMLDraft.each(more?.elements("mountPath") ?? [])
+        more?.finishResource()
+        storage.skip("keepAfterDelete", "nodeConfVolumeClaimTemplate")
+        storage.finishResource()
+    }
+
+    /// The spec of a claim template (createPVCTemplate).
+    private static func claim(_ key: String, of storage: ManifestFields) -> YAMLDraft? {
+        let example = "{resources: {requests: {storage: 1Gi}}}"
+        storage.require(key, example: "{spec: \(example)}")
+        let template = storage.child(key)
+        template?.require("spec", example: example)
+        guard let spec = template?.value("spec") else { return nil }
+        guard spec["accessModes"] == nil else { return .taken(spec) }
+        return .taken(spec.appending(["ReadWriteOnce"], to: ["accessModes"]))
+    }
+
+    /// getEnvironmentVariables, GenerateTLSEnvironmentVariables; tls_keys.go, getTLSSecretKeys.
+    private mutating func readAccess() {
+        if let secret = kubernetes?.child("redisSecret") {
+            let (name, key) = (secret.name(), secret.name("key"))
+            variables += ["REDIS_PASSWORD", "REDISCLI_AUTH"].map { .variable($0, secret: name, key: key) }
+            secret.finishResource()
+        }
+        if let tls = cluster.child("TLS") {
+            tls.require("secret", example: "{secretName: NAME}")
+            variables += [
+                .variable("TLS_MODE", "true"), .variable("REDIS_TLS_CERT", "/tls/\(tls.text("cert") ?? "tls.crt")"),
+                .variable("REDIS_TLS_CERT_KEY", "/tls/\(tls.text("key") ?? "tls.key")"),
+            ]
+            if let authority = tls.text("ca") { variables.append(.variable("REDIS_TLS_CA_CERT", "/tls/\(authority)")) }
+            volumes.append(["name": "tls-certs", "secret": .taken(tls.value("secret"))])
+            mounts.append(.mount("tls-certs", at: "/tls"))
+            tls.finishResource()
+        }
+        guard let acl = cluster.child("acl") else { return }
+        variables.append(.variable("ACL_MODE", "true"))
+        if let claim = acl.value("persistentVolumeClaim") {
+            variables.append(.variable("ACL_FILE_PATH", "/data/redis/user.acl"))
+            volumes.append(["name": "acl-pvc", "persistentVolumeClaim": ["claimName": .taken(claim)]])
+            mounts.append(.mount("acl-pvc", at: "/data/redis"))
+        } else {
+            volumes.append(["name": "acl-secret", "secret": .taken(acl.value("secret"))])
+            mounts.append(["name": "acl-secret", "mountPath": "/etc/redis/user.acl", "subPath": "user.acl"])
+        }
+        acl.finishResource()
+    }
+
+    /// `RedisClusterStart` applies dynamicConfig, which no object shows.
+    private mutating func readConfig() {
+        guard let config = cluster.child("redisConfig") else { return }
+        memoryPercent = config.integer("maxMemoryPercentOfLimit", in: 1...100)
+        _ = config.texts("dynamicConfig")
+        // redis-cluster.go, CreateRedisLeader and CreateRedisFollower read only their own.
+        config.warn(
+            of: "additionalRedisConfig", "the operator does not read it for a cluster",
+            instead: "move it to redisConfig of both redisLeader and redisFollower")
+        config.finishResource()
+    }
+
+    func claimTemplates(name: String) -> YAMLDraft {
+        let claims: [(String, YAMLDraft?)] = [("node-conf", nodeConfClaim), (name, dataClaim)]
+        return .list(
+            claims.compactMap { name, spec -> YAMLDraft? in
+                spec.map { ["metadata": ["name": .text(name)], "spec": $0] }
+            })
+    }
+
+    /// - Parameter role: redisLeader or redisFollower.
+    func spec(name: String, _ role: ManifestFields?) -> YAMLDraft {
+        var (mounts, volumes) = (mounts, volumes)
+        if dataClaim != nil { mounts.append(.mount(name, at: "/data")) }
+        if let config = role?.child("redisConfig") {
+            if config.text("additionalRedisConfig") != nil {
+                let map: YAMLDraft = ["name": .taken(config.value("additionalRedisConfig"))]
+                volumes.append(["name": "external-config", "configMap": map])
+                mounts.append(.mount("external-config", at: "/etc/redis/external.conf.d"))
+            }
+            for key in ["dynamicConfig", "maxMemoryPercentOfLimit"] {
+                config.warn(of: key, "the operator does not read it here", instead: "move it to spec.redisConfig")
+            }
+            config.finishResource()
+        }
+        role?.skip("securityContext")
+        let passed = [
+            "affinity", "nodeSelector", "tolerations", "topologySpreadConstraints", "terminationGracePeriodSeconds",
+        ]
+        let own: [(key: String, value: YAMLDraft)] = [
+            ("containers", .list([server(name, role, mounts: mounts), exporter] + sidecars)),
+            ("initContainers", [initContainer(name)]), ("volumes", .list(volumes)),
+            ("hostNetwork", .taken(cluster.value("hostNetwork"))),
+        ]
+        return .mapping(own + passed.map { (key: $0, value: .taken(role?.value($0))) })
+    }
+
+    /// generateContainerDef.
+    private func server(_ name: String, _ role: ManifestFields?, mounts: [YAMLDraft]) -> YAMLDraft {
+        let common = kubernetes?.value("resources")
+        let resources = role?.value("resources") ?? common
+        let hostPort = cluster.value("hostPort")
+        let ports: YAMLDraft = [["containerPort": .number(port), "hostPort": .taken(hostPort)]]
+        return [
+            "name": .text(name), "image": .taken(kubernetes?.value("image")),
+            "imagePullPolicy": .taken(kubernetes?.value("imagePullPolicy")), "resources": .taken(resources),
+            "env": .list(variables + [maxMemory(resources)]), "volumeMounts": .list(mounts),
+            "ports": hostPort == nil ? .absent : ports, "lifecycle": lifecycle,
+            "readinessProbe": probe(role?.value("readinessProbe")),
+            "livenessProbe": probe(role?.value("livenessProbe")),
+        ]
+    }
+
+    /// getEnvironmentVariables.
+    private func maxMemory(_ resources: YAMLNode?) -> YAMLDraft {
+        guard let memoryPercent, let text = resources?["limits"]?["memory"]?.text,
+            let limit = try? ResourceQuantity(parsing: text).units, limit > 0
+        else { return .absent }
+        let bytes = Int64(exactly: (Double(limit) * Double(memoryPercent) / 100).rounded(.down)) ?? .max
+        return YAMLDraft.variable("REDIS_MAX_MEMORY", String(bytes))
+            .placed(at: cluster.node["redisConfig"]?["maxMemoryPercentOfLimit"])
+    }
+
+    private var client: String { "redis-cli -p \(port)" + (hasTLS ? " --tls" : "") }
+
+    /// getProbeInfo: a probe without a handler requires PONG.
+    private func probe(_ written: YAMLNode?) -> YAMLDraft {
+        let exec: YAMLDraft = ["command": ["sh", "-ec", "[ \"$(\(client) ping)\" = PONG ]"]]
+        guard let written else { return ["exec": exec] }
+        if ["exec", "httpGet", "tcpSocket", "grpc"].contains(where: { written[$0] != nil }) { return .taken(written) }
+        return .taken(written.setting(["exec"], to: exec.node(at: written.place)))
+    }
+
+    /// Equivalent to generateClusterPreStop: a master asks a replica to take over, and does not wait for it.
+    private var lifecycle: YAMLDraft {
+        if let running {
+            return .taken(running.value(at: ["spec", "template", "spec", "containers"])?.elements?.first?["lifecycle"])
+        }
+        let script = """
+            replica=$(\(client) info replication | sed -n 's/^slave0:ip=//p' | cut -d, -f1)
+            if [ -n "$replica" ]; then \(client) -h "$replica" cluster failover; fi
+            """
+        return ["preStop": ["exec": ["command": ["sh", "-c", .text(script)]]]]
+    }
+
+    /// enableRedisMonitoring.
+    private var exporter: YAMLDraft {
+        guard let exporter = cluster.child("redisExporter"), exporter.boolean("enabled") else { return .absent }
+        return Self.container("redis-exporter", exporter, fields: ["image", "resources"])
+    }
+
+    private var sidecars: [YAMLDraft] {
+        cluster.children("sidecars").map { sidecar in
+            Self.container(sidecar.name(), sidecar, fields: ["image", "resources", "command", "env", "ports"])
+        }
+    }
+
+    /// generateInitContainerDef.
+    private func initContainer(_ name: String) -> YAMLDraft {
+        guard let fields = cluster.child("initContainer"), fields.boolean("enabled") else { return .absent }
+        return Self.container(
+            "init\(name)", fields, fields: ["image", "resources", "command", "args", "env"],
+            mounts: dataClaim == nil ? nil : [.mount(name, at: "/data")])
+    }
+
+    private static func container(
+        _ name: String, _ written: ManifestFields, fields: [String], mounts: YAMLDraft? = nil
+    ) -> YAMLDraft {
+        let own: [(key: String, value: YAMLDraft)] = [
+            ("name", .text(name)), ("volumeMounts", mounts ?? .taken(written.value("mountPath"))),
+        ]
+        return YAMLDraft.mapping(own + fields.map { (key: $0, value: .taken(written.value($0))) })
+            .placed(at: written.node)
+    }
+}

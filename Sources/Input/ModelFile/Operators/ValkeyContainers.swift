@@ -1,0 +1,110 @@
+import SavedText
+
+/// The containers of a ValkeyCluster's pods. Functions are those of internal/controller/valkeynode_resources.go.
+struct ValkeyContainers {
+    /// Equivalent to the scripts in internal/controller/scripts.
+    static var scripts: [(key: String, value: YAMLDraft)] {
+        [
+            ("liveness-check.sh", "#!/bin/sh\ntimeout 4 valkey-cli ping | grep -E 'PONG|LOADING|MASTERDOWN'\n"),
+            ("readiness-check.sh", "#!/bin/sh\ntimeout 1 valkey-cli ping | grep PONG\n"),
+        ]
+    }
+
+    /// The key by which a strategic merge patch matches the elements of a container's list.
+    private static let mergeKeys: [String: String] = [
+        "env": "name", "ports": "containerPort", "volumeMounts": "mountPath", "volumeDevices": "devicePath",
+    ]
+
+    let all: [YAMLNode]
+
+    /// buildContainersDef, mergePatchContainers.
+    init(_ resource: OperatorResource, _ spec: ManifestFields, hasTLS: Bool) {
+        let base = [Self.server(resource.name, spec, hasTLS: hasTLS)] + Self.exporter(spec)
+        let patches = spec.children("containers").filter { !$0.name().isEmpty }.map(\.node)
+        all = Self.merged(base.map { $0.node(at: resource.node.place) }, with: patches, by: "name")
+    }
+
+    private static func server(_ cluster: String, _ spec: ManifestFields, hasTLS: Bool) -> YAMLDraft {
+        // users.go, getSystemPasswordSecretName.
+        let passwords = "internal-\(cluster)-system-passwords"
+        var variables: [YAMLDraft] = [
+            .variable("POD_IP", field: "status.podIP"),
+            .variable("PRIMARY_AUTH", secret: passwords, key: "_replication"), .variable("VALKEY_USER", "_operator"),
+            .variable("VALKEYCLI_AUTH", secret: passwords, key: "_operator"),
+        ]
+        var mounts: [YAMLDraft] = [
+            .mount("scripts", at: "/scripts"), .mount("valkey-conf", at: "/config"), .mount("data", at: "/data"),
+            .mount("users-acl", at: "/config/users"),
+        ]
+        if hasTLS {
+            mounts.append(.mount("tls-certs", at: "/tls"))
+            variables.append(
+                .variable("VALKEY_TLS_ARGS", "--tls --cacert /tls/ca.crt --cert /tls/tls.crt --key /tls/tls.key"))
+        }
+        let command = [
+            "valkey-server", "/config/valkey.conf", "--cluster-announce-ip", "$(POD_IP)", "--primaryuser",
+            "_replication", "--primaryauth", "$(PRIMARY_AUTH)",
+        ]
+        let ports: YAMLDraft = [
+            ["name": "client", "containerPort": "6379"], ["name": "cluster-bus", "containerPort": "16379"],
+        ]
+        let image = spec.text("image").flatMap { $0.isEmpty ? nil : $0 } ?? "valkey/valkey:9.0.0"
+        return [
+            "name": "server", "image": YAMLDraft.text(image).placed(at: spec.value("image")),
+            "resources": .taken(spec.value("resources")), "command": .texts(command), "env": .list(variables),
+            "ports": ports, "volumeMounts": .list(mounts), "startupProbe": probe("liveness", timeout: 5, failures: 20),
+            "livenessProbe": probe("liveness", timeout: 5, failures: 5),
+            "readinessProbe": probe("readiness", timeout: 2, failures: 5),
+        ]
+    }
+
+    private static func probe(_ script: String, timeout: Int, failures: Int) -> YAMLDraft {
+        [
+            "initialDelaySeconds": "5", "periodSeconds": "5", "timeoutSeconds": .number(timeout),
+            "failureThreshold": .number(failures),
+            "exec": ["command": ["/bin/sh", "-c", "/scripts/\(script)-check.sh"]],
+        ]
+    }
+
+    /// metrics_exporter.go, generateMetricsExporterContainerDef. It is enabled if the field is absent.
+    private static func exporter(_ spec: ManifestFields) -> [YAMLDraft] {
+        let fields = spec.child("exporter")
+        guard fields?.boolean("enabled") ?? true else { return [] }
+        let exporter: YAMLDraft = [
+            "name": "metrics-exporter", "image": .text(fields?.text("image") ?? "oliver006/redis_exporter:v1.80.0"),
+            "resources": .taken(fields?.value("resources")),
+        ]
+        return [exporter]
+    }
+
+    /// Patches the elements that have the same key, and appends the other patches.
+    private static func merged(_ base: [YAMLNode], with patches: [YAMLNode], by key: String) -> [YAMLNode] {
+        var result = base
+        for patch in patches {
+            if let index = result.firstIndex(where: { $0[key]?.text == patch[key]?.text }) {
+                result[index] = merged(result[index], with: patch)
+            } else {
+                result.append(patch)
+            }
+        }
+        return result
+    }
+
+    private static func merged(_ base: YAMLNode, with patch: YAMLNode) -> YAMLNode {
+        guard var entries = base.entries, let changes = patch.entries else { return patch }
+        for var change in changes where !change.value.isNull {
+            guard let index = entries.firstIndex(where: { $0.key == change.key }) else {
+                entries.append(change)
+                continue
+            }
+            let old = entries[index].value
+            if let key = mergeKeys[change.key], let elements = old.elements, let patches = change.value.elements {
+                change.value.content = .sequence(merged(elements, with: patches, by: key))
+            } else {
+                change.value = merged(old, with: change.value)
+            }
+            entries[index] = change
+        }
+        return YAMLNode(content: .mapping(entries), place: patch.place)
+    }
+}

@@ -1,0 +1,124 @@
+import SavedText
+
+/// `spec.scheduling` of a ValkeyCluster. Functions are those of internal/controller/scheduling.go in valkey-operator.
+struct ValkeyScheduling {
+    static let clusterLabel: String = "valkey.io/cluster"
+    static let shardLabel: String = "valkey.io/shard-index"
+    static let nodeLabel: String = "valkey.io/node-index"
+
+    private enum Mode: String, CaseIterable {
+        case disabled = "Disabled"
+        case preferred = "Preferred"
+        case required = "Required"
+    }
+
+    /// The pods that a rule spreads.
+    private enum Group: String, CaseIterable { case shard, primaries, pods }
+
+    private struct Spread {
+        var topologyKey: String
+        var group: Group
+        var isRequired: Bool
+        var field: YAMLNode
+
+        /// Only a shard's spread over workers is an anti-affinity; all others are topology spread constraints.
+        var isAntiAffinity: Bool { group == .shard && topologyKey == ValkeyScheduling.hostname }
+
+        var whenUnsatisfiable: String { isRequired ? "DoNotSchedule" : "ScheduleAnyway" }
+    }
+
+    private static let hostname: String = "kubernetes.io/hostname"
+    private static let zone: String = "topology.kubernetes.io/zone"
+
+    private let cluster: String
+    /// The fields that go into each pod unchanged.
+    private let passed: [(key: String, value: YAMLDraft)]
+    private var spreads: [Spread] = []
+    private var pinnedZones: [YAMLNode] = []
+
+    init(_ fields: ManifestFields?, cluster: String) {
+        self.cluster = cluster
+        passed = ["affinity", "nodeSelector", "tolerations", "topologySpreadConstraints"].map {
+            (key: $0, value: .taken(fields?.value($0)))
+        }
+        guard let fields else { return }
+        let (node, zone) = (fields.child("node"), fields.child("zone"))
+        spreads = Self.spreads(node?.child("spread"), Self.hostname) + Self.spreads(zone?.child("spread"), Self.zone)
+        if let pinning = zone?.child("pinning") {
+            pinning.require("zones", example: "[ZONE, ZONE]")
+            pinnedZones = pinning.elements("zones")
+            pinning.finishResource()
+        }
+        fields.warn(
+            of: "priorityClassName", "priority classes are not read, so the pods have priority 0",
+            instead: "expect them to be evicted and preempted in another order")
+        for part in [node, zone, fields] { part?.finishResource() }
+        refuseConflicts(fields)
+    }
+
+    /// effectiveNodeSpread, effectiveZoneSpread.
+    private static func spreads(_ fields: ManifestFields?, _ topologyKey: String) -> [Spread] {
+        defer { fields?.finishResource() }
+        return Group.allCases.compactMap { group in
+            guard let rule = fields?.child(group.rawValue) else { return nil }
+            defer { rule.finishResource() }
+            guard let mode = rule.value("mode", Mode.self), mode != .disabled else { return nil }
+            return Spread(topologyKey: topologyKey, group: group, isRequired: mode == .required, field: rule.node)
+        }
+    }
+
+    /// The validation rules of ValkeyClusterSpec (api/v1alpha1/valkeycluster_types.go).
+    private func refuseConflicts(_ fields: ManifestFields) {
+        var taken = (fields.node["topologySpreadConstraints"]?.elements ?? []).map {
+            [$0["topologyKey"]?.text, $0["whenUnsatisfiable"]?.text]
+        }
+        for spread in spreads where !spread.isAntiAffinity {
+            if taken.contains([spread.topologyKey, spread.whenUnsatisfiable]) {
+                fields.notes.log.error(
+                    at: spread.field.place, "a second spread over \(spread.topologyKey) (\(spread.whenUnsatisfiable))",
+                    "the API server refuses two constraints of the same key and strength",
+                    instead: "set one of the two to another mode, or delete it")
+            }
+            taken.append([spread.topologyKey, spread.whenUnsatisfiable])
+        }
+        let hasZoneRule =
+            spreads.contains { $0.topologyKey == Self.zone } || fields.node["nodeSelector"]?[Self.zone] != nil
+        guard let pinned = pinnedZones.first, hasZoneRule else { return }
+        fields.notes.log.error(
+            at: pinned.place, "zone.pinning with zone.spread or a nodeSelector for zones",
+            "the API server refuses it, because pinning already gives each pod its zone",
+            instead: "delete one of the two")
+    }
+
+    /// A pod's spec with its scheduling rules (valkeycluster_controller.go, buildClusterValkeyNode).
+    func podSpec(_ others: [(key: String, value: YAMLDraft)], shard: Int, node: Int, at place: Place) -> YAMLNode {
+        var spec = YAMLDraft.mapping(others + passed).node(at: place)
+        for spread in spreads where spread.group != .primaries || node == 0 {
+            let (rule, path) = rule(spread, shard: shard)
+            spec = spec.appending([rule.placed(at: spread.field)], to: path)
+        }
+        guard !pinnedZones.isEmpty else { return spec }
+        // zoneForPod, withZonePin.
+        return spec.setting(["nodeSelector", Self.zone], to: pinnedZones[(shard + node) % pinnedZones.count])
+    }
+
+    /// withNodeShardAntiAffinity, nodeSpreadTSCs, zoneSpreadTSCs.
+    private func rule(_ spread: Spread, shard: Int) -> (rule: YAMLDraft, path: [String]) {
+        var labels: [(key: String, value: YAMLDraft)] = [(Self.clusterLabel, .text(cluster))]
+        if spread.group == .shard { labels.append((Self.shardLabel, .number(shard))) }
+        if spread.group == .primaries { labels.append((Self.nodeLabel, "0")) }
+        let term: [(key: String, value: YAMLDraft)] = [
+            ("topologyKey", .text(spread.topologyKey)), ("labelSelector", ["matchLabels": .mapping(labels)]),
+        ]
+        guard spread.isAntiAffinity else {
+            let strength: [(key: String, value: YAMLDraft)] = [
+                ("maxSkew", "1"), ("whenUnsatisfiable", .text(spread.whenUnsatisfiable)),
+            ]
+            return (.mapping(term + strength), ["topologySpreadConstraints"])
+        }
+        let path = ["affinity", "podAntiAffinity"]
+        if spread.isRequired { return (.mapping(term), path + ["requiredDuringSchedulingIgnoredDuringExecution"]) }
+        let weighted: YAMLDraft = ["weight": "100", "podAffinityTerm": .mapping(term)]
+        return (weighted, path + ["preferredDuringSchedulingIgnoredDuringExecution"])
+    }
+}

@@ -1,0 +1,93 @@
+import SavedText
+
+/// A YAML value that is written in Swift and has no place yet. Values taken from the user's file keep their own.
+enum YAMLDraft {
+    case text(String)
+    case list([YAMLDraft])
+    case mapping([(key: String, value: YAMLDraft)])
+    /// A value of the user's file. Nil is left out of lists and mappings.
+    case taken(YAMLNode?)
+
+    static var absent: YAMLDraft { .taken(nil) }
+
+    static func number(_ number: Int) -> YAMLDraft { .text(String(number)) }
+
+    static func texts(_ texts: [String]) -> YAMLDraft { .list(texts.map(YAMLDraft.text)) }
+
+    /// The elements of a list of the user's.
+    static func each(_ nodes: [YAMLNode]) -> [YAMLDraft] { nodes.map(YAMLDraft.taken) }
+
+    /// An entry of a container's `env`.
+    static func variable(_ name: String, _ value: String) -> YAMLDraft { ["name": .text(name), "value": .text(value)] }
+
+    static func variable(_ name: String, field: String) -> YAMLDraft {
+        ["name": .text(name), "valueFrom": ["fieldRef": ["fieldPath": .text(field)]]]
+    }
+
+    static func variable(_ name: String, secret: String, key: String) -> YAMLDraft {
+        ["name": .text(name), "valueFrom": ["secretKeyRef": ["name": .text(secret), "key": .text(key)]]]
+    }
+
+    static func mount(_ volume: String, at path: String) -> YAMLDraft {
+        ["name": .text(volume), "mountPath": .text(path)]
+    }
+
+    /// The value, with all generated parts at one place.
+    func node(at place: Place) -> YAMLNode {
+        switch self {
+        case .text(let text):
+            return YAMLNode(content: .scalar(text, .quoted), place: place)
+        case .list(let elements):
+            return YAMLNode(content: .sequence(elements.filter(\.isPresent).map { $0.node(at: place) }), place: place)
+        case .mapping(let pairs):
+            let entries = pairs.filter(\.value.isPresent).map { key, draft in
+                let value = draft.node(at: place)
+                return YAMLNode.Entry(key: key, keyPlace: value.place, value: value)
+            }
+            return YAMLNode(content: .mapping(entries), place: place)
+        case .taken(let node):
+            return node ?? YAMLNode(content: .scalar("", .plain), place: place)
+        }
+    }
+
+    /// The value at the place of the field that it is derived from, if there is such a field.
+    func placed(at field: YAMLNode?) -> YAMLDraft {
+        guard let field else { return self }
+        return .taken(node(at: field.place))
+    }
+
+    private var isPresent: Bool {
+        if case .taken(nil) = self { false } else { true }
+    }
+}
+
+extension YAMLDraft: ExpressibleByStringInterpolation, ExpressibleByArrayLiteral, ExpressibleByDictionaryLiteral {
+    init(stringLiteral text: String) { self = .text(text) }
+
+    init(arrayLiteral elements: YAMLDraft...) { self = .list(elements) }
+
+    init(dictionaryLiteral pairs: (String, YAMLDraft)...) { self = .mapping(pairs.map { (key: $0.0, value: $0.1) }) }
+}
+
+extension YAMLNode {
+    /// The value at a path of keys.
+    func value(at path: [String]) -> YAMLNode? { path.reduce(self) { node, key in node?[key] } }
+
+    /// This mapping with a value set at a path, or removed if it is nil.
+    func setting(_ path: [String], to value: YAMLNode?) -> YAMLNode {
+        if let value { return replacing(path[...], by: value) ?? self }
+        guard let last = path.last, let parent = self.value(at: path.dropLast()), let entries = parent.entries else {
+            return self
+        }
+        let rest = YAMLNode(content: .mapping(entries.filter { $0.key != last }), place: parent.place)
+        return replacing(path.dropLast(), by: rest) ?? self
+    }
+
+    /// This mapping with more elements in the list at a path.
+    func appending(_ drafts: [YAMLDraft], to path: [String]) -> YAMLNode {
+        let list = value(at: path)
+        // A value that is not a list stays, so that its reader reports it.
+        if let list, list.elements == nil, !list.isNull { return self }
+        return setting(path, to: YAMLDraft.list(YAMLDraft.each(list?.elements ?? []) + drafts).node(at: place))
+    }
+}
