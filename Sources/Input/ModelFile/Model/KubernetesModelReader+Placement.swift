@@ -11,7 +11,8 @@ extension KubernetesModelReader {
         for pin in file.placement { check(pin, of: roster) }
         let pinned = file.placement.compactMap { pin in roster.number(ofPod: pin.pod).map { ($0, pin.node) } }
         let pins = Dictionary(pinned) { _, last in last }
-        let nodes = roster.seats.indices.map { pins[$0] ?? nodeName(ofPod: $0, of: roster) }
+        var nodes = roster.seats.indices.map { pins[$0] ?? nodeName(ofPod: $0, of: roster) }
+        let added = placeAddedPods(&nodes, of: deployment)
         let known = nodes.count { $0 != nil }
         guard known > 0 else { return }
         var down = PodsThatAreDown(manifests, roster, deployment.containers)
@@ -35,7 +36,7 @@ extension KubernetesModelReader {
         }
         down.forget(moved)
         // Were all pods placed anew for the sake of these, a worker that is fatal today could be called safe.
-        let listed = nodes.indices.map { listedNode(ofPod: $0, of: roster) }
+        let listed = nodes.indices.map { added.contains($0) ? nodes[$0] : listedNode(ofPod: $0, of: roster) }
         let isDump = listed.contains { $0 != nil } && !file.isResized
         down.add(isDump ? listed.indices.filter { listed[$0] == nil } : missing, why: "no Pod object with a node")
         for node in self.nodes where !node.ready {

@@ -16,6 +16,10 @@ struct ModelDirectory {
     var files: [String: SourceFile] = [:]
     var manifests: [YAMLNode] = []
     var hasManifests = false
+    /// The live objects that written manifests have replaced.
+    var overlay = ManifestOverlay()
+    /// False if the manifests change the settings that the servers report.
+    var usesReportedSettings = true
     /// Where the manifests are: kubernetes/, or the model's directory itself.
     var manifestRoot: String
     /// Charts, kustomizations and templates that are not rendered.

@@ -101,6 +101,7 @@ extension ModelDirectory {
         choose("demand", demands, log)
         settleConfiguration(log)
         settleListing(log)
+        applyOverlay(isWritten: { _ in nil }, log)
         refuseLoneInfo(log)
         refuseKustomizations(log)
     }

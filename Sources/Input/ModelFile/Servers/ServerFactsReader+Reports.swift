@@ -34,7 +34,7 @@ extension ServerFactsReader {
                 takeReplicas(report, of: server, except: matched)
             }
         }
-        if reports.contains(where: \.isDocument) { markUnasked(matched) }
+        if reports.contains(where: \.isDocument), directory.usesReportedSettings { markUnasked(matched) }
     }
 
     private func isLeftOut(_ report: ServerReport) -> Bool { listing?.leftOut.contains { $0.id == report.id } ?? false }

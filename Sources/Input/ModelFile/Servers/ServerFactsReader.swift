@@ -146,6 +146,11 @@ struct ServerFactsReader {
     private mutating func readOutdatedPods() {
         guard case .kubernetes(let deployment) = model.deployment else { return }
         for server in servers where model.servers[server].configuration != .server {
+            let set = deployment.roster.set(of: server)
+            // Manifests that are laid over a dump describe the pods after their rollout.
+            if directory.overlay.replacement(ofWorkload: set.name, in: set.namespace)?.changesTemplate == true {
+                continue
+            }
             let (name, template) = (deployment.roster.name(of: server), deployment.container(of: server))
             let pod = deployment.objects.pods.first { $0.name == name && $0.namespace == deployment.roster.namespace }
             guard let own = pod?.spec.containers.first(where: { $0.name == template.name }), !own.words.isEmpty,

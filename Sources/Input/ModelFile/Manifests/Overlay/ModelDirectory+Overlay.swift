@@ -1,0 +1,72 @@
+import RedisCluster
+import SavedText
+import SystemModel
+
+/// Brings the rest of a dump in line with the manifests that are laid over it.
+extension ModelDirectory {
+    mutating func applyOverlay(isWritten: (Place) -> Bool?, _ log: DiagnosticLog) {
+        overlay = ManifestOverlay(manifests, isWritten: isWritten)
+        manifests = overlay.documents
+        notes += overlay.notes
+        forgetReportedSettings()
+        removeDeletedServers(log)
+    }
+
+    /// A server that restarts reads the new files, so its answer to CONFIG GET would hide the change.
+    private mutating func forgetReportedSettings() {
+        let changes = overlay.replacements.filter { $0.changesTemplate || $0.changesData && $0.key.kind != "Secret" }
+        guard !changes.isEmpty, !reports.isEmpty else { return }
+        usesReportedSettings = false
+        reports.removeAll(where: \.isForAllServers)
+        for index in reports.indices {
+            (reports[index].config, reports[index].listsDifferences) = (nil, false)
+            for field in ["aof_enabled", "maxmemory", "maxmemory_policy"] { reports[index].info[field] = nil }
+        }
+        notes.assume("settings", "they are read from the changed manifests, not from the running servers")
+    }
+
+    /// Takes the servers of deleted pods out of CLUSTER NODES. A replica takes the place of a deleted master.
+    private mutating func removeDeletedServers(_ log: DiagnosticLog) {
+        guard !overlay.deletedPods.isEmpty, let listing, let file = listings.winner?.value else { return }
+        let deleted = listing.members.indices.filter { isDeleted(listing.members[$0]) }
+        guard !deleted.isEmpty else { return }
+        var lines = SourceFile.lines(of: PastedListing(file).text).map { $0.split(separator: " ").map(String.init) }
+        func line(_ member: Int) -> Int? { lines.firstIndex { $0.first == listing.members[member].id.text } }
+        for member in deleted {
+            guard let own = line(member) else { continue }
+            let words = lines[own]
+            lines[own] = []
+            guard member < listing.shape.masters, !listing.members[member].slots.isEmpty else { continue }
+            let heir = listing.shape.replicas(of: member).first { replica in
+                !deleted.contains(replica) && !listing.members[replica].flags.has([.fail, .pfail, .noFailover])
+            }
+            guard let promoted = heir.flatMap(line) else {
+                return log.error(
+                    at: overlay.replacements.first { $0.scaling != nil }?.written.place ?? listing.place,
+                    "fewer replicas delete master \(listing.spoken(member)), and no replica can take over",
+                    "its slots and their keys would be lost",
+                    instead: "move its slots first (redis-cli --cluster reshard), then save CLUSTER NODES again")
+            }
+            lines[promoted] = Array(lines[promoted].prefix(2)) + ["master"] + words.dropFirst(3)
+            for index in lines.indices where lines[index].count > 3 && lines[index][3] == words[0] {
+                lines[index][3] = lines[promoted][0]
+            }
+        }
+        let ids = deleted.map { listing.members[$0].id }
+        reports.removeAll { report in report.id.map(ids.contains) ?? false }
+        let rest = file.replacing(lines.map { $0.joined(separator: " ") })
+        self.listing = ClusterListing(PastedListing(rest), isInventory: false, log)
+    }
+
+    private func isDeleted(_ member: ClusterView.Node) -> Bool {
+        let names = overlay.deletedPods.compactMap { $0["metadata"]?["name"]?.text }
+        let host = member.address.hostname?.split(separator: ".").first.map(String.init)
+        if let pod = reports.first(where: { $0.id == member.id })?.pod { return names.contains(pod) }
+        if let host, names.contains(host) { return true }
+        // Pods on the host's network share an address.
+        guard listing?.members.count(where: { $0.address.ip == member.address.ip }) == 1 else { return false }
+        return overlay.deletedPods.contains { pod in
+            pod["status"]?["podIP"]?.text.map(IPAddress.canonical) == IPAddress.canonical(member.address.ip)
+        }
+    }
+}

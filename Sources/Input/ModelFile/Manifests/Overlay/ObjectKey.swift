@@ -1,0 +1,105 @@
+import SavedText
+
+/// The kind, namespace and name of an object in a file.
+struct ObjectKey: Hashable {
+    let kind: String
+    /// Nil if the manifest leaves it to `kubectl -n`, and for kinds that have none.
+    var namespace: String?
+    let name: String
+
+    private static let clusterScoped: Set<String> = [
+        "Node", "PersistentVolume", "StorageClass", "Namespace", "PriorityClass", "ClusterRole", "ClusterRoleBinding",
+        "CustomResourceDefinition", "CSIDriver", "CSINode",
+    ]
+    /// Applying a manifest does not move or rebind these, and deleting a release leaves them.
+    private static let state: Set<String> = ["Pod", "Node", "PersistentVolume", "PersistentVolumeClaim", "Namespace"]
+
+    /// - Parameter list: the kind of the list that holds it; the items of a PodList need not state theirs.
+    init?(_ object: YAMLNode, in list: String? = nil) {
+        guard let kind = object["kind"]?.text ?? list.map({ String($0.dropLast(4)) }),
+            let name = object["metadata"]?["name"]?.text
+        else { return nil }
+        (self.kind, self.name) = (kind, name)
+        namespace = Self.clusterScoped.contains(kind) ? nil : object["metadata"]?["namespace"]?.text
+    }
+
+    var isNamespaced: Bool { !Self.clusterScoped.contains(kind) }
+    var isState: Bool { Self.state.contains(kind) }
+    var isWorkload: Bool { kind == "StatefulSet" || kind == "Deployment" }
+
+    /// As findings name it: `statefulset/redis`.
+    var reference: String { "\(kind.lowercased())/\(PrintableText.line(of: name))" }
+
+    /// A key without a namespace matches one with any.
+    func matches(_ other: ObjectKey) -> Bool {
+        kind == other.kind && name == other.name
+            && (namespace == nil || other.namespace == nil || namespace == other.namespace)
+    }
+}
+
+/// One object of a model's documents, which may be an item of a list.
+struct ListedObject {
+    /// The index of its document, and its index among the items.
+    struct Position: Hashable {
+        let document: Int
+        let item: Int?
+    }
+
+    let position: Position
+    let key: ObjectKey
+    let node: YAMLNode
+    /// It was printed by a cluster, not written by a person or a template.
+    var isLive: Bool
+
+    static func all(in documents: [YAMLNode]) -> [ListedObject] {
+        documents.enumerated().flatMap { index, document -> [ListedObject] in
+            guard let items = items(of: document) else {
+                guard let key = ObjectKey(document) else { return [] }
+                let position = Position(document: index, item: nil)
+                return [ListedObject(position: position, key: key, node: document, isLive: isLive(document))]
+            }
+            let keys = items.map { ObjectKey($0, in: document["kind"]?.text) }
+            // Tools that tidy a dump remove the uids, but a list with running pods is still a dump.
+            let isDump = zip(keys, items).contains { $0?.kind == "Pod" && isLive($1) }
+            return items.indices.compactMap { item in
+                keys[item].map { key in
+                    ListedObject(
+                        position: Position(document: index, item: item), key: key, node: items[item],
+                        isLive: isDump || isLive(items[item]))
+                }
+            }
+        }
+    }
+
+    /// The documents with some objects replaced, and those that map to nil removed.
+    static func editing(_ documents: [YAMLNode], _ edits: [Position: YAMLNode?]) -> [YAMLNode] {
+        let touched = Set(edits.keys.map(\.document))
+        return documents.enumerated().compactMap { index, document in
+            guard touched.contains(index) else { return document }
+            guard let items = items(of: document) else { return edits[Position(document: index, item: nil)] ?? nil }
+            let kept = items.indices.compactMap { item -> YAMLNode? in
+                guard let edit = edits[Position(document: index, item: item)] else { return items[item] }
+                return edit
+            }
+            return document.replacing(["items"], by: YAMLNode(content: .sequence(kept), place: document.place))
+        }
+    }
+
+    private static func items(of document: YAMLNode) -> [YAMLNode]? {
+        document["kind"]?.text?.hasSuffix("List") == true ? document["items"]?.elements : nil
+    }
+
+    /// `kubectl create --dry-run` prints a status too, but one without values.
+    private static func isLive(_ object: YAMLNode) -> Bool {
+        ["uid", "resourceVersion"].contains { object["metadata"]?[$0]?.text?.isEmpty == false }
+            || object["status"]?.isBlank == false
+    }
+}
+
+extension YAMLNode {
+    /// It holds nothing but the zero values that the API server omits.
+    var isBlank: Bool {
+        if let children = entries?.map(\.value) ?? elements { return children.allSatisfy(\.isBlank) }
+        return ["", "0", "false"].contains(text ?? "")
+    }
+}
