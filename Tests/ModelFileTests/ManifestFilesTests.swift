@@ -74,8 +74,8 @@ struct ManifestFilesTests {
         try model.write(template, to: "\(chart)/templates/redis.yaml")
         let error = try #require(try model.errors().first)
         #expect(error.hasPrefix("\(chart)/Chart.yaml:1:1: a Helm chart that is not rendered"))
-        #expect(error.contains("helm template redis-cluster '\(chart)' > kubernetes/redis-cluster.yaml"))
-        // What the command prints is read, and the chart passed over.
+        #expect(error.contains("rehearse --chart '\(chart)' -f VALUES.yaml"))
+        // What helm prints is read, and the chart passed over.
         try model.write(set, to: "kubernetes/redis-cluster.yaml")
         #expect(try pods(model) == Self.names)
         #expect(try model.read().ignored.contains { $0.path == "Helm chart \(chart)" })

@@ -60,7 +60,7 @@ struct OtherFormsTests {
         for file in ["Chart", "values"] {
             let error = #expect(throws: ModelError.self) { try ModelReader.read(["\(model.path)/c/\(file).yaml"]) }
             #expect(error?.diagnostics.first?.what == "a Helm chart that is not rendered")
-            #expect(error?.diagnostics.first?.instead.contains("helm template NAME \(model.path)/c |") == true)
+            #expect(error?.diagnostics.first?.instead.contains("rehearse --chart \(model.path)/c -f") == true)
         }
     }
 

@@ -41,7 +41,7 @@ struct Rehearse: ParsableCommand {
               2    an expectation is missed, a replay disagrees, or a demand does not fit
               3    too little data to decide an expectation or a replay
               64   the command line is wrong
-              69   no cluster starts or answers; no gnuplot for a report's charts
+              69   no cluster starts or answers; no gnuplot or helm where one is needed
               70   an invariant of the simulator is broken: our bug
               74   the results can't be written
               130  interrupted; what was known by then was printed
@@ -84,7 +84,7 @@ package enum Program {
         signal(SIGPIPE, SIG_IGN)
         do {
             var words = Array(CommandLine.arguments.dropFirst())
-            if isCluster(words.first) { words.insert("overview", at: 0) }
+            if isCluster(words.first) || beginsWithChart(words) { words.insert("overview", at: 0) }
             try refuseUnknownCommand(words)
             if words.first == "help" { try refuseUnknownCommand(Array(words.dropFirst())) }
             var command = try Rehearse.parseAsRoot(words)
@@ -104,6 +104,10 @@ package enum Program {
             return false
         }
         return word == "-" || !word.hasPrefix("-") && FileManager.default.fileExists(atPath: word)
+    }
+
+    private static func beginsWithChart(_ words: [String]) -> Bool {
+        words.first?.hasPrefix("-") == true && words.contains { $0 == "--chart" || $0.hasPrefix("--chart=") }
     }
 
     /// The exit status for errors in files, clusters and passwords, in any command; nil for other errors.

@@ -20,7 +20,7 @@ package struct SourceFile: Sendable {
         self.init(path: path, text: text, sha256: SHA256.digits(of: bytes))
     }
 
-    private init(path: String, text: String, sha256: String) {
+    package init(path: String, text: String, sha256: String) {
         self.path = path
         self.sha256 = sha256
         let isMarked = text.unicodeScalars.first == "\u{FEFF}"
@@ -43,6 +43,9 @@ package struct SourceFile: Sendable {
     /// Reads a file that the user names for one command: `-` is standard input. It may be a pipe, as `<(...)` of a
     /// shell is, whose writer is waited for.
     package static func read(named name: String) throws(Diagnostic) -> SourceFile {
+        if let file = GeneratedText.named(name)?.file {
+            return edited[file.path].map { SourceFile(path: file.path, text: $0) } ?? file
+        }
         if let text = edited[isStandardInput(name) ? standardInput : name] {
             return SourceFile(path: isStandardInput(name) ? standardInput : name, text: text)
         }

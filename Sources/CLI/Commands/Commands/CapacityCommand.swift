@@ -93,6 +93,7 @@ struct CapacityCommand: ParsableCommand {
     }
 
     func run() throws {
+        try system.renderChart()
         let (loaded, wanted, files) = try inputs()
         InvariantFailure.install(context: "It happened in capacity of \(system.model) with --seed \(random.seed).")
         let model = CapacityModel(

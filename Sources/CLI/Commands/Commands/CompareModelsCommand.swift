@@ -68,9 +68,7 @@ struct CompareModelsCommand: ParsableCommand {
     }
 
     private func load(_ path: String) throws -> Side {
-        var options = ModelOptions()
-        options.words = [path]
-        options.overrides = overrides
+        let options = ModelOptions(words: [path], overrides: overrides)
         return Side(options: options, loaded: try options.loadToRun(toAsk: scenario))
     }
 

@@ -12,7 +12,7 @@ struct ModelOptions: ParsableArguments {
             "What kubectl get -o yaml or CLUSTER NODES printed, as files or piped in (-), or a model's directory; "
                 + "then a scenario's name, if the command takes one.",
             valueName: "model"), completion: ModelCompletion.words)
-    var words: [String]
+    var words: [String] = []
 
     @Option(
         name: .customLong("set"),
@@ -23,10 +23,33 @@ struct ModelOptions: ParsableArguments {
             valueName: "key=value"), completion: ModelCompletion.settings)
     var overrides: [String] = []
 
-    private var parts: AskedWords { AskedWords(words) }
+    @OptionGroup var chartOptions: ChartOptions
 
-    /// Directories and files.
-    var paths: [String] { parts.paths }
+    @Option(name: [.customShort("f"), .long], help: ChartOptions.valuesHelp, completion: .file())
+    var values: [String] = []
+
+    private var parts: AskedWords { AskedWords(words, ifNone: chartWord) }
+
+    private var chartWord: String? { chartOptions.source(values: values)?.word }
+
+    /// The directories and files that are named.
+    private var files: [String] { parts.paths.filter { $0 != chartWord } }
+
+    /// Directories and files, and last the word of a chart (see `ChartSource`).
+    var paths: [String] { files + [chartWord].compactMap(\.self) }
+
+    /// The chart as it is rendered, with the release and the namespace of the dump; nil without `--chart`.
+    func chart() throws -> ChartSource? { try chartOptions.source(values: values)?.matching(dump: files) }
+
+    /// Makes `paths` readable. Helm runs only the first time.
+    func renderChart() throws { try chartOptions.source(values: values)?.register(beside: files) }
+
+    func validate() throws {
+        try chartOptions.validate(values: values)
+        if words.isEmpty, chartOptions.chart == nil {
+            throw ValidationError("Missing expected argument '<model> ...', or --chart PATH")
+        }
+    }
 
     /// As messages name it.
     var model: String { paths.joined(separator: " ") }
@@ -38,6 +61,7 @@ struct ModelOptions: ParsableArguments {
     func load() throws -> LoadedModel {
         try refuseScenario()
         tellOfTerminal()
+        try renderChart()
         var teller = WarningTeller()
         return try teller.read(paths, overrides)
     }
@@ -54,6 +78,7 @@ struct ModelOptions: ParsableArguments {
     func loadToAsk(_ option: String?) throws -> LoadedModel {
         try parts.refuseSecondScenario()
         tellOfTerminal()
+        try renderChart()
         var teller = WarningTeller()
         return try teller.readToRun(paths, overrides, toAsk: parts.scenario(or: option))
     }
@@ -83,6 +108,16 @@ struct ModelOptions: ParsableArguments {
     /// The scenario of that name, or the default one.
     func scenario(_ name: String?, of loaded: LoadedModel) throws -> Scenario {
         try loaded.scenario(named: name ?? loaded.firstScenario, overrides: overrides)
+    }
+}
+
+extension ModelOptions {
+    /// For a command that parses its model itself.
+    init(words: [String], overrides: [String]) {
+        self.init()
+        var none = ChartOptions()
+        (none.chart, none.release, none.namespace) = (nil, nil, nil)
+        (self.words, self.overrides, chartOptions, values) = (words, overrides, none, [])
     }
 }
 

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Experiments
 import Foundation
+import SavedText
 import Wording
 
 /// A sweep, or a rare event, on more than one machine: one part here, or the job file that has a queue do them all.
@@ -103,6 +104,9 @@ struct PartOptions: ParsableArguments {
     }
 
     static func refusePiped(_ words: [String]) throws {
+        if words.contains(where: { GeneratedText.named($0) != nil }) {
+            throw ValidationError("parts run later on other machines: save the output of helm template first")
+        }
         guard words.contains("-") else { return }
         throw ValidationError("parts run later on other machines and can't read piped input: save the model first")
     }

@@ -38,6 +38,11 @@ struct PlaceCommand: ParsableCommand {
             "A file of Kubernetes objects instead of a model; - is standard input.", valueName: "objects"))
     var file: String?
 
+    @OptionGroup var chart: ChartOptions
+
+    @Option(help: ChartOptions.valuesHelp, completion: .file())
+    var values: [String] = []
+
     @Flag(help: "Print every filter's verdict and every score, not only the choice.")
     var explain = false
 
@@ -55,7 +60,8 @@ struct PlaceCommand: ParsableCommand {
     @OptionGroup var output: AnswerOptions<ListingFormats>
 
     func validate() throws {
-        guard model.isEmpty != (file == nil) else {
+        try chart.validate(values: values)
+        guard (model.isEmpty && chart.chart == nil) != (file == nil) else {
             throw ValidationError("name the cluster's files or its model's directory; or, to place one pod, -f OBJECTS")
         }
         if let trials, !(1...PlaceCommand.mostTrials).contains(trials) {
@@ -69,7 +75,9 @@ struct PlaceCommand: ParsableCommand {
         if let file {
             try placeOne(file)
         } else {
-            try placeAll(model.map(ShippedModels.path))
+            let (paths, source) = (model.map(ShippedModels.path), chart.source(values: values))
+            try source?.register(beside: paths)
+            try placeAll(paths + [source?.word].compactMap(\.self))
         }
     }
 

@@ -115,7 +115,7 @@ struct RareCommand: ParsableCommand {
     /// One part, or the job file for all; false if the whole is asked.
     private func share(_ sampler: RareEventSampler, _ scenario: Scenario, _ digest: String) throws -> Bool {
         guard sharing.isAsked else { return false }
-        try PartOptions.refusePiped(system.words)
+        try PartOptions.refusePiped(system.paths)
         // As it was named: elsewhere a shipped model may lie at another path.
         let command =
             ["rare"] + system.words + options(scenario) + system.overrides.flatMap { ["--set", $0] }

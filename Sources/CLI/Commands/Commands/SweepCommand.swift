@@ -37,6 +37,11 @@ struct SweepCommand: ParsableCommand {
         name: .shortAndLong, help: ArgumentHelp("An experiment's file; - is standard input.", valueName: "experiment"))
     var file: String?
 
+    @OptionGroup var chart: ChartOptions
+
+    @Option(help: ChartOptions.valuesHelp, completion: .file())
+    var values: [String] = []
+
     @Option(help: "Which of the model's scenarios to run.", completion: ModelCompletion.scenarios)
     var scenario: String?
 
@@ -74,8 +79,9 @@ struct SweepCommand: ParsableCommand {
     @OptionGroup var output: AnswerOptions<EveryFormat>
 
     func validate() throws {
-        guard (model == nil) != (file == nil) else {
-            throw ValidationError("give a model's directory or an experiment's file")
+        try chart.validate(values: values)
+        guard [model, file, chart.chart].count(where: { $0 != nil }) == 1 else {
+            throw ValidationError("give a model's directory or an experiment's file, or --chart PATH")
         }
     }
 
@@ -132,7 +138,9 @@ struct SweepRequest {
 
     init(_ command: SweepCommand) throws {
         let file = try SweepRequest.experiment(command)
-        model = file.map(SweepRequest.model) ?? command.model ?? ""
+        let chart = command.chart.source(values: command.values)
+        try chart?.register(beside: [])
+        model = file.map(SweepRequest.model) ?? command.model ?? chart?.word ?? ""
         overrides = (file?.overrides ?? []) + command.overrides
         let varied = try Factor.read(command.vary, option: "--vary")
         factors = varied.isEmpty ? file?.factors ?? [] : varied
@@ -207,9 +215,7 @@ struct SweepRequest {
         var teller = WarningTeller()
         for values in Grid.combinations(of: factors.map(\.values)) {
             let settings = zip(factors, values).map { "\($0.key)=\($1)" }
-            var options = ModelOptions()
-            options.words = [model]
-            options.overrides = overrides + settings
+            let options = ModelOptions(words: [model], overrides: overrides + settings)
             let loaded = try teller.readToRun([ShippedModels.path(model)], options.overrides, toAsk: scenario)
             let found = try options.scenario(scenario, of: loaded)
             if first == nil {

@@ -62,6 +62,7 @@ struct OverviewCommand: ParsableCommand {
     func run() throws {
         try options.system.refuseScenario()
         let conditions = try gate.read()
+        try options.system.renderChart()
         let scope: OverviewSurvey.Scope = !noAdvice ? .everything : conditions.isEmpty ? .events : .gate
         var survey = OverviewSurvey(
             options: options, scope: scope, gate: conditions, isStrict: gate.strict, counts: try gate.eventCounts(),

@@ -2,6 +2,7 @@ import ModelFile
 import RedisCluster
 import Reports
 import Results
+import SavedText
 import SystemModel
 import Wording
 
@@ -44,8 +45,9 @@ struct ResultEnvelope {
 
     /// What repeats a result, as a shell takes it.
     static func command(_ name: String, _ arguments: [String], _ settings: [String]) -> String {
-        (["rehearse", name] + arguments + settings.flatMap { ["--set", $0] }).map(Phrase.shellQuoted)
-            .joined(separator: " ")
+        // The word of a chart is its options, which are quoted already.
+        (["rehearse", name] + arguments + settings.flatMap { ["--set", $0] })
+            .map { GeneratedText.named($0) == nil ? Phrase.shellQuoted($0) : $0 }.joined(separator: " ")
     }
 
     /// What answers the next question about the same model.

@@ -44,8 +44,11 @@ extension LoadedModel {
     /// Its files with a change in them.
     package func files(with change: FileChange) -> ChangedFiles { ChangedFiles(change, of: self) }
 
-    /// The files that the model was read from, by path: enough to read it again.
-    package var fileTexts: [(path: String, text: String)] { modelFiles.map { ($0.path, $0.text) } }
+    /// The files that the model was read from, by path: enough to read it again. A rendered chart is left out, because
+    /// it has passwords.
+    package var fileTexts: [(path: String, text: String)] {
+        modelFiles.filter { !GeneratedText.isPath($0.path) }.map { ($0.path, $0.text) }
+    }
 
     /// The user's own scenario files, by path.
     package var ownScenarioTexts: [(path: String, text: String)] {

@@ -12,22 +12,20 @@ struct UnrenderedManifests {
     /// - Parameters:
     ///   - folder: of the chart.
     ///   - chart: what Chart.yaml says.
-    ///   - tree: of the manifests: what is rendered goes to its root.
+    ///   - tree: of the manifests.
     static func chart(in folder: String, _ chart: YAMLNode?, _ tree: FileTree) -> UnrenderedManifests {
         let directory = tree.path(folder)
-        let release = releaseName(chart?["name"]?.text ?? directory.split(separator: "/").last.map(String.init) ?? "")
         let path = ShellArgument.quoted(directory)
         let needsOthers =
             chart?["dependencies"]?.elements?.isEmpty == false && !SourceFile.exists(directory + "/charts")
         let first = needsOthers ? "helm dependency build \(path) && " : ""
-        let target = ShellArgument.quoted(freeFile(release, tree))
         return UnrenderedManifests(
             name: "Helm chart \(directory)",
             refusal: Diagnostic(
                 at: .start(of: directory + "/Chart.yaml"), "a Helm chart that is not rendered",
                 "its templates need its values to become manifests",
-                instead: "run \(first)helm template \(release) \(path) > \(target), with the -f and --set of your "
-                    + "installation; for an installed release, helm get manifest RELEASE prints them"))
+                instead: "run \(first)rehearse --chart \(path) -f VALUES.yaml; for an installed release, "
+                    + "helm get manifest RELEASE prints the manifests"))
     }
 
     /// - Parameter folders: those whose kustomizations nothing else includes; the first is rendered.
@@ -60,7 +58,7 @@ struct UnrenderedManifests {
         return Diagnostic(
             at: place, "a Helm chart that is not rendered",
             "its templates need its values to become manifests",
-            instead: "run helm template NAME \(target) | rehearse run -, with the -f and --set of your installation")
+            instead: "run rehearse --chart \(target) -f VALUES.yaml")
     }
 
     /// What OpenShift fills in from parameters.

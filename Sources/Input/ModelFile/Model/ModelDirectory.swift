@@ -74,10 +74,11 @@ struct ModelDirectory {
 
     /// Holds nothing yet: the files are added one by one.
     init(of files: [String]) {
-        firstFile = files.first
+        firstFile = files.first.map { GeneratedText.named($0) == nil ? $0 : "" }
         path = files.map { $0 == "-" ? SourceFile.standardInput : $0 }.joined(separator: " ")
         manifestRoot = path
-        name = files.first { !SourceFile.isPiped($0) }.map(Self.stem) ?? "cluster"
+        let first = files.first { !SourceFile.isPiped($0) }
+        name = first.map { GeneratedText.named($0)?.title ?? Self.stem(of: $0) } ?? "cluster"
     }
 
     init(_ directory: String, log: DiagnosticLog) {

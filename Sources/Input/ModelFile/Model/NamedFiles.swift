@@ -63,7 +63,7 @@ extension ModelDirectory {
 
         init(_ path: String) throws(ModelError) {
             var isDirectory: ObjCBool = false
-            if path == "-" {
+            if path == "-" || GeneratedText.named(path) != nil {
                 self = .file
             } else if !path.isEmpty, !path.contains("\0"),
                 FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory)

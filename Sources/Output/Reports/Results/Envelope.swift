@@ -59,6 +59,8 @@ struct Envelope {
         return "\(Phrase.count(count, "number")) behind this \(count == 1 ? "is a guess" : "are guesses")\(listing)"
     }
 
+    private static let chartOptions = ["--chart", "--values", "--release", "--namespace"]
+
     /// The model's files, as the command names them before its options: as a shell takes them.
     var path: String? {
         guard let command else { return nil }
@@ -68,7 +70,7 @@ struct Envelope {
             if character == "'" { isQuoted.toggle() }
             if character == " ", !isQuoted { words.append("") } else { words[words.count - 1].append(character) }
         }
-        let files = words.dropFirst(2).prefix { !$0.hasPrefix("--") }
+        let files = words.dropFirst(2).prefix { !$0.hasPrefix("--") || Self.chartOptions.contains($0) }
         return files.isEmpty ? nil : files.map(PipedModel.named).joined(separator: " ")
     }
 

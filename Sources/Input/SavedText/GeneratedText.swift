@@ -1,0 +1,27 @@
+import Synchronization
+
+/// The output of a program that the command line ran, such as `helm template`. Readers take it like a named file, and
+/// it exists only in memory.
+package struct GeneratedText: Sendable {
+    package let file: SourceFile
+    /// The name of a model that has no other file.
+    package let title: String
+    /// The file that a user edits to change it.
+    package let editedFile: String
+
+    private static let registered = Mutex<[String: GeneratedText]>([:])
+
+    package init(_ file: SourceFile, title: String, editedFile: String) {
+        (self.file, self.title, self.editedFile) = (file, title, editedFile)
+    }
+
+    /// From now on `word` stands for this text among the paths of a model.
+    package func register(as word: String) { Self.registered.withLock { $0[word] = self } }
+
+    package static func named(_ word: String) -> GeneratedText? { registered.withLock { $0[word] } }
+
+    /// Whether a path, as places and results have it, is that of a generated text.
+    package static func isPath(_ path: String) -> Bool {
+        registered.withLock { all in all.values.contains { $0.file.path == path } }
+    }
+}
