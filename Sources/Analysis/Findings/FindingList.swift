@@ -64,7 +64,7 @@ enum FindingList {
     static func ofServers(_ set: ServerSet) -> [[Finding]] {
         [
             set.stateUnderProbe, set.loadingUnderProbe, set.emptyingUnderProbe, set.storageUnderProbe, set.noBudget,
-            set.severalBudgets,
+            set.severalBudgets, set.looseBudget,
             set.budgetForNobody, set.shortGracePeriod, set.shellInFront,
             set.misdirectedHook, set.livenessProbe, set.clientsFromOutside, set.noReadinessProbe, set.nothingHandedOver,
             set.movingTag, set.otherVersion, set.oneAfterTheOther, set.throttledServer,

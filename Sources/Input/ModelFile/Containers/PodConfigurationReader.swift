@@ -74,6 +74,7 @@ struct PodConfigurationReader {
         // Serious findings need the servers' actual configuration, not a guess at it.
         let isOptionsAlone = start.unseen == nil && start.file == nil
         notes.findings += ConnectionFindings(self, isTold: isTold || isOptionsAlone).all
+        notes.findings += maxmemoryAboveLimit
     }
 
     /// Most forecasts depend on the node timeout.

@@ -10,6 +10,7 @@ enum DisruptionBudgetManifest {
         let minimum = spec.flatMap { amount("minAvailable", $0) }
         let maximum = spec.flatMap { amount("maxUnavailable", $0) }
         let letsUnhealthyGo = spec?.text("unhealthyPodEvictionPolicy") == "AlwaysAllow"
+        if minimum != nil, maximum != nil { object.notes.add(budgetWithBothFields(metadata.name)) }
         spec?.finish()
         object.skip("status")
         let rule: PodDisruptionBudget.Rule = maximum.map { .maxUnavailable($0) } ?? .minAvailable(minimum ?? .count(1))
@@ -17,6 +18,13 @@ enum DisruptionBudgetManifest {
             namespace: metadata.namespace, name: metadata.name, selector: selector, rule: rule)
         budget.letsUnhealthyGo = letsUnhealthyGo
         return budget
+    }
+
+    private static func budgetWithBothFields(_ name: String) -> Finding {
+        Finding(
+            .problem, "poddisruptionbudget/\(name)",
+            "it sets both minAvailable and maxUnavailable: Kubernetes rejects it, so it can't be applied",
+            advice: "remove minAvailable; the simulation uses maxUnavailable alone")
     }
 
     private static func amount(_ key: String, _ fields: ManifestFields) -> PodDisruptionBudget.Amount? {

@@ -28,6 +28,7 @@ final class ManifestNotes {
         }
         all.warnings += others.warnings.filter { !all.warnings.contains($0) }
     }
+    func add(_ finding: Finding) { all.findings.append(finding) }
 
     /// Returns whether it is the first at that path.
     @discardableResult
