@@ -83,6 +83,23 @@ struct PackagedServerTests {
         #expect(!findings.contains { $0.contains("is on no volume") })
     }
 
+    @Test(arguments: [("6379", 0), ("6380", 6379)])
+    func tlsFromVariables(_ tlsPort: String, _ plainPort: Int) throws {
+        let model = try SmallManifests.model(
+            container: """
+                env: [{name: REDIS_TLS_ENABLED, value: "yes"}, {name: REDIS_TLS_PORT_NUMBER, value: "\(tlsPort)"},
+                {name: REDIS_TLS_CA_FILE, value: /certs/ca.crt}, {name: REDIS_TLS_AUTH_CLIENTS, value: "no"}],
+                \(Self.data)
+                """, pod: Self.volumes, objects: [Self.conf])
+        let loaded = try model.read()
+        #expect(loaded.model.conf.port == plainPort)
+        #expect(
+            loaded.otherDirectives.map { "\($0.name) \($0.arguments[0])" } == [
+                "tls-port \(tlsPort)", "tls-ca-cert-file /certs/ca.crt", "tls-auth-clients no", "tls-cluster yes",
+                "tls-replication yes",
+            ])
+    }
+
     /// The same variables mean nothing to a server that is started without the image's scripts.
     @Test func variablesThatNobodyReads() throws {
         let model = try SmallManifests.model(

@@ -19,7 +19,7 @@ struct AnnouncedAddressReader {
     private let hasOwnPort: Bool
 
     init(_ pods: PodConfigurationReader, _ notes: inout Notes) {
-        (set, container, port) = (pods.set, pods.container, pods.conf.conf.port)
+        (set, container, port) = (pods.set, pods.container, pods.listeningPort)
         announcedPort = pods.announcedPort
         busPort = pods.number("cluster-announce-bus-port") ?? pods.number("cluster-port") ?? port + 10_000
         services = pods.choice.manifests.objects.services

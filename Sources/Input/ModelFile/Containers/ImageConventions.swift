@@ -45,11 +45,34 @@ enum ImageConventions {
             return [
                 setting("AOF_ENABLED", "appendonly") { $0.isEmpty ? nil : $0 },
                 setting("PORT_NUMBER", "port") { $0.isEmpty ? nil : $0 },
-                // is_boolean_yes takes 1, yes and true.
-                setting("RDB_POLICY_DISABLED", "save") { ["1", "yes", "true"].contains($0.lowercased()) ? "" : nil },
+                setting("RDB_POLICY_DISABLED", "save") { isYes($0) ? "" : nil },
                 // 900#1 300#10
                 setting("RDB_POLICY", "save") { $0.isEmpty ? nil : $0.map { $0 == "#" ? " " : String($0) }.joined() },
-            ].compactMap { $0 }
+            ].compactMap { $0 } + tls(product, variables)
+        }
+    }
+
+    /// Bitnami's is_boolean_yes.
+    static func isYes(_ text: String?) -> Bool { ["1", "yes", "true"].contains(text?.lowercased() ?? "") }
+
+    /// The directives that `REDIS_TLS_ENABLED` turns on (redis_configure_default, redis_cluster_override_conf).
+    private static func tls(_ product: String, _ variables: ContainerVariables) -> [Setting] {
+        func value(_ name: String) -> String? { variables["\(product)_\(name)"].flatMap { $0.isEmpty ? nil : $0 } }
+        guard let enabled = value("TLS_ENABLED"), isYes(enabled) else { return [] }
+        let port = value("TLS_PORT_NUMBER") ?? value("TLS_PORT") ?? "6379"
+        // If both ports have their default, TLS replaces the plain port.
+        let isOnlyPort = port == "6379" && value("PORT_NUMBER") ?? "6379" == "6379"
+        let authority = value("TLS_CA_FILE")
+        let directives: [(name: String, value: String?)] = [
+            ("port", isOnlyPort ? "0" : nil), ("tls-port", port), ("tls-cert-file", value("TLS_CERT_FILE")),
+            ("tls-key-file", value("TLS_KEY_FILE")), ("tls-ca-cert-file", authority),
+            ("tls-ca-cert-dir", authority == nil ? value("TLS_CA_DIR") : nil),
+            ("tls-dh-params-file", value("TLS_DH_PARAMS_FILE")),
+            ("tls-auth-clients", value("TLS_AUTH_CLIENTS") ?? "yes"), ("tls-cluster", "yes"),
+            ("tls-replication", "yes"),
+        ]
+        return directives.compactMap { name, value in
+            value.map { Setting(directive: name, value: $0, variable: "\(product)_TLS_ENABLED=\(enabled)") }
         }
     }
 

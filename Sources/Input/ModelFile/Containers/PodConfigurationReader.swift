@@ -33,7 +33,10 @@ struct PodConfigurationReader {
     }
 
     /// The port that the other servers connect to.
-    var announcedPort: Int { number("cluster-announce-port") ?? conf.conf.port }
+    var announcedPort: Int { number("cluster-announce-port") ?? listeningPort }
+
+    /// The TLS port if the plain one is turned off.
+    var listeningPort: Int { conf.conf.port == 0 ? number("tls-port") ?? 0 : conf.conf.port }
 
     /// The numeric value of a directive that is not simulated; nil for 0, which means unset.
     func number(_ directive: String) -> Int? {
