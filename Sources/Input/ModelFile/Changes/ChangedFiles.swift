@@ -1,99 +1,227 @@
-import Foundation
-import Kubernetes
-package import SavedText
+import SavedText
 package import SystemModel
 
-/// A model's files with a change written into them.
+/// A change in the form that the user edits: values for a chart, a patch of a custom resource, edited copies of their
+/// own manifests, or patches of live objects.
 package struct ChangedFiles: Sendable {
-    /// New texts, by path.
+    /// A part of the change that no file has.
+    package struct Omission: Sendable {
+        package let what: String
+        package let why: String
+        /// How to make it by hand; empty if an operator would undo that.
+        package let lines: [String]
+    }
+
+    package let owner: ManifestOwner
+    /// Edited copies, by the path of the original.
     package private(set) var texts: [String: String] = [:]
+    /// The edited manifests that `kubectl apply` may be given. The changes of the others are among `patches`.
+    package private(set) var applicable: [String] = []
     /// The texts of new files, by name.
     package private(set) var added: [String: String] = [:]
-    /// Descriptions of the edits that could not be written to any file.
-    package private(set) var unwritten: [String] = []
+    /// Values for the chart.
+    package private(set) var values: Fragment?
+    /// For `kubectl patch`.
+    package private(set) var patches: [Fragment] = []
+    /// New objects that are in no edited copy.
+    package private(set) var objects: [Fragment] = []
+    package private(set) var omissions: [Omission] = []
+    /// The changes for which the chart has no key.
+    package private(set) var beyondChart: [String] = []
+    /// StatefulSets that must be deleted and created again, because their volumeClaimTemplates change.
+    package private(set) var recreated: [String] = []
 
-    package var isEmpty: Bool { texts.isEmpty }
+    /// The part that is made in the objects themselves, and the part that values or a resource stand for.
+    private var direct: ObjectEditor
+    private var indirect: ObjectEditor
+    private var resourceSpec: Fragment?
+    private var directEdits = FileChange()
+    private let loaded: LoadedModel
 
-    fileprivate init(_ change: FileChange, of loaded: LoadedModel) {
-        var edits: [FileChange.Edit] = []
-        for edit in change.edits {
-            if case .file(let name, let lines) = edit {
-                added[name] = lines.joined(separator: "\n") + "\n"
-            } else {
-                edits.append(edit)
+    package init(_ change: FileChange, of loaded: LoadedModel, rereader: ModelRereader? = nil) {
+        (self.loaded, owner) = (loaded, ManifestOwner(loaded))
+        direct = ObjectEditor(loaded)
+        indirect = direct
+        for case .file(let name, let lines) in change.edits { added[name] = lines.joined(separator: "\n") + "\n" }
+        for part in SettingChange.all(in: change) {
+            do {
+                try add(part, rereader)
+            } catch {
+                let lines = error.isFinal ? [] : FileChange(part.edits).lines(template: "the workload's spec.template")
+                omissions.append(Omission(what: part.displayName, why: error.reason, lines: lines))
             }
         }
-        guard case .kubernetes(let deployment) = loaded.model.deployment else {
-            unwritten = edits.map(\.spoken)
-            return
-        }
-        var files = loaded.modelFiles.reduce(into: [:]) { $0[$1.path] = $1 }
-        for edit in edits {
-            // Each edit applies to the result of the previous one, and positions refer to that text.
-            let changed = ManifestChange(files, deployment, loaded.directivePlaces).texts(with: edit)
-            if changed.isEmpty { unwritten.append(edit.spoken) }
-            for (path, text) in changed {
-                files[path] = SourceFile(path: path, text: text)
-                texts[path] = text
+        if let patch = resourcePatch(resourceSpec) { patches.append(patch) }
+        recreated = (direct.changed + indirect.changed).filter { $0.patch[at: ["spec", "volumeClaimTemplates"]] != nil }
+            .compactMap { $0.before[at: ["metadata", "name"]]?.text }
+    }
+
+    private mutating func add(_ part: SettingChange, _ rereader: ModelRereader?) throws(UnsafeEdit) {
+        switch owner {
+        case .user: try makeDirectly(part, rereader)
+        case .chart(let chart):
+            guard let found = chartValues(for: part, chart, rereader) else {
+                try makeDirectly(part, rereader)
+                return beyondChart.append(part.displayName)
             }
-        }
-    }
-}
-
-extension LoadedModel {
-    /// Its files with a change in them.
-    package func files(with change: FileChange) -> ChangedFiles { ChangedFiles(change, of: self) }
-
-    /// The files that the model was read from, by path: enough to read it again. A rendered chart is left out, because
-    /// it has passwords.
-    package var fileTexts: [(path: String, text: String)] {
-        modelFiles.filter { !GeneratedText.isPath($0.path) }.map { ($0.path, $0.text) }
-    }
-
-    /// The user's own scenario files, by path.
-    package var ownScenarioTexts: [(path: String, text: String)] {
-        scenarioFiles.filter { !$0.isBuiltIn }.compactMap { try? $0.source.get() }.map { ($0.path, $0.text) }
-    }
-
-    /// Whether the file at a path holds the output of CLUSTER NODES.
-    package func isListing(_ path: String) -> Bool {
-        modelFiles.contains { file in
-            // Manifests may hold such lines too, in a ConfigMap or a ClusterNodes document.
-            file.path == path && PastedListing.isOne(file)
-                && !file.lines.contains { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") }
-        }
-    }
-
-    /// The directory that they lie in; nil if they were named one by one.
-    package var folder: String? { isDirectory ? directoryPath : nil }
-}
-
-extension ModelReader {
-    /// Reads a model as it would be with other texts in some of its files.
-    package static func read(
-        _ paths: [String], overrides: [String] = [], with texts: [String: String]
-    ) throws(ModelError) -> LoadedModel {
-        let result = SourceFile.$edited.withValue(texts) { () -> Result<LoadedModel, ModelError> in
-            do throws(ModelError) { return .success(try read(paths, overrides: overrides)) } catch {
-                return .failure(error)
+            values = values?.overlaid(with: found) ?? found
+            indirect = (try? part.applied(to: indirect)) ?? indirect
+        case .resource where part.setting == .budget || part.setting == .objects: try makeDirectly(part, rereader)
+        case .resource(let resource):
+            guard let found = fields(for: part, resource, rereader) else {
+                let reason =
+                    resource.table == nil
+                    ? "make this change in \(owner.displayName), if it has a field for it"
+                    : "\(owner.displayName) has no field for it" + (resource.node == nil ? ", or is not among the input" : "")
+                throw UnsafeEdit("\(reason); its operator would undo a change of the workload", isFinal: resource.table != nil)
             }
+            resourceSpec = resourceSpec?.overlaid(with: found) ?? found
+            indirect = (try? part.applied(to: indirect)) ?? indirect
         }
-        return try result.get()
     }
-}
 
-extension FileChange.Edit {
-    fileprivate var spoken: String {
-        switch self {
-        case .workload(let entries), .pod(let entries), .container(let entries):
-            entries.map(\.key).joined(separator: ", ")
-        case .podItem(let key, _), .workloadItem(let key, _), .containerItem(let key, _): key
-        case .withoutVolume(let name): "the removal of volume \(name)"
-        case .only(let name, let edit): "\(edit.spoken) of \(name)"
-        case .object(let object):
-            if case .string(let kind)? = object["kind"] { kind } else { "an object" }
-        case .directive(let name, let value): "\(name) \(value)"
-        case .file(let name, _): name
+    // MARK: Charts and operators
+
+    private func chartValues(for part: SettingChange, _ chart: ManifestOwner.Chart, _ rereader: ModelRereader?) -> Fragment? {
+        let renderer = rereader.flatMap { $0.rendersChart ? $0 : nil }
+        // Only Helm can tell whether a chart has a conventional key, and a list such as extraDeploy may be in use.
+        let table = chart.table ?? (renderer == nil ? nil : KeyTable.conventional)
+        guard renderer != nil || part.setting != .objects else { return nil }
+        for way in table?.ways[part.setting] ?? [] {
+            guard let own = part.values(way, of: loaded) else { continue }
+            var values: Fragment = [:]
+            values[at: chart.valuesPath] = own
+            guard let renderer else { return values }
+            guard let changed = renderer.read(ModelPatch(values: Fragment.file(of: [values]))), part.hasArrived(in: changed)
+            else { continue }
+            let keys = Set(changed.editable.listed.map(\.key))
+            if loaded.editable.listed.allSatisfy({ keys.contains($0.key) }) { return values }
         }
+        return nil
+    }
+
+    private func fields(for part: SettingChange, _ resource: ManifestOwner.Resource, _ rereader: ModelRereader?) -> Fragment? {
+        let spec = resource.node?["spec"].map(Fragment.init)
+        return resource.table?.ways[part.setting]?.lazy.compactMap { part.values($0, of: loaded, spec: spec) }.first { fields in
+            guard let rereader, spec != nil, let patch = resourcePatch(fields) else { return true }
+            return rereader.read(ModelPatch(patches: [patch], at: place)).map(part.hasArrived) ?? false
+        }
+    }
+
+    private func resourcePatch(_ spec: Fragment?) -> Fragment? {
+        guard let spec, case .resource(let resource) = owner else { return nil }
+        var patch: Fragment = [
+            "apiVersion": .string(resource.node?["apiVersion"]?.text ?? resource.apiVersion),
+            "kind": .string(resource.kind), "metadata": ["name": .string(resource.name)], "spec": spec,
+        ]
+        let named = resource.node ?? loaded.editable.workloads.first?.node
+        patch[at: ["metadata", "namespace"]] = named?["metadata"]?["namespace"].map(Fragment.init)
+        return patch
+    }
+
+    // MARK: Objects
+
+    private mutating func makeDirectly(_ part: SettingChange, _ rereader: ModelRereader?) throws(UnsafeEdit) {
+        var next = self
+        next.direct = try part.applied(to: direct)
+        try next.write()
+        if part.setting == .directives, let rereader, rereader.read(next.patch).map(part.hasArrived) != true {
+            throw UnsafeEdit("something that can't be edited here would override the new value")
+        }
+        next.directEdits.edits += part.edits
+        self = next
+    }
+
+    /// The file in which the user keeps an object; nil for a dump, or if the object is generated.
+    private func ownFile(of node: YAMLNode) -> SourceFile? {
+        guard case .user = owner, !loaded.editable.isPatched, let path = node.place.file else { return nil }
+        let isDump = loaded.editable.objects(inFile: path).contains { $0.key.kind == "Pod" || $0.isLive && !$0.key.isState }
+        return isDump || GeneratedText.at(path: path) != nil ? nil : loaded.modelFiles.first { $0.path == path }
+    }
+
+    private mutating func write() throws(UnsafeEdit) {
+        (texts, applicable) = ([:], [])
+        let first = direct.workloads.first?.node
+        let home = first.flatMap(ownFile)
+        let changed = direct.changed
+        var files = changed.compactMap { ownFile(of: $0.node) } + (direct.added.isEmpty ? [] : [home].compactMap(\.self))
+        while let file = files.first {
+            files.removeAll { $0.path == file.path }
+            texts[file.path] = try EditedManifest.text(
+                of: file, patches: changed.filter { $0.node.place.file == file.path }.map(\.patch),
+                adding: file.path == home?.path ? direct.added : [], beside: first.flatMap { ObjectKey($0) })
+            // Nodes, and documents of Rehearse's own, only describe the cluster.
+            let describes = loaded.editable.objects(inFile: file.path).contains { $0.key.kind == "Node" || $0.isLive }
+            if !describes, !file.text.contains(FileHeader.apiVersion) { applicable.append(file.path) }
+        }
+        patches = changed.filter { !applicable.contains($0.node.place.file ?? "") }.map(\.patch)
+        objects = applicable.contains(home?.path ?? "") ? [] : direct.added
+        guard !patches.contains(where: \.hasLiteralPassword) else {
+            throw UnsafeEdit("a patch would have to repeat a password that is written next to it")
+        }
+        if let (path, text) = configuration { texts[path] = text }
+    }
+
+    /// The edited redis.conf, if one lies beside the manifests.
+    private var configuration: (path: String, text: String)? {
+        guard let path = loaded.editable.configuration, let text = direct.configuration,
+            text != loaded.modelFiles.first(where: { $0.path == path })?.text
+        else { return nil }
+        return (path, text)
+    }
+
+    /// The path of a redis.conf that changes, unless the manifests have the same change.
+    package var looseConfiguration: String? {
+        let isInManifests = direct.configuringTexts != ObjectEditor(loaded).configuringTexts
+        return isInManifests ? nil : configuration?.path
+    }
+
+    // MARK: Reading it
+
+    private var place: Place { loaded.editable.workloads.first?.node.place ?? .start(of: loaded.directoryPath) }
+
+    /// What the values, or the patch of a resource that the input lacks, do to the objects.
+    package var equivalents: (patches: [Fragment], objects: [Fragment]) {
+        if case .resource(let resource) = owner, resource.node != nil { return ([], []) }
+        return (indirect.changed.map(\.patch), indirect.added)
+    }
+
+    /// Whether a patch is for a custom resource that is not among the input.
+    package func lacksTarget(_ patch: Fragment) -> Bool {
+        guard case .resource(let resource) = owner else { return false }
+        return resource.node == nil && patch["kind"]?.text == resource.kind
+    }
+
+    /// The whole change, to read the model with.
+    package var patch: ModelPatch {
+        let resource = [resourcePatch(resourceSpec)].compactMap(\.self).filter { !lacksTarget($0) }
+        var patch = ModelPatch(patches: direct.changed.map(\.patch) + resource, objects: direct.added, at: place)
+        patch.values = values.map { Fragment.file(of: [$0]) }
+        patch.equivalentPatches = equivalents.patches.map { $0.node(at: place) }
+        patch.equivalentObjects = equivalents.objects.map { $0.node(at: place) }
+        patch.areEquivalentsOfValues = values != nil
+        if let (path, text) = configuration { patch.texts[path] = text }
+        return patch
+    }
+
+    /// How to make the change by hand. Parts of the user's own objects are not repeated: they may hold secrets.
+    ///
+    /// - Parameter template: "the StatefulSet's spec.template".
+    package func lines(template: String) -> [String] {
+        var lines: [String] = []
+        if let values {
+            let keys = values.readable.yaml()
+            lines += ["# in your values for \(owner.displayName)"]
+            lines += keys.count > 80 ? ["# --patch FOLDER writes them to FOLDER/values.yaml"] : keys
+        }
+        if let resourceSpec { lines += ["# in \(owner.displayName)"] + Fragment.map([.init("spec", resourceSpec)]).yaml() }
+        if !beyondChart.isEmpty {
+            lines.append("# no key is known in \(owner.displayName) for \(beyondChart.joined(separator: ", ")): use a kustomize patch")
+        }
+        let hasHook = direct.changed.contains { $0.patch.texts.contains { $0.contains("\"$@\" && exit") } }
+        if hasHook { lines.append("# keep your existing preStop hook: --patch writes one that runs both") }
+        lines += directEdits.lines(template: template)
+        lines += added.keys.sorted().map { "# --patch FOLDER writes FOLDER/\($0)" }
+        return lines + omissions.flatMap { ["# by hand: \($0.why)"] + $0.lines }
     }
 }

@@ -1,0 +1,52 @@
+import Kubernetes
+import SavedText
+import SystemModel
+
+/// The objects of a model that a fix may change.
+struct EditableObjects: Sendable {
+    struct Workload: Sendable {
+        let node: YAMLNode
+        let name: String
+        /// The name of the container that runs the server.
+        let container: String
+        /// Its preStop hook sends CLUSTER FAILOVER to its own server.
+        let takesRoleBack: Bool
+    }
+
+    /// Empty if a workload is only inferred from its pods.
+    private(set) var workloads: [Workload] = []
+    /// Those that the servers' pods mount.
+    private(set) var configMaps: [YAMLNode] = []
+    /// The path of a redis.conf beside the manifests.
+    let configuration: String?
+    /// All objects of the input.
+    let listed: [ListedObject]
+    /// A patch has been laid over the files, so they no longer say what the objects say.
+    let isPatched: Bool
+
+    init(_ directory: ModelDirectory) {
+        configuration = directory.redisConf.flatMap { $0.isAnswer ? nil : $0.path }
+        listed = ListedObject.all(in: directory.manifests)
+        isPatched = !directory.patchFolders.isEmpty
+    }
+
+    init(_ directory: ModelDirectory, _ manifests: ManifestSet, _ deployment: KubernetesDeployment) {
+        self.init(directory)
+        for (index, set) in deployment.roster.sets.enumerated() {
+            guard let node = manifests.source("StatefulSet", set.namespace, set.name)?.node,
+                node["spec"]?["template"] != nil, node["metadata"]?["name"]?.text == set.name
+            else {
+                workloads = []
+                return
+            }
+            let takesRoleBack = deployment.stops[index].hook.contains { if case .failoverOfItself = $0 { true } else { false } }
+            workloads.append(
+                Workload(node: node, name: set.name, container: deployment.containers[index].name, takesRoleBack: takesRoleBack))
+        }
+        let volumes = workloads.flatMap { $0.node["spec"]?["template"]?["spec"]?["volumes"]?.elements ?? [] }
+        let names = Set(volumes.flatMap(MountedMap.all(of:)).map(\.name))
+        configMaps = names.sorted().compactMap { manifests.source("ConfigMap", deployment.roster.namespace, $0)?.node }
+    }
+
+    func objects(inFile path: String) -> [ListedObject] { listed.filter { $0.node.place.file == path } }
+}

@@ -1,0 +1,30 @@
+import SystemModel
+
+extension Fragment {
+    private static let passwordWords = ["requirepass", "masterauth", "primaryauth", "--pass", "-a", "cli_auth", "-pass"]
+
+    /// Whether a configuration or a command in it spells out a password. A patch must repeat a whole text to change
+    /// one line of it, and so would copy that password into a new file.
+    var hasLiteralPassword: Bool {
+        if let entries { return entries.contains { $0.value.hasLiteralPassword } }
+        if let items {
+            let words = items.compactMap(\.text).filter { !$0.contains("\n") }
+            return Self.hasPassword(words.joined(separator: " ")) || items.contains(where: \.hasLiteralPassword)
+        }
+        return (text ?? "").split(separator: "\n").contains { Self.hasPassword(String($0)) }
+    }
+
+    private static func hasPassword(_ line: String) -> Bool {
+        let words = line.lowercased().split { " \t\"'=".contains($0) }
+        guard words.first?.first != "#" else { return false }
+        func isLiteral(_ word: Substring) -> Bool { word.first.map { !"$`%*\\".contains($0) } ?? false }
+        let isRule = words.contains { $0 == "user" || $0 == "--user" }
+        if isRule, words.contains(where: { "><#".contains($0.prefix(1)) && $0.count > 2 && isLiteral($0.dropFirst()) }) {
+            return true
+        }
+        let callsClient = words.contains { $0.hasSuffix("-cli") }
+        return zip(words, words.dropFirst()).contains { word, next in
+            isLiteral(next) && passwordWords.contains { $0 == "-a" ? word == $0 && callsClient : word.hasSuffix($0) }
+        }
+    }
+}

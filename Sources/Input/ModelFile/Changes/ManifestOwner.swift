@@ -1,0 +1,95 @@
+import SavedText
+
+/// Whatever writes the servers' workloads, and so decides which file a user edits.
+package enum ManifestOwner: Sendable {
+    package struct Chart: Sendable {
+        /// Nil if the objects don't say.
+        package let name: String?
+        package let version: String?
+        package let release: String?
+        /// The keys under which the parent charts pass values to it; empty unless it is a subchart.
+        let valuesPath: [String]
+        /// Nil if its keys are not known.
+        let table: KeyTable?
+    }
+
+    package struct Resource: Sendable {
+        package let apiVersion: String
+        package let kind: String
+        package let name: String
+        /// Nil if it is not among the input.
+        let node: YAMLNode?
+        /// Nil if its fields are not known.
+        let table: KeyTable?
+    }
+
+    /// The user applies manifests, or nothing says otherwise.
+    case user
+    case chart(Chart)
+    /// A controller creates the workloads from this resource, and undoes changes to them.
+    case resource(Resource)
+
+    init(_ loaded: LoadedModel) {
+        guard let workload = loaded.editable.workloads.first?.node else {
+            self = .user
+            return
+        }
+        let file = loaded.modelFiles.first { $0.path == workload.place.file }
+        self =
+            Resource(owning: workload, among: loaded.editable.listed).map(ManifestOwner.resource)
+            ?? Chart(rendering: workload, in: file).map(ManifestOwner.chart) ?? .user
+    }
+
+    /// For messages: "chart redis-cluster", "RedisCluster cache".
+    package var displayName: String {
+        switch self {
+        case .user: "your manifests"
+        case .chart(let chart): chart.name.map { "chart \(PrintableText.line(of: $0))" } ?? "the chart"
+        case .resource(let resource): PrintableText.line(of: "\(resource.kind) \(resource.name)")
+        }
+    }
+}
+
+extension ManifestOwner.Resource {
+    fileprivate init?(owning workload: YAMLNode, among listed: [ListedObject]) {
+        let owners = workload["metadata"]?["ownerReferences"]?.elements ?? []
+        let known = owners.first { OperatorResource.Kind(groupOf: $0) != nil }
+        guard let owner = known ?? owners.first(where: { $0["controller"]?.text == "true" }) else { return nil }
+        let operatorKind = OperatorResource.Kind(groupOf: owner)
+        // valkey-operator puts a ValkeyNode between the ValkeyCluster and each workload.
+        let cluster = workload["metadata"]?["labels"]?["valkey.io/cluster"]?.text
+        let isNested = operatorKind == .valkeyCluster && cluster != nil
+        apiVersion = owner["apiVersion"]?.text ?? ""
+        let kind = (isNested ? operatorKind?.rawValue : owner["kind"]?.text) ?? ""
+        let name = (isNested ? cluster : owner["name"]?.text) ?? ""
+        (self.kind, self.name) = (kind, name)
+        node = listed.last { $0.key.kind == kind && $0.key.name == name }?.node
+        table = operatorKind?.rawValue == kind ? operatorKind.map(KeyTable.of) : nil
+    }
+}
+
+extension ManifestOwner.Chart {
+    fileprivate init?(rendering workload: YAMLNode, in file: SourceFile?) {
+        let (labels, annotations) = (workload["metadata"]?["labels"], workload["metadata"]?["annotations"])
+        let label = (labels?["helm.sh/chart"] ?? labels?["chart"])?.text
+        let folders = Self.sourceFolders(of: workload, in: file)
+        let releaseName = annotations?["meta.helm.sh/release-name"]?.text
+        let isManaged = labels?["app.kubernetes.io/managed-by"]?.text == "Helm" || labels?["helm.sh/chart"] != nil
+        guard isManaged || releaseName != nil || !folders.isEmpty else { return nil }
+        let parts = label?.wholeMatch(of: /(.+?)-(v?\d+\.\d+.*)/)?.output
+        name = parts.map { String($0.1) } ?? folders.last
+        version = parts.map { $0.2.replacing("_", with: "+") }.map(String.init)
+        release = releaseName ?? (labels?["app.kubernetes.io/instance"] ?? labels?["release"])?.text
+        valuesPath = Array(folders.dropFirst())
+        table = KeyTable.of(chartRendering: workload)
+    }
+
+    /// The chart and its subcharts, from Helm's comment `# Source: app/charts/redis/templates/statefulset.yaml`.
+    private static func sourceFolders(of workload: YAMLNode, in file: SourceFile?) -> [String] {
+        guard let file, let line = workload.place.textPosition?.line else { return [] }
+        let above = file.lines.prefix(line - 1).reversed().prefix { !$0.hasPrefix("---") }
+        guard let source = above.first(where: { $0.hasPrefix("# Source: ") }), source.contains("/templates/") else { return [] }
+        let folders = source.dropFirst("# Source: ".count).split(separator: "/").prefix { $0 != "templates" }
+        return folders.enumerated().filter { $0.offset.isMultiple(of: 2) }.map { String($0.element) }
+    }
+}

@@ -1,0 +1,138 @@
+import Foundation
+import Kubernetes
+import SavedText
+import SystemModel
+
+/// The edits of one kind, and their values under the keys of a chart or an operator.
+struct SettingChange {
+    let setting: KeyTable.Setting
+    let edits: [FileChange.Edit]
+
+    /// In the order of their first edits.
+    static func all(in change: FileChange) -> [SettingChange] {
+        var settings: [KeyTable.Setting] = []
+        for setting in change.edits.compactMap(KeyTable.Setting.init) where !settings.contains(setting) {
+            settings.append(setting)
+        }
+        return settings.map { setting in
+            SettingChange(setting: setting, edits: change.edits.filter { KeyTable.Setting($0) == setting })
+        }
+    }
+
+    var directives: [DirectiveText] {
+        edits.compactMap { edit in
+            if case .directive(let name, let value) = edit { DirectiveText(name: name, value: value) } else { nil }
+        }
+    }
+
+    /// For messages.
+    var displayName: String {
+        switch setting {
+        case .hook: "the preStop hook"
+        case .claims: "the volume claims"
+        case .budget: "the PodDisruptionBudget"
+        case .objects: "the new objects"
+        case .directives: directives.map { "\($0.name) \($0.value)" }.joined(separator: ", ")
+        default: setting.field?.last ?? ""
+        }
+    }
+
+    func applied(to editor: ObjectEditor) throws(UnsafeEdit) -> ObjectEditor {
+        var editor = editor
+        for edit in edits { try editor.apply(edit) }
+        return editor
+    }
+
+    /// Whether a model that was read with new values or a patch has the change.
+    func hasArrived(in changed: LoadedModel) -> Bool {
+        if setting == .directives {
+            return directives.allSatisfy { changed.value(ofDirective: $0.name)?.lowercased() == $0.value.lowercased() }
+        }
+        guard case .kubernetes(let deployment) = changed.model.deployment else { return false }
+        switch setting {
+        case .claims: return deployment.files.allSatisfy { $0.identity >= .volume }
+        case .budget:
+            let specs = changed.editable.listed.filter { $0.key.kind == "PodDisruptionBudget" }.map { $0.node["spec"] }
+            return deployment.isBudgeted && specs.contains { $0?["maxUnavailable"]?.text == "1" && $0?["minAvailable"] == nil }
+        default:
+            guard let editor = try? applied(to: ObjectEditor(changed)) else { return false }
+            return editor.changed.isEmpty && editor.added.isEmpty
+        }
+    }
+
+    // MARK: Values
+
+    /// The values that make the change in one way; nil if that way can't express it, or would drop something.
+    ///
+    /// - Parameter spec: of the custom resource, if it is among the input.
+    func values(_ way: [KeyTable.Key], of loaded: LoadedModel, spec: Fragment? = nil) -> Fragment? {
+        let original = ObjectEditor(loaded)
+        guard let editor = setting == .directives ? original : try? applied(to: original) else { return nil }
+        var values: Fragment = [:]
+        for key in way {
+            let names = loaded.editable.workloads.map(\.name)
+            guard let workload = names.firstIndex(where: { $0.hasSuffix(key.suffix ?? "") }) else { continue }
+            let value =
+                setting == .directives
+                ? directiveValue(key, in: editor.configuringTexts, spec: spec)
+                : value(key, workload, editor, masters: loaded.model.shape.masters, spec: spec)
+            guard let value else { return nil }
+            values[at: key.path] = value
+        }
+        return values.entries?.isEmpty == false && !values.hasLiteralPassword ? values : nil
+    }
+
+    private func value(_ key: KeyTable.Key, _ workload: Int, _ editor: ObjectEditor, masters: Int, spec: Fragment?) -> Fragment? {
+        func field(_ object: Fragment) -> Fragment? {
+            guard let path = setting.field else { return nil }
+            return (path.count == 1 ? editor.container(of: workload, in: object) : object)?[at: path]
+        }
+        let (before, after) = (field(editor.workloads[workload].before), field(editor.workloads[workload].after))
+        let pods = editor.workloads.reduce(0) { $0 + (Int($1.after[at: ["spec", "replicas"]]?.text ?? "") ?? 1) }
+        switch key.source {
+        case .literal(let value): return value
+        case .whole where setting == .objects: return .list(editor.added)
+        // The nulls of the difference remove what the user's values have, such as another handler of the hook.
+        case .whole: return after.map { $0.withoutNulls.overlaid(with: MergePatch.difference(before, $0)) }
+        case .difference: return after.map { MergePatch.difference(before, $0) }
+        case .extendedList:
+            let old = before?.items ?? []
+            return .list((spec.map { $0[at: key.path]?.items ?? [] } ?? old) + (after?.items ?? []).dropFirst(old.count))
+        case .hookCommand: return after?[at: ["preStop", "exec", "command"]]
+        case .podCount: return editor.workloads.count == 1 ? .plain("\(pods)") : nil
+        case .replicasPerMaster: return .plain("\(pods / max(1, masters) - 1)")
+        case .configurationLines, .directive, .directiveMap: return nil
+        }
+    }
+
+    private func directiveValue(_ key: KeyTable.Key, in texts: Fragment, spec: Fragment?) -> Fragment? {
+        let directives = directives
+        switch key.source {
+        case .directive(let name):
+            guard directives.map(\.name) == [name], directives[0].count(in: texts) == (1, 0) else { return nil }
+            return .plain(directives[0].value)
+        case .configurationLines(let start, let end, let isMarkerOptional):
+            // An option on the command line would override the line.
+            guard directives.allSatisfy({ $0.count(in: texts).options == 0 }) else { return nil }
+            let lines = texts.texts.first { $0.contains(start) }?.split(separator: "\n", omittingEmptySubsequences: false)
+            guard lines != nil || isMarkerOptional else { return nil }
+            let own = (lines ?? []).drop { !$0.contains(start) }.dropFirst().prefix { $0.trimmed != end }
+            let kept = own.filter { line in !line.isEmpty && !directives.contains { $0.count(in: .string(String(line))).all > 0 } }
+            return .script(kept.map(\.trimmed) + directives.map { "\($0.name) \($0.value)" })
+        case .extendedList:
+            // A merge patch replaces the whole list, so its other items must be known.
+            guard let spec else { return nil }
+            let kept = (spec[at: key.path]?.items ?? []).filter { item in !directives.contains { $0.count(in: item).all > 0 } }
+            return .list(kept + directives.map { .string("\($0.name) \($0.value)") })
+        case .directiveMap(let fixed):
+            return directives.contains { fixed.contains($0.name) } ? nil : .map(directives.map { .init($0.name, .string($0.value)) })
+        default: return nil
+        }
+    }
+}
+
+extension Fragment {
+    fileprivate var withoutNulls: Fragment {
+        entries.map { .map($0.filter { $0.value != .null }.map { Entry($0.key, $0.value.withoutNulls) }) } ?? self
+    }
+}

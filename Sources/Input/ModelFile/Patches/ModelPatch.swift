@@ -1,0 +1,71 @@
+package import SavedText
+import SystemModel
+
+/// Changes that are laid over a model's files as they are read: those of a `--patch` folder, or one that is tried.
+package struct ModelPatch: Sendable {
+    /// YAML that is added to the values of a chart.
+    package var values: String?
+    /// Each replaces the object of its name, or is new.
+    var objects: [YAMLNode] = []
+    var patches: [YAMLNode] = []
+    /// What values, or a patch of a resource that the input lacks, do to the objects.
+    var equivalentObjects: [YAMLNode] = []
+    var equivalentPatches: [YAMLNode] = []
+    /// The equivalents are left out if Helm renders the values.
+    var areEquivalentsOfValues = false
+    /// New texts of other files, by path.
+    var texts: [String: String] = [:]
+    var outcome: PatchOutcome?
+
+    init(values: String? = nil) { self.values = values }
+
+    init(patches: [Fragment], objects: [Fragment] = [], at place: Place) {
+        (self.patches, self.objects) = (patches.map { $0.node(at: place) }, objects.map { $0.node(at: place) })
+    }
+}
+
+/// Reads a model again with a patch.
+package struct ModelRereader: Sendable {
+    /// The model comes from `--chart`, so a patch's values take effect.
+    package let rendersChart: Bool
+    /// Nil if the result can't be read.
+    package let read: @Sendable (ModelPatch) -> LoadedModel?
+
+    package init(rendersChart: Bool = false, read: @escaping @Sendable (ModelPatch) -> LoadedModel?) {
+        (self.rendersChart, self.read) = (rendersChart, read)
+    }
+}
+
+extension ModelDirectory {
+    mutating func lay(_ patch: ModelPatch, _ log: DiagnosticLog) {
+        let isRendered = patch.areEquivalentsOfValues && files.keys.contains { GeneratedText.at(path: $0) != nil }
+        for object in (isRendered ? [] : patch.equivalentObjects) + patch.objects {
+            guard let key = ObjectKey(object) else { continue }
+            if let old = ListedObject.all(in: manifests).last(where: { $0.key.matches(key) }) {
+                // A file that is applied with -n leaves the namespace out.
+                let path = ["metadata", "namespace"]
+                let placed = key.namespace == nil ? object.setting(path, to: old.node.value(at: path)) : object
+                manifests = ListedObject.editing(manifests, [old.position: placed])
+            } else {
+                manifests.append(object)
+            }
+        }
+        for change in (isRendered ? [] : patch.equivalentPatches) + patch.patches { lay(change, log) }
+        outcomes += [patch.outcome].compactMap(\.self)
+    }
+
+    private mutating func lay(_ patch: YAMLNode, _ log: DiagnosticLog) {
+        let key = ObjectKey(patch)
+        guard let old = ListedObject.all(in: manifests).last(where: { key?.matches($0.key) == true }) else {
+            return log.error(
+                at: patch.place, "a patch of \(key?.reference ?? "an object without kind and name")",
+                "the input has no such object", instead: "name the files that the patch was made for")
+        }
+        var changed = MergePatch.apply(patch, to: old.node)
+        if OperatorResource(changed) != nil {
+            let mark = Fragment.string("true").node(at: patch.place)
+            changed = changed.setting(["metadata", "annotations", OperatorResource.patchedAnnotation], to: mark)
+        }
+        manifests = ListedObject.editing(manifests, [old.position: changed])
+    }
+}

@@ -1,0 +1,82 @@
+import Foundation
+import SavedText
+package import SystemModel
+
+/// The file that marks a folder as a patch, and says how to lay it over a cluster. Its name does not end in .yaml, so
+/// that `kubectl apply -f FOLDER` skips it.
+package struct PatchIndex {
+    package static let fileName = "rehearse.patch"
+    package static let valuesName = "values.yaml"
+
+    /// The folder also has the unchanged files, so it can be read alone.
+    package var isWholeModel = false
+    /// Paths in the folder, of files with whole objects and with merge patches.
+    package var objectFiles: [String] = []
+    package var patchFiles: [String] = []
+    package var hasValues = false
+    /// See `ChangedFiles.equivalents`.
+    package var equivalents: (patches: [Fragment], objects: [Fragment]) = ([], [])
+    package var outcome: PatchOutcome
+
+    package init(outcome: PatchOutcome) { self.outcome = outcome }
+
+    package var text: String {
+        let lists: [(String, [Fragment])] = [
+            ("objects", objectFiles.map(Fragment.string)), ("patches", patchFiles.map(Fragment.string)),
+            ("equivalentObjects", equivalents.objects), ("equivalentPatches", equivalents.patches),
+        ]
+        var index: Fragment = ["apiVersion": .string(FileHeader.apiVersion), "kind": "Patch"]
+        if isWholeModel { index[at: ["wholeModel"]] = .plain("true") }
+        if hasValues { index[at: ["values"]] = .string(Self.valuesName) }
+        for (key, items) in lists + outcome.lists where !items.isEmpty { index[at: [key]] = .list(items) }
+        return Fragment.file(of: [index], comments: ["For: rehearse CLUSTER FOLDER. Don't apply this file."])
+    }
+
+    // MARK: Reading
+
+    static func isPatch(_ folder: String) -> Bool { SourceFile.exists("\(folder)/\(fileName)") }
+
+    /// The paths that are patches. A folder that is a whole model is read as one if it comes first.
+    package static func folders(among paths: [String]) -> [String] {
+        paths.enumerated().filter { position, path in
+            guard isPatch(path) else { return false }
+            let root = try? YAMLReader.documents(of: SourceFile.read("\(path)/\(fileName)")).first
+            return position > 0 || root?["wholeModel"]?.text != "true"
+        }.map(\.element)
+    }
+
+    /// The values files of the patches among some paths.
+    package static func valuesFiles(among paths: [String]) -> [String] {
+        folders(among: paths).map { "\($0)/\(valuesName)" }.filter(SourceFile.exists)
+    }
+}
+
+extension ModelDirectory {
+    mutating func layFolder(_ folder: String, _ log: DiagnosticLog) {
+        let folder = folder.count > 1 && folder.hasSuffix("/") ? String(folder.dropLast()) : folder
+        let path = "\(folder)/\(PatchIndex.fileName)"
+        let root = documents(at: path, log).first ?? Fragment.null.node(at: .start(of: path))
+        guard let fields = Fields(root, PatchIndex.fileName, log) else { return }
+        FileHeader.check(fields, kind: "Patch")
+        func objects(in key: String) -> [YAMLNode] {
+            let names = (fields.take(key)?.elements ?? []).compactMap { Scalars.text($0, key, log) }
+            return ListedObject.all(in: Self.apart(names.flatMap { documents(at: "\(folder)/\($0)", log) })).map(\.node)
+                .filter { $0["apiVersion"]?.text != FileHeader.apiVersion }
+        }
+        var patch = ModelPatch()
+        _ = fields.take("wholeModel")
+        (patch.objects, patch.patches) = (objects(in: "objects"), objects(in: "patches"))
+        patch.areEquivalentsOfValues = fields.take("values") != nil
+        patch.equivalentObjects = fields.take("equivalentObjects")?.elements ?? []
+        patch.equivalentPatches = fields.take("equivalentPatches")?.elements ?? []
+        patch.outcome = PatchOutcome(fields)
+        fields.finish()
+        guard log.errors.isEmpty else { return }
+        lay(patch, log)
+        patchFolders.append(folder)
+        notes.warn(
+            at: .start(of: path), "this is a forecast for the cluster after the patch",
+            "it assumes that commands.sh ran to its end, and that pods landed where they were expected",
+            instead: "afterwards, ask about the cluster itself")
+    }
+}

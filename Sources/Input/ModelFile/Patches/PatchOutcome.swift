@@ -1,0 +1,193 @@
+import Kubernetes
+import SavedText
+package import SystemModel
+
+/// What the commands of a patch change and no manifest shows: workers, placement, roles and running settings.
+package struct PatchOutcome: Sendable {
+    /// A new worker, as a copy of an existing one.
+    private struct Worker {
+        var name: String
+        var like: String
+        /// Those in which it differs.
+        var labels: [Fragment.Entry]
+    }
+
+    private struct Server {
+        var name: String
+        var worker: String?
+        /// Nil for a master.
+        var master: String?
+        /// It is new, or the commands make it healthy.
+        var isRepaired: Bool
+    }
+
+    private var workers: [Worker] = []
+    private var uncordoned: [String] = []
+    /// Masters first, in the order of their slots. Empty if nothing changes, or if the placement is not known.
+    private var servers: [Server] = []
+    /// As `--set` takes them.
+    private(set) var settings: [String] = []
+    private var place = Place.option("--patch")
+
+    /// - Parameter after: nil if its placement is only an example.
+    package init(from before: SystemModel, to after: SystemModel?, settings: [String]) {
+        self.settings = settings
+        guard let after else { return }
+        let old = before.nodes
+        for node in after.nodes {
+            if let known = old.first(where: { $0.name == node.name }) {
+                if known.unschedulable, !node.unschedulable { uncordoned.append(node.name) }
+                continue
+            }
+            let copies = old.filter { $0.taints == node.taints && $0.allocatable == node.allocatable }.map { other in
+                let labels = node.labels.entries.filter { other.labels[$0.key] != $0.value }
+                return Worker(name: node.name, like: other.name, labels: labels.map { .init($0.key, .string($0.value)) })
+            }
+            workers += [copies.min { $0.labels.count < $1.labels.count }].compactMap(\.self)
+        }
+        guard before.machines != nil, let machines = after.machines else { return }
+        let names = (0..<before.shape.nodes).map(before.name(ofProcess:))
+        servers = (0..<after.shape.nodes).map { server in
+            let name = after.name(ofProcess: server)
+            let isRepaired = names.firstIndex(of: name).map { before.needsRepair($0) && !after.needsRepair(server) } ?? true
+            return Server(
+                name: name, worker: machines[server], master: after.shape.master(of: server).map(after.name(ofProcess:)),
+                isRepaired: isRepaired)
+        }
+        let isSame = servers.map(\.name) == names && machines == before.machines && after.shape == before.shape
+        if isSame, !servers.contains(where: \.isRepaired) { servers = [] }
+    }
+
+    var repairedServers: [String] { servers.filter(\.isRepaired).map(\.name) }
+
+    // MARK: As YAML
+
+    var lists: [(String, [Fragment])] {
+        let newWorkers = workers.map { worker -> Fragment in
+            ["name": .string(worker.name), "like": .string(worker.like), "labels": .map(worker.labels)]
+        }
+        let lines = servers.map { server -> Fragment in
+            var line: Fragment = ["name": .string(server.name)]
+            line[at: ["worker"]] = server.worker.map(Fragment.string)
+            line[at: ["replicaOf"]] = server.master.map(Fragment.string)
+            line[at: ["repaired"]] = server.isRepaired ? .plain("true") : nil
+            return line
+        }
+        return [
+            ("settings", settings.map(Fragment.string)), ("newWorkers", newWorkers),
+            ("uncordoned", uncordoned.map(Fragment.string)), ("servers", lines),
+        ]
+    }
+
+    init(_ fields: Fields) {
+        func list(_ key: String) -> [YAMLNode] { fields.take(key)?.elements ?? [] }
+        place = fields.node["servers"]?.place ?? fields.node.place
+        settings = list("settings").compactMap(\.text)
+        uncordoned = list("uncordoned").compactMap(\.text)
+        workers = list("newWorkers").map { node in
+            let labels = node["labels"].map(Fragment.init)?.entries ?? []
+            return Worker(name: node["name"]?.text ?? "", like: node["like"]?.text ?? "", labels: labels)
+        }
+        servers = list("servers").map { node in
+            Server(
+                name: node["name"]?.text ?? "", worker: node["worker"]?.text, master: node["replicaOf"]?.text,
+                isRepaired: node["repaired"]?.text == "true")
+        }
+    }
+
+    // MARK: In a model
+
+    func apply(to model: inout SystemModel, _ log: DiagnosticLog) {
+        if case .kubernetes(var deployment) = model.deployment {
+            addWorkers(to: &deployment)
+            model.deployment = .kubernetes(deployment)
+        }
+        guard !servers.isEmpty else { return }
+        let known = model.shape.nodes
+        var names = (0..<known).map(model.name(ofProcess:))
+        if case .processes = model.deployment { names += repairedServers.filter { !names.contains($0) } }
+        let masters = servers.filter { $0.master == nil }.map(\.name)
+        let attachments = servers.compactMap { $0.master.flatMap(masters.firstIndex) }
+        let hosts = model.hostNames
+        guard Set(names) == Set(servers.map(\.name)), masters.count == model.shape.masters,
+            masters.count + attachments.count == names.count, servers.allSatisfy({ $0.worker.map(hosts.contains) ?? true })
+        else {
+            return log.error(
+                at: place, "a patch for other servers or workers", "the input does not have those that it lists",
+                instead: "name the files that the patch was made for, or make a new patch")
+        }
+        let byName = Dictionary(servers.map { ($0.name, $0) }) { first, _ in first }
+        let machines = names.map { byName[$0]?.worker }
+        for (number, name) in names.enumerated() where byName[name]?.isRepaired == true { model.repair(number) }
+        model.settle(names: names, on: machines)
+        model.shape = ClusterShape(masters: masters.count, attachments: attachments)
+        let shards = masters.map { master in
+            ([master] + servers.filter { $0.master == master }.map(\.name)).compactMap(names.firstIndex)
+        }
+        model = model.placed(Situation(machines: machines, shards: shards))
+        if model.evidence.roles.source != .assumed { model.evidence.roles = RoleKnowledge(.stated) }
+        if model.servers.down.isEmpty { model.evidence.hasStaleAddresses = false }
+    }
+
+    private func addWorkers(to deployment: inout KubernetesDeployment) {
+        for worker in workers where !deployment.objects.nodes.contains(where: { $0.name == worker.name }) {
+            guard var node = deployment.objects.nodes.first(where: { $0.name == worker.like }) else { continue }
+            (node.name, node.podCIDR, node.address) = (worker.name, nil, nil)
+            for label in worker.labels { node.labels[label.key] = label.value.text }
+            deployment.objects.nodes.append(node)
+        }
+        for worker in uncordoned { deployment.uncordon(worker) }
+    }
+}
+
+extension SystemModel {
+    fileprivate var nodes: [KubernetesNode] {
+        if case .kubernetes(let deployment) = deployment { deployment.objects.nodes } else { [] }
+    }
+
+    fileprivate var hostNames: [String] {
+        if case .processes(let processes) = deployment { processes.hosts } else { nodes.map(\.name) }
+    }
+
+    /// The worker or host of each server; nil if the scheduler places the pods.
+    fileprivate var machines: [String?]? {
+        switch deployment {
+        case .processes(let processes): processes.placement.map { processes.hosts[$0] }
+        case .kubernetes(let deployment): deployment.placement
+        }
+    }
+
+    fileprivate func needsRepair(_ server: Int) -> Bool {
+        let record = servers[server]
+        return record.health.value != .ready || record.writeRefusal.value != nil || !record.importsFrom.value.isEmpty
+            || hinderedReplicas[server] != nil
+    }
+
+    fileprivate mutating func repair(_ server: Int) {
+        var record = ServerRecord()
+        record.health = Fact(.ready, .option)
+        record.configuration = servers[min(server, shape.masters - 1)].configuration
+        record.directives = servers[server].directives.filter { $0.key != "cluster-replica-no-failover" }
+        servers[server] = record
+    }
+
+    /// Makes room for servers that the input does not have.
+    fileprivate mutating func settle(names: [String], on machines: [String?]) {
+        if standing.nodeIDs?.count != names.count { standing.nodeIDs = nil }
+        if standing.addresses?.count != names.count { standing.addresses = nil }
+        if standing.endpoints?.count != names.count { standing.endpoints = nil }
+        switch deployment {
+        case .processes(var processes):
+            processes.names = names
+            processes.placement = machines.map { $0.flatMap(processes.hosts.firstIndex) ?? 0 }
+            deployment = .processes(processes)
+        case .kubernetes(var kubernetes):
+            let existing = Set(kubernetes.objects.pods.map(\.name))
+            let new = names.indices.filter { !existing.isEmpty && !existing.contains(names[$0]) }
+            if !new.isEmpty { kubernetes.addVolumes(new.count) }
+            for pod in new { kubernetes.tieVolumes(of: pod..<pod + 1, to: machines) }
+            kubernetes.placement = machines
+            deployment = .kubernetes(kubernetes)
+        }
+    }
+}
