@@ -69,20 +69,7 @@ package struct RedisCLI: Sendable {
         return accessOptions(for: purpose) + (port == 6379 || purpose == .replica ? [] : ["-p", "\(port)"])
     }
 
-    /// A shell line, for the server's container, that puts the password in REDISCLI_AUTH. Nil if none is needed.
-    package var loginLine: String? {
-        switch login.password {
-        case nil, .variable("REDISCLI_AUTH"): return nil
-        case .variable(let name): return "export REDISCLI_AUTH=\"$\(name)\""
-        case .file(let path): return "export REDISCLI_AUTH=\"$(cat \(path))\""
-        case .configuration(let path):
-            // xargs removes the quotes.
-            return "export REDISCLI_AUTH=\"$(sed -n \"s/^ *requirepass  *//p\" \(path) | tail -n 1 | xargs printf %s)\""
-        case .rule(let path):
-            let rule = "s/^ *user  *\(login.user ?? "default") .*>\\([^ ]*\\).*/\\1/p"
-            return "export REDISCLI_AUTH=\"$(sed -n \"\(rule)\" \(path) | tail -n 1)\""
-        }
-    }
+    package var loginLine: String? { login.loginLine }
 
     // MARK: Calls
 
@@ -113,5 +100,22 @@ package struct RedisCLI: Sendable {
     package static func at(host: String, port: String, client: String) -> String {
         let address = host.hasPrefix("[") && host.hasSuffix("]") ? String(host.dropFirst().dropLast()) : host
         return "\(client) -h \(Phrase.shellQuoted(address)) -p \(Phrase.shellQuoted(port))"
+    }
+}
+
+extension ServerLogin {
+    /// A shell line, for the server's container, that puts the password in REDISCLI_AUTH. Nil if none is needed.
+    package var loginLine: String? {
+        switch password {
+        case nil, .variable("REDISCLI_AUTH"): return nil
+        case .variable(let name): return "export REDISCLI_AUTH=\"$\(name)\""
+        case .file(let path): return "export REDISCLI_AUTH=\"$(cat \(path))\""
+        case .configuration(let path):
+            // xargs removes the quotes.
+            return "export REDISCLI_AUTH=\"$(sed -n \"s/^ *requirepass  *//p\" \(path) | tail -n 1 | xargs printf %s)\""
+        case .rule(let path):
+            let rule = "s/^ *user  *\(user ?? "default") .*>\\([^ ]*\\).*/\\1/p"
+            return "export REDISCLI_AUTH=\"$(sed -n \"\(rule)\" \(path) | tail -n 1)\""
+        }
     }
 }

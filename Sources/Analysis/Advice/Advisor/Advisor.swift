@@ -200,7 +200,7 @@ extension Proposal.Kind {
         case .lazyFlush: [.deletePod, .rollingRestart]
         case .disruptionBudget: [.drain, .upgradeWorkers]
         case .spareWorker: [.loseWorker, .loseZone, .drain]
-        case .failback, .hostnameSpread, .workerPerPod, .failoverFirst: []
+        case .failback, .hostnameSpread, .workerPerPod, .failoverFirst, .moreMemory: []
         }
     }
 

@@ -179,12 +179,8 @@ extension Proposals {
 
 extension SystemModel {
     fileprivate func uncordoning(_ worker: String) -> SystemModel {
-        guard case .kubernetes(var kubernetes) = deployment,
-            let index = kubernetes.objects.nodes.firstIndex(where: { $0.name == worker })
-        else { return self }
-        kubernetes.objects.nodes[index].unschedulable = false
-        // Kubernetes adds this taint while a node is cordoned.
-        kubernetes.objects.nodes[index].taints.removeAll { $0.key == "node.kubernetes.io/unschedulable" }
+        guard case .kubernetes(var kubernetes) = deployment else { return self }
+        kubernetes.uncordon(worker)
         return configured { $0.deployment = .kubernetes(kubernetes) }
     }
 

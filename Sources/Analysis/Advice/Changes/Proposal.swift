@@ -10,7 +10,7 @@ package struct Proposal: Sendable {
         case replicasElsewhere, mastersElsewhere, anotherWorker, anotherWorkerThenReplicas, requiredAntiAffinity
         case setPerShard, anotherReplica, zoneSpread, connection, ownClaims, nodeTimeout, minReplicas, disruptionBudget
         case moreProcessor, handOver, dataBeforeNext, spareWorker, lazyFlush, failback, hostnameSpread, workerPerPod
-        case failoverFirst
+        case failoverFirst, moreMemory
     }
 
     package let kind: Kind
@@ -45,6 +45,11 @@ package struct Proposal: Sendable {
         (self.kind, self.title, self.model, self.files, self.steps) = (kind, title, model, files, steps)
         (self.insteadOf, self.names, self.condition) = (insteadOf, names, condition)
         fileLines = files.lines(template: model.podTemplate)
+    }
+
+    /// More memory, as `capacity` advises it.
+    package init(title: String, model: SystemModel, files: FileChange) {
+        self.init(kind: .moreMemory, title: title, model: model, files: files)
     }
 
     /// Commands or YAML, as they are typed.

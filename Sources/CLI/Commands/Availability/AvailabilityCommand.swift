@@ -73,7 +73,7 @@ struct AvailabilityCommand: ParsableCommand {
         }
         let result = report.result
         try options.finish(result, .complete)
-        try patch.write(report.plan.steps.map(\.proposal), of: loaded)
+        try patch.write(report.plan.steps.map(\.proposal), of: loaded, from: options.system)
         try Gate.check(result.gate?.conditions ?? [])
     }
 
@@ -87,7 +87,7 @@ struct AvailabilityCommand: ParsableCommand {
             target: target ?? conditions.availabilityTargets.max(), gate: conditions,
             requirements: try conditions.judge(assessment))
         guard !noAdvice else { return report }
-        let reader = loaded.changeReader(options.system.paths, options.system.overrides)
+        let reader = options.system.changeReader(of: loaded)
         report.plan = try Advisor(assessment, homes: loaded.homes, reader: reader, year: YearOutlook(assessment)).plan()
         if let last = report.plan.steps.last, last.proposal.insteadOf == nil {
             report.withFixes = try report.study.expected(afterChangeTo: last.after)

@@ -28,9 +28,12 @@ struct ChartSource: Sendable {
             .joined(separator: " ")
     }
 
-    /// The same chart with the release and the namespace of a dump's servers, unless they are given.
+    /// The same chart with the values of patch folders, and with the release and the namespace of a dump's servers
+    /// unless they are given.
     func matching(dump paths: [String]) throws -> ChartSource {
-        guard release == nil || namespace == nil else { return self }
+        var source = self
+        source.valuesFiles += PatchIndex.valuesFiles(among: paths)
+        guard release == nil || namespace == nil else { return source }
         let found = HelmRelease.all(in: paths).filter { other in
             other.name == release ?? other.name && other.namespace == namespace ?? other.namespace
         }
@@ -42,7 +45,6 @@ struct ChartSource: Sendable {
                     "the chart is rendered as one of them", instead: "choose it with --release and --namespace")
             ])
         }
-        var source = self
         (source.release, source.namespace) = (release ?? found.first?.name, namespace ?? found.first?.namespace)
         return source
     }

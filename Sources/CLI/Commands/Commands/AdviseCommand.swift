@@ -32,7 +32,7 @@ struct AdviseCommand: ParsableCommand {
         let processor = loaded.withMoreProcessor.map { changed in
             MoreProcessor(model: changed.model, limit: changed.rise.limit, request: changed.rise.request)
         }
-        let reader = loaded.changeReader(options.system.paths, options.system.overrides)
+        let reader = options.system.changeReader(of: loaded)
         let size = SampleSize(loaded.model)
         let total = (6 + size.lostServers.count) * options.replications + 150 * size.comparisons
         let study = options.study(total: total) { effort in
@@ -42,7 +42,7 @@ struct AdviseCommand: ParsableCommand {
                     assessment, homes: loaded.homes, processor: processor, reader: reader, year: YearOutlook(assessment)
                 ))
         }
-        try patch.write(study.plan.steps.map(\.proposal), of: loaded)
+        try patch.write(study.plan.steps.map(\.proposal), of: loaded, from: options.system)
         try options.finish(
             AdviceReport(model: loaded.model, study: study, options: options, loaded: loaded).result,
             StudyEnd(isComplete: study.isComplete))

@@ -1,3 +1,4 @@
+import Advice
 import ArgumentParser
 import Capacity
 import Findings
@@ -111,7 +112,8 @@ struct CapacityCommand: ParsableCommand {
             plan: plan, later: provision, modelPath: system.paths, overrides: system.overrides, arguments: arguments,
             inputs: files, loaded: loaded)
         try output.give(report.result)
-        try patch.write(report.remedy.map { ($0.title, $0.files) }, of: loaded)
+        let fix = report.remedy.map { Proposal(title: $0.title, model: loaded.model, files: $0.files) }
+        try patch.write([fix].compactMap(\.self), of: loaded, from: system)
         if !plan.isComplete {
             Console.error("interrupted: the results under load and for the largest load are incomplete")
             throw ExitCode(Interruption.exitStatus)

@@ -1,9 +1,9 @@
-import Advice
 import ArgumentParser
 import Findings
 import Kubernetes
 import ModelFile
 import Results
+import Runbook
 import SavedText
 import SystemModel
 
@@ -61,7 +61,8 @@ struct CheckCommand: ParsableCommand {
     private static func serversToAsk(in model: SystemModel) -> [String] {
         guard case .kubernetes(let deployment) = model.deployment else { return [] }
         let roster = deployment.roster
-        let access = ServerShell(model).firstServer.suffix(2)
+        let cli = RedisCLI(model)
+        let access = [cli.options().map { "\($0) " }.joined(), cli.loginLine ?? ""]
         let questions = [ServerReport.infoFields, ServerReport.directiveNames].map { $0.joined(separator: " ") }
         let running = (0..<model.shape.nodes).filter { model.servers[$0].health.value != .down }
         return [roster.namespace] + access + questions

@@ -34,11 +34,11 @@ struct MaintenanceCommand: ParsableCommand {
         }
         let options = options.suited(to: loaded.model)
         let cases = MaintenanceStudy.cases(loaded.model).count
-        let reader = loaded.changeReader(options.system.paths, options.system.overrides)
+        let reader = options.system.changeReader(of: loaded)
         let study = options.study(total: cases * options.replications) {
             MaintenanceStudy(loaded.model, reader: reader, $0)
         }
-        try patch.write([study.bestChange?.proposal].compactMap(\.self), of: loaded)
+        try patch.write([study.bestChange?.proposal].compactMap(\.self), of: loaded, from: options.system)
         try options.finish(
             MaintenanceReport(study: study, options: options, loaded: loaded).result,
             StudyEnd(isComplete: study.isComplete))

@@ -31,7 +31,7 @@ struct RestartCommand: ParsableCommand {
         let timeout = loaded.model.conf.nodeTimeout * 1_000_000
         let multiples = [2, 4, 6, 8, 9, 10, 11, 12, 13, 14, 16, 20]
         let asked = times?.values ?? multiples.map { timeout / 10 * Int64($0) }
-        let reader = loaded.changeReader(options.system.paths, options.system.overrides)
+        let reader = options.system.changeReader(of: loaded)
         let total = RestartRace.replications(times: asked, each: options.replications)
         let (race, best) = options.study(total: total) { effort in
             let race = RestartRace(loaded.model, times: asked, effort)

@@ -81,7 +81,7 @@ struct RunCommand: ParsableCommand {
             sensitivity: try examined(table, scenario, of: loaded))
         (report.keys, report.writes) = (loaded.demand?.keys.value, loaded.demand?.writes.value)
         if let looks { lookCloser(&report, loaded, scenario, looks) }
-        try patch.write([report.best?.proposal].compactMap(\.self), of: loaded)
+        try patch.write([report.best?.proposal].compactMap(\.self), of: loaded, from: system)
         if output.format == .junit {
             let stream = ResultStream()
             stream.write(JUnit.text([("\(loaded.model.name) \(scenario.name)", verdicts)]))
@@ -132,7 +132,7 @@ struct RunCommand: ParsableCommand {
                 isWell: row.recovered, isWhole: row.recovered && row.missing.isEmpty,
                 outage: row.unservedAtHorizon ? .infinity : Double(row.anySlotUnserved))
         }
-        let reader = loaded.changeReader(system.paths, system.overrides)
+        let reader = system.changeReader(of: loaded)
         report.best = ChangeSearch(model, scenario, before: ends, homes: loaded.homes, reader: reader).best(effort)
         report.intervention = InterventionSearch(model, scenario).best(
             insteadOf: report.forecast.recovered.value, most: table.count / 4, effort)

@@ -79,7 +79,7 @@ struct OverviewCommand: ParsableCommand {
         }
         try show(survey.result(of: reports))
         if let only = reports.first, reports.count == 1 {
-            try patch.write(only.study.plan.steps.map(\.proposal), of: only.loaded)
+            try patch.write(only.study.plan.steps.map(\.proposal), of: only.loaded, from: options.system)
         }
         guard reports.allSatisfy(\.isComplete) else {
             Console.error("interrupted: the page covers only what was simulated so far")

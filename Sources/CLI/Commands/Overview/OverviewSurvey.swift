@@ -76,7 +76,7 @@ struct OverviewSurvey {
         let outlook = YearOutlook(assessment)
         if report.year == nil { report.year = try outlook?.forecast() }
         guard scope == .everything else { return }
-        let reader = loaded.changeReader(options.system.paths, overrides)
+        let reader = options.system.changeReader(of: loaded, overrides: overrides)
         try report.study.advise(by: Advisor(assessment, homes: loaded.homes, reader: reader, year: outlook))
         report.applications = try applications(loaded.model, assessment.effort)
     }

@@ -1,6 +1,7 @@
 import Kubernetes
 import Recording
 import RedisCluster
+import Runbook
 import SystemModel
 
 /// How to inflict a scenario's first step on a live cluster, for its owner to run.
@@ -60,12 +61,12 @@ struct FaultCommand {
         guard let pods else { return server(target).map { ProcessVictim(address: $0.address, client: client) } }
         let port = servers.first?.address.port ?? model.conf.port
         switch target {
-        case .pod(let name): return PodVictim(identity: .name(name), port: port, deployment: pods)
+        case .pod(let name): return PodVictim(identity: .name(name), port: port, deployment: pods, cli: RedisCLI(model))
         case .process(let number):
-            return PodVictim(identity: .name(pods.roster.name(of: number)), port: port, deployment: pods)
+            return PodVictim(identity: .name(pods.roster.name(of: number)), port: port, deployment: pods, cli: RedisCLI(model))
         default:
             return server(target).map {
-                PodVictim(identity: .address($0.address.ip), port: $0.address.port, deployment: pods)
+                PodVictim(identity: .address($0.address.ip), port: $0.address.port, deployment: pods, cli: RedisCLI(model))
             }
         }
     }

@@ -1,5 +1,6 @@
 import Kubernetes
 import RedisCluster
+import Runbook
 import SystemModel
 import Wording
 
@@ -20,7 +21,7 @@ struct ProcessVictim: FaultVictim {
     var spoken: String { "\(address.ip):\(address.port)" }
 
     func commands(_ action: Action) -> [String] {
-        let client = "\(client) -h \(address.ip) -p \(address.port)"
+        let client = RedisCLI.at(host: address.ip, port: "\(address.port)", client: client)
         if case .failover(_, let mode) = action { return ["\(client) \(mode.command)"] }
         let process = "p=$(\(client) INFO server | sed -n 's/^process_id:\\([0-9]*\\).*/\\1/p')"
         return ["\(process); \(action.signals { "kill -\($0) $p" })     # on that server's host"]
@@ -38,6 +39,7 @@ struct PodVictim: FaultVictim {
     let identity: Identity
     let port: Int
     let deployment: KubernetesDeployment
+    let cli: RedisCLI
 
     var spoken: String {
         switch identity {
@@ -52,7 +54,9 @@ struct PodVictim: FaultVictim {
             // Without --force, kubectl changes a grace period of 0 to 1.
             let period = grace.map { " --grace-period=\($0)\($0 == 0 ? " --force" : "")" } ?? ""
             return ["kubectl delete pod \(name)\(namespace)\(period)"]
-        case .failover(_, let mode): return ["redis-cli -h \(address) -p \(port) \(mode.command)"]
+        case .failover(_, let mode): 
+            let container = Phrase.shellQuoted(deployment.containers[0].name)
+            return ["kubectl exec \(name)\(namespace) -c \(container) -- \(cli.inContainer()) \(mode.command)"]
         default: return signalCommands(action)
         }
     }
@@ -62,7 +66,7 @@ struct PodVictim: FaultVictim {
     private func signalCommands(_ action: Action) -> [String] {
         let (pods, told, label) =
             switch identity {
-            case .name(let name): (name, "its worker", name)
+            case .name: (name, "its worker", name)
             case .address(let ip): ("--field-selector status.podIP=\(ip)", "its NAME and its worker", "NAME")
             }
         let containers = Set(deployment.containers.map(\.name)).sorted().joined(separator: "|")
@@ -77,22 +81,15 @@ struct PodVictim: FaultVictim {
     /// Manifests that name no namespace were applied to the one that kubectl uses anyway.
     private var namespace: String {
         let namespace = deployment.roster.namespace
-        return namespace == "default" ? "" : " --namespace \(namespace)"
+        return namespace == "default" ? "" : " --namespace \(Phrase.shellQuoted(namespace))"
     }
 
     private var name: String {
         switch identity {
-        case .name(let name): name
+        case .name(let name): Phrase.shellQuoted(name)
         case .address(let ip):
             "$(kubectl get pods\(namespace) --field-selector status.podIP=\(ip) "
                 + "--output jsonpath='{.items[0].metadata.name}')"
-        }
-    }
-
-    private var address: String {
-        switch identity {
-        case .name(let name): "$(kubectl get pod \(name)\(namespace) --output jsonpath='{.status.podIP}')"
-        case .address(let ip): ip
         }
     }
 }

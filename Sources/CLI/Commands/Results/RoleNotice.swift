@@ -1,7 +1,7 @@
-import Advice
 import Assessment
 import ModelFile
 import Results
+import Runbook
 import Survival
 import SystemModel
 import Wording

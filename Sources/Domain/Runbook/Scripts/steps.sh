@@ -221,6 +221,13 @@ placed() (
   done
 )
 
+# replace_set STATEFULSET PATCH: for a field that can't be updated. The pods keep running.
+replace_set() (
+  current=$(kube get "$1" -o json)
+  changed=$(printf '%s\n' "$current" | kube patch --local -f - --type strategic --patch-file "$2" -o json)
+  printf '%s\n' "$changed" | kube replace --force --cascade=orphan -f -
+)
+
 # await_rollout WORKLOAD PODS
 await_rollout() {
   kube rollout status "$1" --timeout "$(($2 * ${WAIT_SECONDS:-600}))s"

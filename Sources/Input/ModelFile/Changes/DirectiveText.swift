@@ -20,7 +20,7 @@ struct DirectiveText {
     }
 
     /// A directive may be written under its older name.
-    private var names: [String] { RedisDirective.named(name).map { [$0.name] + [$0.alias].compactMap(\.self) } ?? [name] }
+    var names: [String] { RedisDirective.named(name).map { [$0.name] + [$0.alias].compactMap(\.self) } ?? [name] }
 
     private static func occurrences(of names: [String], in line: String) -> [Occurrence] {
         guard line.first(where: { !$0.isWhitespace }) != "#" else { return [] }

@@ -11,6 +11,8 @@ package enum ManifestOwner: Sendable {
         let valuesPath: [String]
         /// Nil if its keys are not known.
         let table: KeyTable?
+
+        package var isSubchart: Bool { !valuesPath.isEmpty }
     }
 
     package struct Resource: Sendable {

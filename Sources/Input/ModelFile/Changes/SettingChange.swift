@@ -46,7 +46,9 @@ struct SettingChange {
     /// Whether a model that was read with new values or a patch has the change.
     func hasArrived(in changed: LoadedModel) -> Bool {
         if setting == .directives {
-            return directives.allSatisfy { changed.value(ofDirective: $0.name)?.lowercased() == $0.value.lowercased() }
+            return directives.allSatisfy { directive in
+                directive.names.contains { changed.writtenDirectives[$0]?.lowercased() == directive.value.lowercased() }
+            }
         }
         guard case .kubernetes(let deployment) = changed.model.deployment else { return false }
         switch setting {
@@ -116,9 +118,9 @@ struct SettingChange {
             guard directives.allSatisfy({ $0.count(in: texts).options == 0 }) else { return nil }
             let lines = texts.texts.first { $0.contains(start) }?.split(separator: "\n", omittingEmptySubsequences: false)
             guard lines != nil || isMarkerOptional else { return nil }
-            let own = (lines ?? []).drop { !$0.contains(start) }.dropFirst().prefix { $0.trimmed != end }
+            let own = (lines ?? []).drop { !$0.contains(start) }.dropFirst().prefix { String($0).trimmed != end }
             let kept = own.filter { line in !line.isEmpty && !directives.contains { $0.count(in: .string(String(line))).all > 0 } }
-            return .script(kept.map(\.trimmed) + directives.map { "\($0.name) \($0.value)" })
+            return .script(kept.map { String($0).trimmed } + directives.map { "\($0.name) \($0.value)" })
         case .extendedList:
             // A merge patch replaces the whole list, so its other items must be known.
             guard let spec else { return nil }

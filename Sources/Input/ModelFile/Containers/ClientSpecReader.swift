@@ -16,7 +16,7 @@ struct ClientSpecReader {
         spec.imagePullSecrets = (pod?["imagePullSecrets"]?.elements ?? []).map(Fragment.init)
         switch access.login.password {
         case .variable(let name): spec.lacksPassword = !copyVariable(name)
-        case .configuration(let path): spec.lacksPassword = !copyMount(over: path, pods.container)
+        case .configuration(let path), .file(let path), .rule(let path): spec.lacksPassword = !copyMount(over: path, pods.container)
         case nil: spec.lacksPassword = !copyVariable("REDISCLI_AUTH") && access.asksForPassword
         }
         for path in access.login.tlsOptions where path.hasPrefix("/") && !copyMount(over: path, pods.container) {
@@ -46,17 +46,5 @@ struct ClientSpecReader {
         if !spec.volumes.contains(Fragment(volume)) { spec.volumes.append(Fragment(volume)) }
         if !spec.volumeMounts.contains(Fragment(entry)) { spec.volumeMounts.append(Fragment(entry)) }
         return true
-    }
-}
-
-extension Fragment {
-    fileprivate init(_ node: YAMLNode) {
-        switch node.content {
-        case .mapping(let entries): self = .map(entries.map { Entry($0.key, Fragment($0.value)) })
-        case .sequence(let elements): self = .list(elements.map(Fragment.init))
-        case .scalar(let text, let style):
-            let isLiteral = style == .plain && (Int(text) != nil || ["true", "false"].contains(text))
-            self = isLiteral ? .plain(text) : .string(text)
-        }
     }
 }

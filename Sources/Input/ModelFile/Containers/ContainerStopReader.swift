@@ -1,5 +1,6 @@
 import ContainerScripts
 import Kubernetes
+import Runbook
 import SavedText
 import SystemModel
 
@@ -52,10 +53,10 @@ struct ContainerStopReader {
         let start = "its preStop hook hands nothing over: the server "
         switch refusal {
         case .password:
-            let value = access.variable.map { "=\"$\($0)\"" } ?? " with the server's password, from a Secret,"
+            let line = access.login.loginLine ?? "export REDISCLI_AUTH with the server's password, from a Secret,"
             return Finding(
                 .problem, object, start + "asks for a password, and redis-cli is given none there (NOAUTH)",
-                advice: "export REDISCLI_AUTH\(value) before the hook's first redis-cli")
+                advice: "\(line) before the hook's first redis-cli")
         case .tls:
             return Finding(
                 .problem, object, start + "takes TLS connections only, and redis-cli connects without TLS",

@@ -14,7 +14,7 @@ struct FileTree {
     private(set) var files: [String] = []
     /// Folders below the root that hold a Helm chart; "" is the root itself.
     private(set) var charts: [String] = []
-    /// Folders that may not be listed, or lie too deep.
+    /// Folders that may not be listed, lie too deep, or are patches.
     private(set) var skipped: [String] = []
     /// Why there is no list.
     private(set) var problem: Diagnostic?
@@ -72,7 +72,8 @@ struct FileTree {
             }
         }
         for entry in folders where problem == nil {
-            if depth < Self.depthLimit, let names = Self.names(in: path(entry)) {
+            // A patch holds copies of the files beside it.
+            if depth < Self.depthLimit, !PatchIndex.isPatch(path(entry)), let names = Self.names(in: path(entry)) {
                 visit(entry, names, depth: depth + 1)
             } else {
                 skipped.append(entry)

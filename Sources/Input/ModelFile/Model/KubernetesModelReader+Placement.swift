@@ -42,6 +42,7 @@ extension KubernetesModelReader {
         for node in self.nodes where !node.ready {
             down.add(pins.filter { $0.value == node.name }.map(\.key), why: "\(node.name) is not Ready")
         }
+        down.forget(Set(directory.outcomes.flatMap(\.repairedServers).compactMap(roster.number(ofPod:))))
         for pod in down.pods { servers[pod.number].report(.down, from: .manifest) }
         notes.findings += down.findings
         for finding in down.findings {

@@ -43,11 +43,13 @@ package struct LoadedModel: Sendable {
     package let places: FindingPlaces
     /// Names of the directives that are set explicitly.
     package let givenDirectives: [String]
-    /// Where those directives are set.
-    let directivePlaces: [(name: String, place: Place)]
+    /// Their values in the files, whatever the running servers report.
+    let writtenDirectives: [String: String]
+    let editable: EditableObjects
 
     init(
-        model: SystemModel, directory: ModelDirectory, conf: RedisConfReader, notes: Notes, misfits: [Diagnostic] = []
+        model: SystemModel, directory: ModelDirectory, conf: RedisConfReader, notes: Notes, misfits: [Diagnostic] = [],
+        editable: EditableObjects? = nil
     ) {
         var all = directory.notes
         all += notes
@@ -72,7 +74,9 @@ package struct LoadedModel: Sendable {
         otherDirectives = conf.others + savePoints
         readersFindings = all.findings
         givenDirectives = conf.given.map(\.name)
-        directivePlaces = conf.given.compactMap { given in given.editablePlace.map { (given.name, $0) } }
+        let written = conf.given.compactMap { given in given.writtenValue.map { (given.name, $0) } }
+        writtenDirectives = Dictionary(conf.others.map { ($0.name, $0.arguments.joined(separator: " ")) } + written) { $1 }
+        self.editable = editable ?? EditableObjects(directory)
         places = FindingPlaces(directory, conf)
         understood = Understanding.lines(of: model, conf: conf)
         assumed = all.assumed + Understanding.defaults(of: model)

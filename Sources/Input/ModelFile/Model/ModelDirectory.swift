@@ -58,6 +58,10 @@ struct ModelDirectory {
     /// The files of the directory itself have been looked through for manifests.
     var isLookedThrough = false
 
+    /// The patch folders that are laid over the files, and what their commands change.
+    var patchFolders: [String] = []
+    var outcomes: [PatchOutcome] = []
+
     /// The first of the files that were named one by one; nil for a directory.
     private let firstFile: String?
     var isFolder: Bool { firstFile == nil }
@@ -97,7 +101,7 @@ struct ModelDirectory {
         if let file = Self.demandPath(in: path).flatMap({ source(at: $0, log) }) {
             demands.add(file, file.path, .usual)
         }
-        unread.removeAll { files[$0.first.file ?? ""] != nil }
+        unread.removeAll { files[$0.first.file ?? ""] != nil || Self.name(of: $0.first.file ?? "") == PatchIndex.fileName }
         listScenarios(log)
     }
 

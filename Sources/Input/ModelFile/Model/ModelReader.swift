@@ -31,8 +31,9 @@ package enum ModelReader {
     ) throws(ModelError) -> LoadedModel {
         let log = DiagnosticLog()
         let typed = texts.compactMap { Override($0, log: log) }
-        let overrides = observed.compactMap { Override($0, log: log) } + typed
         let directory = try ModelDirectory.read(paths, log)
+        let ofPatches = directory.outcomes.flatMap(\.settings)
+        let overrides = (observed + ofPatches).compactMap { Override($0, log: log) } + typed
         // Stop here: a parse error would later look like missing input.
         try log.throwIfFailed()
         let environment = environmentNode(of: directory, overrides, log)
@@ -137,19 +138,22 @@ package enum ModelReader {
         if let epoch = directory.listing?.standing.currentEpoch, model.standing.currentEpoch == nil, !file.isResized {
             model.standing.currentEpoch = max(epoch, model.standing.currentEpoch(shape))
         }
+        model.evidence.hasStaleAddresses = reader.hasStaleAddresses
         let facts = ServerFactsReader(model, directory, reader.structure, conf: reader.conf) { server in
             reader.setConfigurations[deployment.roster.seats[server].set]
         }
         notes += facts.notes
+        model = facts.model
+        for outcome in directory.outcomes { outcome.apply(to: &model, log) }
         notes +=
             UnhealthyServers(
-                of: facts.model, at: directory.listing?.place ?? reader.place(of: deployment.roster.sets[0]),
+                of: model, at: directory.listing?.place ?? reader.place(of: deployment.roster.sets[0]),
                 isExplained: reader.hasStaleAddresses
             ).notes
         notes.warnings += LooseConfiguration.warnings(directory, reader.conf, reader.file.engine)
         return LoadedModel(
-            model: facts.model, directory: directory, conf: reader.conf, notes: notes,
-            misfits: reader.misfits(of: deployment.roster))
+            model: model, directory: directory, conf: reader.conf, notes: notes,
+            misfits: reader.misfits(of: deployment.roster), editable: EditableObjects(directory, reader.manifests, deployment))
     }
 
     private static func readProcesses(
@@ -172,7 +176,9 @@ package enum ModelReader {
         model.evidence = reader.evidence
         let facts = ServerFactsReader(model, directory, reader.structure, conf: reader.conf) { _ in reader.conf }
         notes += facts.notes
-        notes += UnhealthyServers(of: facts.model, at: reader.listing?.place ?? file.place, isExplained: false).notes
-        return LoadedModel(model: facts.model, directory: directory, conf: reader.conf, notes: notes)
+        model = facts.model
+        for outcome in directory.outcomes { outcome.apply(to: &model, log) }
+        notes += UnhealthyServers(of: model, at: reader.listing?.place ?? file.place, isExplained: false).notes
+        return LoadedModel(model: model, directory: directory, conf: reader.conf, notes: notes)
     }
 }

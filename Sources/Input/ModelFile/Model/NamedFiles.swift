@@ -9,6 +9,8 @@ extension ModelDirectory {
         for path in folder(writtenOutAs: named).map({ [$0] }) ?? named where !paths.contains(path) {
             paths.append(path)
         }
+        let patches = PatchIndex.folders(among: paths)
+        paths = try PatchIndex.cluster(among: paths, besides: patches)
         let kinds = try paths.map(Kind.init)
         let directories = zip(paths, kinds).filter { $0.1 == .directory }.map(\.0)
         guard directories.count < 2 else {
@@ -21,6 +23,7 @@ extension ModelDirectory {
         var model = directories.first.map { ModelDirectory($0, log: log) } ?? ModelDirectory(of: paths)
         for (path, kind) in zip(paths, kinds) where kind == .file { model.add(path, log) }
         model.settle(log)
+        model.layPatches(in: patches, log)
         return model
     }
 

@@ -17,6 +17,9 @@ package struct ModelPatch: Sendable {
     var texts: [String: String] = [:]
     var outcome: PatchOutcome?
 
+    /// The patch that is being tried.
+    @TaskLocal static var tried: ModelPatch?
+
     init(values: String? = nil) { self.values = values }
 
     init(patches: [Fragment], objects: [Fragment] = [], at place: Place) {
@@ -36,9 +39,38 @@ package struct ModelRereader: Sendable {
     }
 }
 
+extension ModelReader {
+    /// Reads a model as it would be with a patch, and with other texts in some of its files.
+    package static func read(
+        _ paths: [String], overrides: [String] = [], with texts: [String: String] = [:], patch: ModelPatch?
+    ) throws(ModelError) -> LoadedModel {
+        let all = texts.merging(patch?.texts ?? [:]) { first, _ in first }
+        let result = SourceFile.$edited.withValue(all) {
+            ModelPatch.$tried.withValue(patch) { () -> Result<LoadedModel, ModelError> in
+                do throws(ModelError) { return .success(try read(paths, overrides: overrides)) } catch {
+                    return .failure(error)
+                }
+            }
+        }
+        return try result.get()
+    }
+
+    package static func read(
+        _ paths: [String], overrides: [String] = [], with texts: [String: String]
+    ) throws(ModelError) -> LoadedModel {
+        try read(paths, overrides: overrides, with: texts, patch: nil)
+    }
+}
+
 extension ModelDirectory {
+    /// Lays the patch folders over the files, and then the patch that is being tried.
+    mutating func layPatches(in folders: [String], _ log: DiagnosticLog) {
+        for folder in folders where log.errors.isEmpty { layFolder(folder, log) }
+        if let tried = ModelPatch.tried, log.errors.isEmpty { lay(tried, log) }
+    }
+
     mutating func lay(_ patch: ModelPatch, _ log: DiagnosticLog) {
-        let isRendered = patch.areEquivalentsOfValues && files.keys.contains { GeneratedText.at(path: $0) != nil }
+        let isRendered = patch.areEquivalentsOfValues && files.keys.contains(where: GeneratedText.isPath)
         for object in (isRendered ? [] : patch.equivalentObjects) + patch.objects {
             guard let key = ObjectKey(object) else { continue }
             if let old = ListedObject.all(in: manifests).last(where: { $0.key.matches(key) }) {

@@ -45,6 +45,17 @@ package struct PatchIndex {
         }.map(\.element)
     }
 
+    /// The paths that are the cluster. A patch alone is refused.
+    static func cluster(among paths: [String], besides patches: [String]) throws(ModelError) -> [String] {
+        let others = paths.filter { !patches.contains($0) }
+        guard others.isEmpty, let patch = patches.first else { return others }
+        throw ModelError([
+            Diagnostic(
+                at: .start(of: patch), "a patch without its cluster", "it has only the changes",
+                instead: "name the cluster's files first: rehearse CLUSTER \(ShellArgument.quoted(patch))")
+        ])
+    }
+
     /// The values files of the patches among some paths.
     package static func valuesFiles(among paths: [String]) -> [String] {
         folders(among: paths).map { "\($0)/\(valuesName)" }.filter(SourceFile.exists)

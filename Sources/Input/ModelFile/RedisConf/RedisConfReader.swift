@@ -16,6 +16,8 @@ struct RedisConfReader {
         var source: Origin
         /// Where an edit would set it. A server's answer can't be edited, so there it is the overridden line.
         var editablePlace: Place?
+        /// The value in the files, even if a server's answer or `--set` overrides it.
+        var writtenValue: String?
     }
 
     /// The kind of input that is being read.
@@ -227,6 +229,7 @@ struct RedisConfReader {
             if earlier.source > source { return }
         }
         if source == .server || source == .assumed { setting.editablePlace = earlier?.editablePlace }
+        setting.writtenValue = source == .manifest || source == .file ? setting.value : earlier?.writtenValue
         if isAnother, setting.name == "save", let earlier, earlier.source == source,
             ![setting.value, earlier.value].contains("\"\"")
         {

@@ -1,7 +1,14 @@
 import Kubernetes
 
-/// Volumes for pods that are added to a cluster.
+/// Changes of workers and volumes that fixes make.
 extension KubernetesDeployment {
+    package mutating func uncordon(_ worker: String) {
+        guard let index = objects.nodes.firstIndex(where: { $0.name == worker }) else { return }
+        objects.nodes[index].unschedulable = false
+        // Kubernetes adds this taint while a node is cordoned.
+        objects.nodes[index].taints.removeAll { $0.key == "node.kubernetes.io/unschedulable" }
+    }
+
     /// Every claim of a set gets a volume that is made for it.
     package var makesVolumes: Bool {
         roster.sets.flatMap(\.volumeClaimTemplates).allSatisfy {

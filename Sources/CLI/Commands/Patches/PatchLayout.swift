@@ -1,0 +1,126 @@
+import Foundation
+import ModelFile
+import SystemModel
+
+/// The files of a patch folder, except commands.sh.
+struct PatchLayout {
+    /// A file for `kubectl patch`.
+    struct Patch {
+        let path: String
+        let kind: String
+        let name: String
+        /// The object as kubectl takes it: `statefulset/redis`.
+        let resource: String
+    }
+
+    private(set) var files: [PatchFolder.File] = []
+    /// The files that are new or differ from their originals.
+    private(set) var changedPaths: [String] = []
+    private(set) var patches: [Patch] = []
+    /// The files for `kubectl apply`.
+    private(set) var manifests: [String] = []
+    /// The edited redis.conf, if the user must put it in place.
+    private(set) var configuration: String?
+    private var index: PatchIndex
+    private let loaded: LoadedModel
+
+    init(_ changed: ChangedFiles, _ loaded: LoadedModel, outcome: PatchOutcome) {
+        (self.loaded, index) = (loaded, PatchIndex(outcome: outcome))
+        addCopies(changed)
+        addPatches(changed)
+        if let values = changed.values {
+            let comments = [
+                "Values for \(changed.owner.displayName). Pass this file after your own values, or merge it into them.",
+                "Lists and texts here replace yours, and include what you had.",
+            ]
+            add(Fragment.file(of: [values], comments: comments), at: PatchIndex.valuesName)
+            index.hasValues = true
+        }
+        for (name, text) in changed.added.sorted(by: { $0.key < $1.key }) { add(text, at: name) }
+        index.equivalents = changed.equivalents
+        files.append(.init(path: PatchIndex.fileName, text: index.text))
+    }
+
+    private mutating func add(_ text: String, at path: String, like original: String? = nil) {
+        files.append(.init(path: path, text: text, original: original))
+        changedPaths.append(path)
+    }
+
+    // MARK: Copies of the user's files
+
+    /// If the user's own files are all there is to change, the others are copied too, so that the folder is a model.
+    private mutating func addCopies(_ changed: ChangedFiles) {
+        let places = places
+        let onlyEditsFiles = changed.patches.isEmpty && changed.objects.isEmpty && changed.values == nil
+        index.isWholeModel = onlyEditsFiles && changed.isOfOwnFiles
+        for (name, text) in loaded.fileTexts {
+            let place = places[name] ?? name
+            if let edited = changed.texts[name] {
+                add(edited, at: place, like: name)
+                if changed.applicable.contains(name) {
+                    manifests.append(place)
+                    index.objectFiles.append(place)
+                }
+                if name == changed.looseConfiguration { configuration = place }
+            } else if index.isWholeModel {
+                files.append(.init(path: place, text: text, original: name))
+            }
+        }
+        for (name, text) in loaded.ownScenarioTexts where index.isWholeModel && places[name] == nil {
+            files.append(.init(path: "scenarios/\(URL(filePath: name).lastPathComponent)", text: text, original: name))
+        }
+    }
+
+    /// By the files' names; two of the same name have their folders with them.
+    private var places: [String: String] {
+        let files = loaded.fileTexts.map { $0.0 }
+        let short = files.map(place)
+        return Dictionary(
+            zip(files, short).map { file, place in
+                guard short.count(where: { $0 == place }) > 1 else { return (file, place) }
+                return (file, file.split(separator: "/").filter { $0 != ".." && $0 != "." }.joined(separator: "/"))
+            }, uniquingKeysWith: { first, _ in first })
+    }
+
+    /// Below the folder, as it was below the model's; by its name alone if it was named alone.
+    private func place(of file: String) -> String {
+        // What CLUSTER NODES printed is read again under this name.
+        if file == "<stdin>" { return loaded.isListing(file) ? "nodes.txt" : "cluster.yaml" }
+        if let root = loaded.folder, file.hasPrefix(root + "/") { return String(file.dropFirst(root.count + 1)) }
+        let name = file.split(separator: "/").last.map(String.init) ?? "cluster.yaml"
+        if ["commands.sh", PatchIndex.fileName].contains(name) { return "original-\(name)" }
+        // In a folder only such a name is read.
+        return loaded.isListing(file) && name.contains(".") && !name.hasSuffix(".txt") ? "\(name).txt" : name
+    }
+
+    // MARK: Patches
+
+    /// They lie in a subfolder, where `kubectl apply -f FOLDER` does not take them for whole objects.
+    private mutating func addPatches(_ changed: ChangedFiles) {
+        let folder = changed.beyondChart.isEmpty ? "patches" : "kustomize"
+        var names: [String] = []
+        for patch in changed.patches {
+            let (kind, name) = (patch["kind"]?.text ?? "", patch["metadata"]?["name"]?.text ?? "")
+            let stem = "\(kind)-\(name)".lowercased().map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "-" }
+            let file = String(stem) + (names.contains("\(String(stem)).yaml") ? "-\(names.count)" : "") + ".yaml"
+            names.append(file)
+            add(Fragment.file(of: [patch], comments: ["For kubectl patch, not kubectl apply."]), at: "\(folder)/\(file)")
+            let group = patch["apiVersion"]?.text?.split(separator: "/").dropLast().first { $0 != "apps" }
+            let type = kind.lowercased() + (group.map { ".\($0)" } ?? "")
+            patches.append(Patch(path: "\(folder)/\(file)", kind: kind, name: name, resource: "\(type)/\(name)"))
+            if !changed.lacksTarget(patch) { index.patchFiles.append("\(folder)/\(file)") }
+        }
+        let objects = changed.beyondChart.isEmpty ? "new-objects.yaml" : "kustomize/new-objects.yaml"
+        if !changed.objects.isEmpty {
+            add(Fragment.file(of: changed.objects), at: objects)
+            manifests.append(objects)
+            index.objectFiles.append(objects)
+        }
+        guard !changed.beyondChart.isEmpty else { return }
+        var entries: [Fragment.Entry] = [.init("apiVersion", "kustomize.config.k8s.io/v1alpha1"), .init("kind", "Component")]
+        if !changed.objects.isEmpty { entries.append(.init("resources", ["new-objects.yaml"])) }
+        if !names.isEmpty { entries.append(.init("patches", .list(names.map { ["path": .string($0)] }))) }
+        let comment = "List this folder under components in the kustomization of your Helm post-renderer."
+        add(Fragment.file(of: [.map(entries)], comments: [comment]), at: "kustomize/kustomization.yaml")
+    }
+}

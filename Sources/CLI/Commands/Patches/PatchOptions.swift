@@ -1,0 +1,70 @@
+import Advice
+import ArgumentParser
+import Foundation
+import ModelFile
+import SystemModel
+import Wording
+
+/// `--patch`, for every command that proposes a change.
+struct PatchOptions: ParsableArguments {
+    @Option(
+        name: .customLong("patch"),
+        help: ArgumentHelp(
+            "Write the fixes to a new folder: Helm values, a patch, or your manifests edited, and commands.sh, which "
+                + "applies them.", valueName: "folder"), completion: .directory)
+    var folder: String?
+
+    func validate() throws {
+        guard let folder else { return }
+        if FileManager.default.fileExists(atPath: folder) {
+            throw ValidationError("--patch \(Phrase.shellQuoted(folder)): it exists already; name a new folder")
+        }
+    }
+
+    /// Writes all of it or nothing, and says on standard error what there is.
+    func write(_ proposals: [Proposal], of loaded: LoadedModel, from system: ModelOptions) throws {
+        guard let folder else { return }
+        guard !proposals.isEmpty else {
+            var reason = "there is no advice"
+            if case .resource = loaded.owner {
+                reason += " that \(loaded.owner.displayName) can express (rehearse advise lists what was tried)"
+            }
+            return Console.error("--patch: \(reason), so nothing was written")
+        }
+        let change = proposals.reduce(FileChange()) { $0 + $1.files + $1.filesAfterSteps }
+        let chart = try system.chart()
+        let files = ChangedFiles(change, of: loaded, rereader: system.rereader())
+        let layout = PatchLayout(files, loaded, outcome: outcome(of: proposals, loaded))
+        let script = PatchScript(proposals, files, layout, model: loaded, chart: chart)
+        try PatchFolder(path: folder).write(layout.files + [.init(path: "commands.sh", text: script.text)])
+        for line in summary(files, layout, proposals, system) { Console.error(line) }
+    }
+
+    private func outcome(of proposals: [Proposal], _ loaded: LoadedModel) -> PatchOutcome {
+        var settings = proposals.flatMap(\.settings)
+        // The running servers get these by CONFIG SET, whatever the files say.
+        for proposal in proposals where !proposal.steps.isEmpty {
+            for case .directive(let name, let value) in proposal.files.edits { settings.append("\(name)=\(value)") }
+        }
+        let after = proposals.last.flatMap { $0.insteadOf == nil ? $0.model : nil }
+        return PatchOutcome(from: loaded.model, to: after, settings: settings)
+    }
+
+    private func summary(_ files: ChangedFiles, _ layout: PatchLayout, _ proposals: [Proposal], _ system: ModelOptions) -> [String] {
+        let folder = folder ?? ""
+        var lines = ["\(folder): \(layout.changedPaths.isEmpty ? "no file changes" : "changed: \(layout.changedPaths.joined(separator: ", "))")"]
+        if files.values != nil { lines.append("values.yaml has values for \(files.owner.displayName): add them to your own.") }
+        if !files.beyondChart.isEmpty {
+            lines.append(
+                "No key is known in \(files.owner.displayName) for \(Phrase.list(files.beyondChart)): kustomize/ has a patch "
+                    + "for a post-renderer." + (system.chartOptions.chart == nil ? " With --chart, Rehearse tries the usual keys." : ""))
+        }
+        lines += files.omissions.map { "Left to you: \($0.what), because \($0.why)." }
+        lines += [proposals.lazy.compactMap(\.caution).first.map { "Note: \($0)." }].compactMap(\.self)
+        let forecast =
+            system.paths.contains("-")
+            ? "name \(Phrase.shellQuoted(folder)) after the same input"
+            : ResultEnvelope.command("overview", system.paths + [folder], system.overrides)
+        return lines + ["To see the result first: \(forecast)", "To apply it: sh \(Phrase.shellQuoted(folder + "/commands.sh"))"]
+    }
+}

@@ -1,0 +1,41 @@
+import SavedText
+package import SystemModel
+
+/// The files of a model, for writing a patch.
+extension LoadedModel {
+    /// Its files with a change in them.
+    package func files(with change: FileChange) -> ChangedFiles { ChangedFiles(change, of: self) }
+
+    /// The files that the model was read from, by path: enough to read it again. A rendered chart is left out, because
+    /// it has passwords.
+    package var fileTexts: [(path: String, text: String)] {
+        modelFiles.filter { !GeneratedText.isPath($0.path) }.map { ($0.path, $0.text) }
+    }
+
+    /// The user's own scenario files, by path.
+    package var ownScenarioTexts: [(path: String, text: String)] {
+        scenarioFiles.filter { !$0.isBuiltIn }.compactMap { try? $0.source.get() }.map { ($0.path, $0.text) }
+    }
+
+    /// Whether the file at a path holds the output of CLUSTER NODES.
+    package func isListing(_ path: String) -> Bool {
+        modelFiles.contains { file in
+            // Manifests may hold such lines too, in a ConfigMap or a ClusterNodes document.
+            file.path == path && PastedListing.isOne(file)
+                && !file.lines.contains { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") }
+        }
+    }
+
+    package var owner: ManifestOwner { ManifestOwner(self) }
+
+    /// Some file is the output of `kubectl get`, which may hold Secrets and other people's objects.
+    package var hasDump: Bool {
+        editable.listed.contains { $0.node["metadata"]?["resourceVersion"] != nil || $0.node["metadata"]?["uid"] != nil }
+    }
+
+    /// Whether the input states the servers' namespace. If not, the user chooses it with `kubectl -n`.
+    package var statesNamespace: Bool { editable.workloads.first?.node["metadata"]?["namespace"] != nil }
+
+    /// The directory that they lie in; nil if they were named one by one.
+    package var folder: String? { isDirectory ? directoryPath : nil }
+}
