@@ -159,7 +159,7 @@ struct SweepCommandTests {
     private static let known = [
         "run": "table, wide, markdown, json, yaml, csv, junit",
         "sweep": "table, wide, markdown, json, yaml, csv, junit",
-        "check": "table, wide, markdown, json, yaml, sarif", "place": "table, wide, markdown, json, yaml",
+        "check": "table, wide, markdown, json, yaml, sarif, junit", "place": "table, wide, markdown, json, yaml",
         "scenarios": "table, markdown, json, yaml", "advise": "table, wide, markdown, json, yaml",
         "capacity": "table, wide, markdown, json, yaml", "timeline": "table, markdown, json, yaml",
     ]

@@ -20,8 +20,8 @@ package struct GeneratedText: Sendable {
 
     package static func named(_ word: String) -> GeneratedText? { registered.withLock { $0[word] } }
 
-    /// Whether a path, as places and results have it, is that of a generated text.
-    package static func isPath(_ path: String) -> Bool {
-        registered.withLock { all in all.values.contains { $0.file.path == path } }
+    /// The text with a path as places and results have it.
+    package static func at(path: String) -> GeneratedText? {
+        registered.withLock { all in all.values.first { $0.file.path == path } }
     }
 }

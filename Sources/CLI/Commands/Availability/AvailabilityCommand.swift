@@ -25,7 +25,7 @@ struct AvailabilityCommand: ParsableCommand {
               rehearse availability my.yaml --patch fix
             """.flowing)
 
-    @OptionGroup var options: StudyOptions
+    @OptionGroup var options: GateStudyOptions
 
     @Option(help: ArgumentHelp("An availability objective, such as 99.95%.", valueName: "percent"))
     var slo: String?
@@ -49,6 +49,7 @@ struct AvailabilityCommand: ParsableCommand {
         if let years, !(10...1_000_000).contains(years) {
             throw ValidationError("--years \(years) is not in 10...1000000")
         }
+        try gate.validate(options.output.output.format)
         if noAdvice, patch.folder != nil { throw ValidationError("--patch writes the advice: leave out --no-advice") }
     }
 
@@ -60,6 +61,7 @@ struct AvailabilityCommand: ParsableCommand {
         guard state.hasYear else {
             Console.error(
                 "no forecast for a year: \(AvailabilityGate.obstacle(state)). Run rehearse CLUSTER for the repair.")
+            if options.output.output.format == .junit { writeFailure(of: state) }
             throw ExitCode(conditions.isEmpty ? ExpectationStatus.undecided : ExpectationStatus.missed)
         }
         let options = options.suited(to: loaded.model)
@@ -72,13 +74,22 @@ struct AvailabilityCommand: ParsableCommand {
             throw ExitCode(Interruption.exitStatus)
         }
         let result = report.result
-        try options.finish(result, .complete)
+        try options.output.give(result) { _, stream in stream.write(JUnit.text(of: result.gate?.conditions ?? [])) }
         try patch.write(report.plan.steps.map(\.proposal), of: loaded, from: options.system)
         try Gate.check(result.gate?.conditions ?? [])
     }
 
+    private func writeFailure(of state: ClusterState) {
+        let condition = OverviewResult.Condition(
+            id: AvailabilityGate.id, cluster: state.model.name, verdict: .failed,
+            found: AvailabilityGate.obstacle(state), allowed: "-")
+        let stream = ResultStream()
+        stream.write(JUnit.text(of: [condition]))
+        stream.flush()
+    }
+
     private func report(
-        _ loaded: LoadedModel, _ assessment: Assessment, _ conditions: Gate, _ options: StudyOptions
+        _ loaded: LoadedModel, _ assessment: Assessment, _ conditions: Gate, _ options: GateStudyOptions
     ) throws(Interrupted) -> AvailabilityReport {
         let target = slo.flatMap(AvailabilityTarget.fraction)
         var report = AvailabilityReport(

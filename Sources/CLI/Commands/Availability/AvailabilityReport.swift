@@ -12,7 +12,7 @@ import Wording
 struct AvailabilityReport {
     let study: AvailabilityStudy
     let loaded: LoadedModel
-    let options: StudyOptions
+    let options: GateStudyOptions
     let arguments: [String]
     let target: Double?
     let gate: Gate

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Foundation
 import ModelFile
+import SavedText
 
 /// The words behind a command's name: a model's files, and the scenario to ask, as in `rehearse run MODEL drain`, or
 /// `rehearse run drain MODEL`.
@@ -38,7 +39,9 @@ struct AskedWords {
         isWord(word) && !FileManager.default.fileExists(atPath: word) && ShippedModels.path(word) == word
     }
 
-    private static func isWord(_ word: String) -> Bool { word != "-" && !word.contains("/") && !word.contains(".") }
+    private static func isWord(_ word: String) -> Bool {
+        word != "-" && !word.contains("/") && !word.contains(".") && GeneratedText.named(word) == nil
+    }
 
     /// The one that is named, among the words or by `--scenario`.
     func scenario(or option: String?) throws -> String? {

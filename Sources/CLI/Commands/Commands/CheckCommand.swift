@@ -17,11 +17,17 @@ struct CheckCommand: ParsableCommand {
               rehearse check models/two-nodes-six-pods
               rehearse check models/mine --verbose                                 # every guess and assumption
               rehearse check models/mine -o sarif > findings.sarif                 # beside the lines that cause them
+              rehearse check models/mine --fail-on problem                         # exit status 2 if there is one
             """.flowing)
 
     @OptionGroup var system: ModelOptions
 
     @OptionGroup var output: AnswerOptions<FindingFormats>
+
+    @Option(
+        name: .customLong("fail-on"),
+        help: ArgumentHelp("Exit with 2 if a finding has this severity, or a higher one.", valueName: "severity"))
+    var failOn: FindingGate?
 
     @Flag(help: "List every assumption, guess and ignored field, and explain every finding, as -o wide does.")
     var verbose = false
@@ -32,6 +38,10 @@ struct CheckCommand: ParsableCommand {
     /// For `kubectl rehearse`, which asks each of these servers.
     @Flag(help: .hidden)
     var serversToAsk = false
+
+    func validate() throws {
+        if starter, failOn != nil { throw ValidationError("--starter checks nothing: leave out --fail-on") }
+    }
 
     func run() throws {
         let loaded = try system.load()
@@ -49,11 +59,17 @@ struct CheckCommand: ParsableCommand {
         }
         let report = loaded.checkReport()
         let roles = RoleNotice("check", loaded, arguments: system.paths, settings: system.overrides)
-        let result = CheckResult(report, roles: roles, command: system.command("check"))
-        try output.give(result, isWide: verbose) { _, stream in
+        var result = CheckResult(report, roles: roles, command: system.command("check"))
+        let conditions = (failOn ?? .problem).conditions(of: report)
+        if failOn != nil {
+            result.gate = .init(passed: conditions.allSatisfy { $0.verdict == .passed }, conditions: conditions)
+        }
+        try output.give(result, isWide: verbose) { format, stream in
+            guard format == .sarif else { return stream.write(JUnit.text(of: conditions)) }
             JSONWriter(output: stream).write(SARIF.document(of: report.findings, loaded.places, roles: roles))
         }
         guard report.scenarioErrors.isEmpty else { throw ModelError(report.scenarioErrors) }
+        try Gate.check(result.gate?.conditions ?? [])
     }
 
     /// One line each for the namespace, redis-cli's options, the command that logs in, the fields of INFO and the

@@ -127,6 +127,8 @@ struct WarningTeller {
 
     mutating func read(_ paths: [String], _ overrides: [String]) throws -> LoadedModel {
         let loaded = try ModelWithDataset.read(paths, overrides: overrides)
+        let replaced = "note: the manifests replace \(loaded.replacedObjects.joined(separator: ", ")) of the dump"
+        if !loaded.replacedObjects.isEmpty, told.insert(replaced).inserted { Console.error(replaced) }
         tell(loaded.warnings)
         return loaded
     }
@@ -151,7 +153,7 @@ struct WarningTeller {
         }
     }
 
-    private mutating func tell(_ warnings: [Diagnostic]) {
+    mutating func tell(_ warnings: [Diagnostic]) {
         for warning in warnings where told.insert("\(warning)").inserted { Console.error("warning: \(warning)") }
     }
 }

@@ -9,9 +9,14 @@ import Statistics
 import SystemModel
 import Wording
 
+typealias StudyOptions = StudyArguments<DetailedFormats>
+
+/// For the commands that can be a gate.
+typealias GateStudyOptions = StudyArguments<GateFormats>
+
 /// What every command takes that answers one question by many simulations.
-struct StudyOptions: ParsableArguments {
-    static let mostReplications = 1_000_000
+struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
+    static var mostReplications: Int { 1_000_000 }
 
     @OptionGroup var system: ModelOptions
 
@@ -38,7 +43,7 @@ struct StudyOptions: ParsableArguments {
 
     @OptionGroup var workers: WorkerOptions
 
-    @OptionGroup var output: AnswerOptions<DetailedFormats>
+    @OptionGroup var output: AnswerOptions<Formats>
 
     @Flag(help: "No progress bar.")
     var quiet = false
@@ -50,7 +55,7 @@ struct StudyOptions: ParsableArguments {
     }
 
     /// The same options, with the default number of replications for a cluster of this size.
-    func suited(to model: SystemModel) -> StudyOptions {
+    func suited(to model: SystemModel) -> Self {
         var options = self
         options.suitedReplications = SampleSize(model).replications
         return options

@@ -3,6 +3,7 @@ import Foundation
 /// The pages under docs/ for users, which are pages of the manual, too.
 enum Guide: String, CaseIterable {
     case models, scenarios, verdicts, availability, results, recordings, watch, accuracy
+    case pullRequests = "pull-requests"
 
     init?(file: some StringProtocol) {
         guard file.hasSuffix(".md") else { return nil }
@@ -14,7 +15,7 @@ enum Guide: String, CaseIterable {
         switch self {
         case .models, .results, .recordings: 5
         case .scenarios, .availability, .watch: 1
-        case .verdicts, .accuracy: 7
+        case .verdicts, .accuracy, .pullRequests: 7
         }
     }
 
@@ -24,6 +25,7 @@ enum Guide: String, CaseIterable {
         case .models: "what describes a cluster: manifests, redis.conf, environment.yaml, demand.yaml"
         case .scenarios: "what can go wrong, and how to say it"
         case .verdicts: "how survival is decided, missing evidence, and gates"
+        case .pullRequests: "diff on manifests or Helm values, and gates in CI"
         case .availability: "a year of failures and maintenance, SLOs, and the failback job"
         case .results: "answers, their JSON, and exit statuses"
         case .recordings: "recordings of real clusters, and how they are compared with the simulation"

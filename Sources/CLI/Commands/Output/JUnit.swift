@@ -1,18 +1,49 @@
 import Experiments
 import Reports
+import Results
 
-/// Expectations as tests, for whatever shows test results: JUnit's XML. How long they took is 0, so that the same
-/// question has the same answer.
+/// Expectations and gates as tests, for whatever shows test results: JUnit's XML. How long they took is 0, so that the
+/// same question has the same answer.
 enum JUnit {
+    private struct Test {
+        let name: String
+        /// An undecided one is an error.
+        let outcome: OverviewResult.Condition.Outcome
+        let text: String
+    }
+
     /// - Parameter suites: what was asked, each with its verdicts.
     static func text(_ suites: [(name: String, verdicts: [Verdict])]) -> String {
+        document(suites.map { ($0.name, $0.verdicts.map(test)) })
+    }
+
+    /// The conditions of a gate, in a suite for each cluster.
+    static func text(of conditions: [OverviewResult.Condition], isComplete: Bool = true) -> String {
+        var suites: [(name: String, tests: [Test])] = []
+        var counts: [[String]: Int] = [:]
+        for condition in conditions {
+            // Viewers merge tests of the same name.
+            let number = counts[[condition.cluster, condition.id], default: 0] + 1
+            counts[[condition.cluster, condition.id]] = number
+            let limit = condition.allowed == "-" ? "" : "; allowed: \(condition.allowed)"
+            let test = Test(
+                name: number == 1 ? condition.id : "\(condition.id) (\(number))", outcome: condition.verdict,
+                text: condition.found + limit)
+            if suites.last?.name != condition.cluster { suites.append((condition.cluster, [])) }
+            suites[suites.count - 1].tests.append(test)
+        }
+        let interrupted = Test(name: "complete", outcome: .undecided, text: "the simulation was interrupted")
+        return document(suites + (isComplete ? [] : [("rehearse", [interrupted])]))
+    }
+
+    private static func document(_ suites: [(name: String, tests: [Test])]) -> String {
         let all = suites.map { suite in
-            let failures = suite.verdicts.count { $0.answer == .missed }
-            let errors = suite.verdicts.count { $0.answer == .undecided }
+            let failures = suite.tests.count { $0.outcome == .failed }
+            let errors = suite.tests.count { $0.outcome == .undecided }
             return """
-                  <testsuite name="\(escaped(suite.name))" tests="\(suite.verdicts.count)" failures="\(failures)" \
+                  <testsuite name="\(escaped(suite.name))" tests="\(suite.tests.count)" failures="\(failures)" \
                 errors="\(errors)" time="0">
-                \(suite.verdicts.map { test($0, in: suite.name) }.joined(separator: "\n"))
+                \(suite.tests.map { testCase($0, in: suite.name) }.joined(separator: "\n"))
                   </testsuite>
                 """
         }
@@ -20,15 +51,23 @@ enum JUnit {
             "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n\(all.joined(separator: "\n"))\n</testsuites>\n"
     }
 
-    private static func test(_ verdict: Verdict, in suite: String) -> String {
+    private static func test(_ verdict: Verdict) -> Test {
         let cells = VerdictTable.cells(VerdictReport.outcome(verdict))
-        let found = "\(cells[2]) \(cells[3])".withoutTrailingBlanks
-        let begin =
-            "    <testcase classname=\"\(escaped(suite))\" name=\"\(escaped("\(verdict.expectation)"))\" time=\"0\""
+        let (name, found) = ("\(verdict.expectation)", "\(cells[2]) \(cells[3])".withoutTrailingBlanks)
         return switch verdict.answer {
-        case .met: "\(begin)><system-out>\(escaped(found))</system-out></testcase>"
-        case .missed: "\(begin)>\(element("failure", found))</testcase>"
-        case .undecided: "\(begin)>\(element("error", "undecided, more replications would tell: \(found)"))</testcase>"
+        case .met: Test(name: name, outcome: .passed, text: found)
+        case .missed: Test(name: name, outcome: .failed, text: found)
+        case .undecided:
+            Test(name: name, outcome: .undecided, text: "undecided, more replications would tell: \(found)")
+        }
+    }
+
+    private static func testCase(_ test: Test, in suite: String) -> String {
+        let begin = "    <testcase classname=\"\(escaped(suite))\" name=\"\(escaped(test.name))\" time=\"0\""
+        return switch test.outcome {
+        case .passed: "\(begin)><system-out>\(escaped(test.text))</system-out></testcase>"
+        case .failed: "\(begin)>\(element("failure", test.text))</testcase>"
+        case .undecided: "\(begin)>\(element("error", test.text))</testcase>"
         }
     }
 

@@ -73,6 +73,9 @@ enum AnswerFormats: OutputFormats { static let all: [OutputFormat] = [.table, .m
 /// The same where a screen has the answer and `wide` what is behind it.
 enum DetailedFormats: OutputFormats { static let all: [OutputFormat] = [.table, .wide, .markdown, .json, .yaml] }
 
+/// The same with the conditions of a gate as test results.
+enum GateFormats: OutputFormats { static let all = DetailedFormats.all + [.junit] }
+
 /// For answers in words and pictures of our own.
 enum StoryFormats: OutputFormats {
     static let all = AnswerFormats.all
@@ -87,7 +90,7 @@ enum ListingFormats: OutputFormats {
 
 /// The same with findings beside the lines that cause them.
 enum FindingFormats: OutputFormats {
-    static let all = ListingFormats.all + [.sarif]
+    static let all = ListingFormats.all + [.sarif, .junit]
     static let haveCharts = false
 }
 

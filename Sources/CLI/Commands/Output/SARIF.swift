@@ -1,4 +1,5 @@
 import ModelFile
+import SavedText
 
 /// Findings for tools that show them beside the lines that cause them (SARIF 2.1.0), as GitHub and GitLab do.
 enum SARIF {
@@ -9,7 +10,7 @@ enum SARIF {
         ])
         let run = Document.object([
             ("tool", .object([("driver", driver)])),
-            ("results", .list(notice(roles) + findings.map { result($0, places) })),
+            ("results", .list(notice(roles, places) + findings.map { result($0, places) })),
         ])
         return .object([
             ("$schema", .text("https://json.schemastore.org/sarif-2.1.0.json")), ("version", .text("2.1.0")),
@@ -18,12 +19,12 @@ enum SARIF {
     }
 
     /// The notice comes first, because all findings about masters depend on the roles.
-    private static func notice(_ roles: RoleNotice) -> [Document] {
+    private static func notice(_ roles: RoleNotice, _ places: FindingPlaces) -> [Document] {
         roles.text.map { text in
             [
                 .object([
                     ("ruleId", .text(rolesRule)), ("level", .text("note")),
-                    ("message", .object([("text", .text(text))])),
+                    ("message", .object([("text", .text(text))])), ("locations", locations(places.model, places)),
                 ])
             ]
         } ?? []
@@ -47,20 +48,24 @@ enum SARIF {
             case .warning: "warning"
             case .note: "note"
             }
-        var entries: [(key: String, value: Document)] = [
+        return .object([
             ("ruleId", .text(finding.rule)), ("level", .text(level)),
             ("message", .object([("text", .text("\(finding.object): \(finding.sentence); \(finding.advice)"))])),
-        ]
-        if let position = places.place(of: finding).position {
-            let region = Document.object([
-                ("startLine", .integer(position.line)), ("startColumn", .integer(position.column)),
-            ])
-            let place = Document.object([
-                ("artifactLocation", .object([("uri", .text(uri(position.file)))])), ("region", region),
-            ])
-            entries.append(("locations", .list([.object([("physicalLocation", place)])])))
-        }
-        return .object(entries)
+            ("locations", locations(places.place(of: finding), places)),
+        ])
+    }
+
+    /// GitHub refuses a file in which a result has no location. A rendered chart is no file, so its values stand in.
+    private static func locations(_ place: Place, _ places: FindingPlaces) -> Document {
+        var position = place.position ?? places.model.position ?? (".", 1, 1)
+        if let text = GeneratedText.at(path: position.file) { position = (text.editedFile, 1, 1) }
+        let region = Document.object([
+            ("startLine", .integer(position.line)), ("startColumn", .integer(position.column)),
+        ])
+        let location = Document.object([
+            ("artifactLocation", .object([("uri", .text(uri(position.file)))])), ("region", region),
+        ])
+        return .list([.object([("physicalLocation", location)])])
     }
 
     /// A path as an RFC 3986 URI, with special characters percent-encoded.

@@ -11,7 +11,7 @@ struct FirstLook {
     private var rows = 0
 
     /// On a terminal the lines are erased later. Otherwise they go to standard error, and only if the wait is long.
-    init(_ state: ClusterState, name: String, options: StudyOptions, isSlow: Bool) {
+    init(_ state: ClusterState, name: String, options: GateStudyOptions, isSlow: Bool) {
         guard !options.quiet else { return }
         var size = winsize()
         let isTerminal = Console.isInteractive && ioctl(STDERR_FILENO, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0

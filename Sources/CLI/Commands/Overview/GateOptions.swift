@@ -24,6 +24,11 @@ struct GateOptions: ParsableArguments {
         completion: .file())
     var counts: String?
 
+    func validate(_ format: OutputFormat) throws {
+        guard format == .junit, failOn == nil, policy == nil else { return }
+        throw ValidationError("-o junit lists the conditions of a gate: add --fail-on or --policy")
+    }
+
     func read() throws -> Gate { try Gate(failOn, file: policy) }
 
     func eventCounts() throws -> EventCounts? { try counts.map(EventCounts.init(readingFrom:)) }

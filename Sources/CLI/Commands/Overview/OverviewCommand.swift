@@ -20,7 +20,7 @@ struct OverviewCommand: ParsableCommand {
               rehearse my.yaml --patch fix
             """.flowing)
 
-    @OptionGroup var options: StudyOptions
+    @OptionGroup var options: GateStudyOptions
 
     @Option(
         name: .customLong("client"),
@@ -53,6 +53,7 @@ struct OverviewCommand: ParsableCommand {
         if let precision, !(0.001...1).contains(width ?? 0) {
             throw ValidationError("--precision \(precision) is not from 0.1% to 100%")
         }
+        try gate.validate(options.output.output.format)
         if noAdvice, patch.folder != nil { throw ValidationError("--patch writes the advice: leave out --no-advice") }
         for name in clients where ClientBehaviour.preset(named: name) == nil {
             throw ValidationError("no client \"\(name)\": rehearse clients --help lists them")
@@ -89,7 +90,11 @@ struct OverviewCommand: ParsableCommand {
     }
 
     private func show(_ result: OverviewResult) throws {
-        guard options.output.output.format == .table else { return try options.output.give(result) }
+        guard options.output.output.format == .table else {
+            return try options.output.give(result) { _, stream in
+                stream.write(JUnit.text(of: result.gate?.conditions ?? [], isComplete: result.complete))
+            }
+        }
         let stream = ResultStream()
         for line in OverviewText(result, width: Console.width).lines { stream.line(line) }
         stream.flush()

@@ -20,7 +20,7 @@ struct OverviewSurvey {
         case everything
     }
 
-    var options: StudyOptions
+    var options: GateStudyOptions
     let scope: Scope
     var gate = Gate()
     var isStrict = false
@@ -37,14 +37,22 @@ struct OverviewSurvey {
         return clusters.isEmpty ? [nil] : clusters
     }
 
-    func reports() throws -> [OverviewReport] { try choices.map(report) }
+    /// The `--set` options, and one that chooses a cluster of several by its workloads.
+    func overrides(choosing sets: [String]?) -> [String] {
+        let names = sets.map { $0.count == 1 ? $0[0] : "[\($0.joined(separator: ", "))]" }
+        return options.system.overrides + (names.map { ["environment.redis.statefulSet=\($0)"] } ?? [])
+    }
+
+    func reports() throws -> [OverviewReport] {
+        try choices.map { sets in
+            var teller = WarningTeller()
+            return report(of: try teller.readToRun(options.system.paths, overrides(choosing: sets)), sets: sets)
+        }
+    }
 
     /// - Parameter sets: the workloads of one cluster of several.
-    private func report(of sets: [String]?) throws -> OverviewReport {
-        let names = sets.map { $0.count == 1 ? $0[0] : "[\($0.joined(separator: ", "))]" }
-        let overrides = options.system.overrides + (names.map { ["environment.redis.statefulSet=\($0)"] } ?? [])
-        var teller = WarningTeller()
-        let loaded = try teller.readToRun(options.system.paths, overrides)
+    func report(of loaded: LoadedModel, sets: [String]?) -> OverviewReport {
+        let overrides = overrides(choosing: sets)
         let (limits, model) = (loaded.capacityLimits, loaded.modelWithWorkload)
         let state = ClusterState(counts.map(model.withRates) ?? model, isStrict: isStrict)
         let size = SampleSize(loaded.model)

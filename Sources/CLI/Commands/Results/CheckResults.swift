@@ -18,7 +18,7 @@ extension CheckResult {
 }
 
 extension Finding {
-    fileprivate var inResults: CheckResult.Finding {
+    var inResults: CheckResult.Finding {
         let level: CheckResult.Finding.Severity =
             switch severity {
             case .problem: .problem

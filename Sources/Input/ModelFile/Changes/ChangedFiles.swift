@@ -136,7 +136,7 @@ package struct ChangedFiles: Sendable {
     private func ownFile(of node: YAMLNode) -> SourceFile? {
         guard case .user = owner, !loaded.editable.isPatched, let path = node.place.file else { return nil }
         let isDump = loaded.editable.objects(inFile: path).contains { $0.key.kind == "Pod" || $0.isLive && !$0.key.isState }
-        return isDump || GeneratedText.isPath(path) ? nil : loaded.modelFiles.first { $0.path == path }
+        return isDump || GeneratedText.at(path: path) != nil ? nil : loaded.modelFiles.first { $0.path == path }
     }
 
     /// The input is the user's own files, without a dump, a rendered chart or an earlier patch.

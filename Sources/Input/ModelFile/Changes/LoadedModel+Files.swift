@@ -9,7 +9,7 @@ extension LoadedModel {
     /// The files that the model was read from, by path: enough to read it again. A rendered chart is left out, because
     /// it has passwords.
     package var fileTexts: [(path: String, text: String)] {
-        modelFiles.filter { !GeneratedText.isPath($0.path) }.map { ($0.path, $0.text) }
+        modelFiles.filter { GeneratedText.at(path: $0.path) == nil }.map { ($0.path, $0.text) }
     }
 
     /// The user's own scenario files, by path.

@@ -6,7 +6,8 @@ package struct FindingPlaces: Sendable {
     private let objects: [String: Place]
     private let directives: [(name: String, place: Place)]
     private let redisConf: Place?
-    private let model: Place
+    /// The model's first file.
+    package let model: Place
 
     init(_ directory: ModelDirectory, _ conf: RedisConfReader) {
         var objects: [String: Place] = [:]

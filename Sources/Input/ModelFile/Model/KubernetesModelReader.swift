@@ -226,7 +226,7 @@ struct KubernetesModelReader {
     private mutating func assumeNodes(_ objects: inout ClusterObjects, _ roster: PodRoster) {
         let pins = Dictionary(file.placement.map { ($0.pod, $0.node) }) { _, last in last }
         let implied = ImpliedNodes(objects, roster, pins: pins, rules)
-        objects.nodes = implied.nodes
+        objects.nodes = directory.context.workers(insteadOf: implied.nodes)
         notes += implied.remark(at: .start(of: directory.manifestRoot), shownBy: command("nodes", "nodes"))
     }
 

@@ -21,6 +21,8 @@ package struct LoadedModel: Sendable {
     package internal(set) var warnings: [Diagnostic]
     /// What the model's own demand file says; nil if it has none.
     package internal(set) var demand: Demand?
+    /// The objects of a dump that written manifests have replaced, such as `statefulset/redis`.
+    package let replacedObjects: [String]
     let demandFile: SourceFile?
     let scenarioFiles: [ScenarioFile]
     /// The same servers in zones and racks, where the files have them all on one host.
@@ -66,6 +68,7 @@ package struct LoadedModel: Sendable {
         firstScenario = given.count == 1 ? given[0].name : BuiltInScenarios.first(of: model)
         modelFiles = directory.files.values.sorted { $0.path < $1.path }
         demandFile = directory.demand
+        replacedObjects = directory.overlay.replacements.map(\.key.reference)
         directoryPath = directory.path
         isDirectory = directory.isFolder
         let savePoints = conf.given.filter { $0.name == "save" }.map {
@@ -82,6 +85,13 @@ package struct LoadedModel: Sendable {
         assumed = all.assumed + Understanding.defaults(of: model)
         guessed = Understanding.guesses(of: model)
         ignored = all.ignored + directory.unread
+    }
+
+    /// The same files, with the cluster in another state.
+    package func replacingModel(by model: SystemModel) -> LoadedModel {
+        var loaded = self
+        loaded.model = model
+        return loaded
     }
 
     /// Reads and validates one scenario against the model, with the `scenario.NAME=VALUE` among the overrides applied.

@@ -18,6 +18,7 @@ struct ModelDirectory {
     var hasManifests = false
     /// The live objects that written manifests have replaced.
     var overlay = ManifestOverlay()
+    var context = ReadingContext.none
     /// False if the manifests change the settings that the servers report.
     var usesReportedSettings = true
     /// Where the manifests are: kubernetes/, or the model's directory itself.
@@ -80,7 +81,8 @@ struct ModelDirectory {
     init(of files: [String]) {
         firstFile = files.first.map { GeneratedText.named($0) == nil ? $0 : "" }
         path = files.map { $0 == "-" ? SourceFile.standardInput : $0 }.joined(separator: " ")
-        manifestRoot = path
+        manifestRoot = files.map { $0 == "-" ? SourceFile.standardInput : GeneratedText.named($0)?.file.path ?? $0 }
+            .joined(separator: " ")
         let first = files.first { !SourceFile.isPiped($0) }
         name = first.map { GeneratedText.named($0)?.title ?? Self.stem(of: $0) } ?? "cluster"
     }

@@ -16,6 +16,13 @@ package enum ModelReader {
         try read([path], overrides: texts)
     }
 
+    /// The same for one side of a comparison.
+    package static func read(
+        _ paths: [String], overrides texts: [String], _ context: ReadingContext
+    ) throws(ModelError) -> LoadedModel {
+        try read(paths, observed: [], texts, isForSizing: false, context)
+    }
+
     /// The same for sizing, where more directives count.
     ///
     /// - Parameter observed: further overrides from a live cluster. The user's overrides win, and only those cause
@@ -27,13 +34,11 @@ package enum ModelReader {
     }
 
     private static func read(
-        _ paths: [String], observed: [String], _ texts: [String], isForSizing: Bool
+        _ paths: [String], observed: [String], _ texts: [String], isForSizing: Bool, _ context: ReadingContext = .none
     ) throws(ModelError) -> LoadedModel {
         let log = DiagnosticLog()
         let typed = texts.compactMap { Override($0, log: log) }
-        let directory = try ModelDirectory.read(paths, log)
-        let ofPatches = directory.outcomes.flatMap(\.settings)
-        let overrides = (observed + ofPatches).compactMap { Override($0, log: log) } + typed
+        let directory = try ModelDirectory.read(paths, log, context)
         // Stop here: a parse error would later look like missing input.
         try log.throwIfFailed()
         let environment = environmentNode(of: directory, overrides, log)

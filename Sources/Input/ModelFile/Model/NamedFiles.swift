@@ -4,7 +4,9 @@ import SavedText
 /// A model from files that the user names one by one or pipes in. Each is recognised by its content.
 extension ModelDirectory {
     /// - Parameter paths: one directory at most, and files, of which `-` is standard input.
-    static func read(_ named: [String], _ log: DiagnosticLog) throws(ModelError) -> ModelDirectory {
+    static func read(_ named: [String], _ log: DiagnosticLog, _ context: ReadingContext = .none) throws(ModelError)
+        -> ModelDirectory
+    {
         var paths: [String] = []
         for path in folder(writtenOutAs: named).map({ [$0] }) ?? named where !paths.contains(path) {
             paths.append(path)
@@ -22,6 +24,7 @@ extension ModelDirectory {
         }
         var model = directories.first.map { ModelDirectory($0, log: log) } ?? ModelDirectory(of: paths)
         for (path, kind) in zip(paths, kinds) where kind == .file { model.add(path, log) }
+        model.context = context
         model.settle(log)
         model.layPatches(in: patches, log)
         return model

@@ -101,7 +101,7 @@ extension ModelDirectory {
         choose("demand", demands, log)
         settleConfiguration(log)
         settleListing(log)
-        applyOverlay(isWritten: { _ in nil }, log)
+        applyOverlay(log)
         refuseLoneInfo(log)
         refuseKustomizations(log)
     }

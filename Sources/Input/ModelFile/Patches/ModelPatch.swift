@@ -70,7 +70,7 @@ extension ModelDirectory {
     }
 
     mutating func lay(_ patch: ModelPatch, _ log: DiagnosticLog) {
-        let isRendered = patch.areEquivalentsOfValues && files.keys.contains(where: GeneratedText.isPath)
+        let isRendered = patch.areEquivalentsOfValues && files.keys.contains { GeneratedText.at(path: $0) != nil }
         for object in (isRendered ? [] : patch.equivalentObjects) + patch.objects {
             guard let key = ObjectKey(object) else { continue }
             if let old = ListedObject.all(in: manifests).last(where: { $0.key.matches(key) }) {

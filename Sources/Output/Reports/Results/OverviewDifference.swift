@@ -1,28 +1,25 @@
 package import Results
 import Wording
 
-/// The differences between two overviews.
+/// The events that differ between two overviews of a cluster.
 package struct OverviewDifference {
     private typealias Event = ClusterOverview.Event
     private typealias Change = DiffResult.Change
 
-    package let clusters: [DiffResult.Cluster]
-    /// Clusters that only one side has.
-    package let gone: [String]
-    package let new: [String]
+    package let changes: [DiffResult.Change]
+    package let unchanged: Int
+    /// Unchanged events after which writes don't resume by themselves.
+    package let stillDown: Int
 
-    package init(from old: [ClusterOverview], to new: [ClusterOverview]) {
-        // One on each side is the same cluster, whatever its folder is called.
-        let isOne = old.count == 1 && new.count == 1
-        clusters = new.compactMap { after in
-            old.first { isOne || $0.name == after.name }.map { Self.cluster(from: $0, to: after) }
-        }
-        gone = isOne ? [] : old.map(\.name).filter { !new.map(\.name).contains($0) }
-        self.new = isOne ? [] : new.map(\.name).filter { !old.map(\.name).contains($0) }
+    /// The unchanged events in words.
+    package var rest: String {
+        guard unchanged > 0 else { return "" }
+        let rest = "\(Phrase.count(unchanged, "event")) \(unchanged == 1 ? "is" : "are") unchanged"
+        return rest + (stillDown > 0 ? ", \(stillDown) of them DOWN." : ".")
     }
 
-    private static func cluster(from old: ClusterOverview, to new: ClusterOverview) -> DiffResult.Cluster {
-        var changes = [presentOutage(from: old, to: new)].compactMap(\.self)
+    package init(from old: ClusterOverview, to new: ClusterOverview) {
+        var changes = [Self.presentOutage(from: old, to: new)].compactMap(\.self)
         var unchanged: [Event] = []
         var ids: [String] = []
         for id in (new.events + old.events).map(\.id) where !ids.contains(id) { ids.append(id) }
@@ -30,33 +27,22 @@ package struct OverviewDifference {
             // If workers fare differently, the worst counts; events are sorted worst first.
             let (before, after) = (old.events.first { $0.id == id }, new.events.first { $0.id == id })
             if let before, let after {
-                if let change = change(from: before, to: after) {
+                if let change = Self.change(from: before, to: after) {
                     changes.append(change)
                 } else {
                     unchanged.append(after)
                 }
-            } else if verdictChange(id, from: old, to: new) == nil, let change = single(before, after, old, new) {
+            } else if Self.verdictChange(id, from: old, to: new) == nil,
+                let change = Self.single(before, after, old, new)
+            {
                 changes.append(change)
             }
         }
         for id in (new.verdicts ?? []).map(\.id) where ![old, new].allSatisfy({ $0.events.contains { $0.id == id } }) {
-            changes += [verdictChange(id, from: old, to: new)].compactMap(\.self)
+            changes += [Self.verdictChange(id, from: old, to: new)].compactMap(\.self)
         }
-        let down = unchanged.count { $0.status == .down }
-        let rest = "\(unchanged.count) \(unchanged.count == 1 ? "is" : "are") unchanged"
-        return DiffResult.Cluster(
-            name: new.name, headline: "\(new.name): \(summary(changes)).",
-            rest: unchanged.isEmpty ? "" : rest + (down > 0 ? ", \(down) of them DOWN." : "."),
-            changes: changes.filter { $0.verdict == .worse } + changes.filter { $0.verdict == .better },
-            unchanged: unchanged.count, stillDown: down)
-    }
-
-    private static func summary(_ changes: [Change]) -> String {
-        let parts = [(Change.Direction.better, "better"), (.worse, "WORSE")].compactMap { direction, word -> String? in
-            let count = changes.count { $0.verdict == direction }
-            return count == 0 ? nil : "\(Phrase.count(count, "event")) \(count == 1 ? "gets" : "get") \(word)"
-        }
-        return parts.isEmpty ? "nothing changes" : parts.joined(separator: ", ")
+        (self.changes, self.unchanged) = (changes, unchanged.count)
+        stillDown = unchanged.count { $0.status == .down }
     }
 
     /// Slots are down before any fault, on one side only.
@@ -75,9 +61,11 @@ package struct OverviewDifference {
             let (from, to) = before.verdict.verdict.flatMap({ from in after.verdict.verdict.map { (from, $0) } }),
             let isWorse = to.isWorse(than: from)
         else { return nil }
-        return Change(
+        var change = Change(
             id: id, words: id, verdict: isWorse ? .worse : .better,
             before: before.remark ?? from.rawValue, after: after.remark ?? to.rawValue)
+        if to == .undecided { change.becomesUndecided = true }
+        return change
     }
 
     /// An event that can happen on one side only; nil if its downtime is negligible.
@@ -89,6 +77,8 @@ package struct OverviewDifference {
         guard (before == nil ? old : new).verdicts?.first(where: { $0.id == event.id })?.simulated != false else {
             return nil
         }
+        // An event that the new input no longer shows can still happen.
+        if after == nil, new.verdicts?.first(where: { $0.id == event.id })?.verdict.verdict == .undecided { return nil }
         // Without a usable worker nothing can happen, but only because no pod runs.
         let isWorse = before == nil || new.machines == 0
         return Change(
@@ -100,11 +90,21 @@ package struct OverviewDifference {
     private static func subject(_ event: Event) -> String { event.words + (event.isUndecided ? " *" : "") }
 
     private static func change(from old: Event, to new: Event) -> Change? {
-        isWorse(new, than: old).map { isWorse in
-            Change(
-                id: new.id, words: subject(new), verdict: isWorse ? .worse : .better, before: words(old),
-                after: words(new), undecided: new.isUndecided)
+        guard let isWorse = isWorse(new, than: old) else { return nil }
+        var change = Change(
+            id: new.id, words: subject(new), verdict: isWorse ? .worse : .better, before: words(old), after: words(new),
+            undecided: new.isUndecided)
+        let isAsQuick =
+            new.ends == old.ends && !(differsInDowntime(old, new) && new.downtime.p50 ?? 0 > old.downtime.p50 ?? 0)
+        if isWorse, old.verdict.verdict == .survives, new.verdict.verdict == .undecided, isAsQuick {
+            change.becomesUndecided = true
         }
+        return change
+    }
+
+    private static func differsInDowntime(_ old: Event, _ new: Event) -> Bool {
+        let (from, to) = (old.downtime.p50 ?? 0, new.downtime.p50 ?? 0)
+        return old.ends == .alone && new.ends == .alone && abs(to - from) > max(1000, 0.1 * max(from, to))
     }
 
     /// Nil if the verdict is the same and the downtime differs by less than 1 s or less than 10 %.
@@ -112,7 +112,8 @@ package struct OverviewDifference {
         func rank(_ event: Event) -> Int {
             // Results of earlier releases count an undecided event as OK.
             let status = event.status == .unknown && old.verdict.verdict == nil ? .ok : event.status
-            return ClusterOverview.Status.allCases.firstIndex(of: status) ?? 0
+            // A single slow run decides between OK and close to the limit.
+            return ClusterOverview.Status.allCases.firstIndex(of: status == .close ? .ok : status) ?? 0
         }
         func lacksReplica(_ event: Event) -> Bool { event.withoutReplica.value ?? 0 > 0.5 }
         if (old.status == .down) != (new.status == .down) { return new.status == .down }
@@ -120,9 +121,7 @@ package struct OverviewDifference {
         {
             return isWorse
         }
-        let (from, to) = (old.downtime.p50 ?? 0, new.downtime.p50 ?? 0)
-        let haveEnds = old.ends == .alone && new.ends == .alone
-        if haveEnds, abs(to - from) > max(1000, 0.1 * max(from, to)) { return to > from }
+        if differsInDowntime(old, new) { return new.downtime.p50 ?? 0 > old.downtime.p50 ?? 0 }
         if rank(old) != rank(new) { return rank(new) > rank(old) }
         if (old.ends == .alone) != (new.ends == .alone) { return old.ends == .alone }
         return lacksReplica(old) == lacksReplica(new) ? nil : lacksReplica(new)

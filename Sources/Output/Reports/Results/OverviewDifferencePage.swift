@@ -4,9 +4,31 @@ import Wording
 /// `rehearse.diff/v1` as a report, and as the comment of a pull request.
 extension DiffResult: Reportable {
     private static let columns = ["", "if this happens", "downtime before", "downtime after"]
+    private static let yearColumns = ["", "over a year", "before", "after"]
+
+    private static func label(_ direction: Change.Direction?) -> String {
+        direction.map { $0 == .worse ? "WORSE" : "better" } ?? "same"
+    }
 
     private func rows(_ cluster: Cluster) -> [[String]] {
-        cluster.changes.map { [$0.verdict == .worse ? "WORSE" : "better", $0.words, $0.before, $0.after] }
+        cluster.changes.map { [Self.label($0.verdict), $0.words, $0.before, $0.after] }
+    }
+
+    /// Empty if the two years are identical.
+    private func yearRows(_ cluster: Cluster) -> [[String]] {
+        guard let year = cluster.year, year.contains(where: { $0.before != $0.after }) else { return [] }
+        return year.map { [Self.label($0.verdict), $0.words, $0.text($0.before), $0.text($0.after)] }
+    }
+
+    /// New findings, open points and resolved findings, each with its label.
+    private func items(_ cluster: Cluster) -> [(label: String, text: String)] {
+        let added = (cluster.newFindings ?? []).map { finding in
+            ("new \(finding.severity.rawValue)", "\(finding.object): \(finding.finding); \(finding.advice)")
+        }
+        let resolved = (cluster.resolvedFindings ?? []).map { finding in
+            ("resolved \(finding.severity.rawValue)", "\(finding.object): \(finding.headline ?? finding.finding)")
+        }
+        return added + (cluster.unknown ?? []).map { ("undecided", $0) } + resolved
     }
 
     package func report(in room: Report.Room) -> Report {
@@ -17,7 +39,13 @@ extension DiffResult: Reportable {
             provenance: basis.provenance(command: command)
         ).fill(&report)
         report.sections = clusters.map { cluster in
-            Report.Section(cluster.headline, [.table(Self.columns, rows(cluster), left: [0, 1, 2, 3])])
+            var blocks: [Report.Block] = (cluster.notes ?? []).map { .paragraph($0) }
+            if !items(cluster).isEmpty { blocks.append(.list(items(cluster).map { "\($0.label): \($0.text)" })) }
+            for (columns, rows) in [(Self.columns, rows(cluster)), (Self.yearColumns, yearRows(cluster))]
+            where !rows.isEmpty {
+                blocks.append(.table(columns, rows, left: [0, 1, 2, 3]))
+            }
+            return Report.Section(cluster.headline, blocks)
         }
         return report
     }
@@ -27,16 +55,24 @@ extension DiffResult: Reportable {
         clusters.flatMap { cluster -> [String] in
             let headline = "**\(MarkdownText.escaped(cluster.headline))** \(cluster.rest)"
             let head = ["<!-- rehearse \(cluster.name.filter { !"<>".contains($0) }) -->"] + notice + [headline, ""]
-            guard !cluster.changes.isEmpty else { return head }
-            let body = zip(cluster.changes, rows(cluster)).map { change, row in
-                [change.verdict == .worse ? "**WORSE**" : "better"] + row.dropFirst().map(MarkdownText.escaped)
-            }
-            let table = ([Self.columns, ["---", "---", "---", "---"]] + body).map {
-                "| \($0.joined(separator: " | ")) |"
-            }
-            let note = ["\\* Facts that the files don't show, such as the roles, could change this line.", ""]
-            return head + table + [""] + (cluster.changes.contains { $0.undecided == true } ? note : [])
+            let list = items(cluster).map { "- **\($0.label)**: \(MarkdownText.escaped($0.text))" }
+            let note = "\\* Facts that the files don't show, such as the roles, could change this line."
+            let parts = [
+                list, Self.table(Self.columns, rows(cluster)),
+                cluster.changes.contains { $0.undecided == true } ? [note] : [],
+                Self.table(Self.yearColumns, yearRows(cluster)), (cluster.notes ?? []).map(MarkdownText.escaped),
+            ]
+            return head + parts.filter { !$0.isEmpty }.flatMap { $0 + [""] }
         } + single(gone, "only in the old files") + single(added, "only in the new files")
+    }
+
+    /// The first cell of each row is a label.
+    private static func table(_ columns: [String], _ rows: [[String]]) -> [String] {
+        guard !rows.isEmpty else { return [] }
+        let body = rows.map { row in
+            [row[0] == label(.worse) ? "**\(row[0])**" : row[0]] + row.dropFirst().map(MarkdownText.escaped)
+        }
+        return ([columns, columns.map { _ in "---" }] + body).map { "| \($0.joined(separator: " | ")) |" }
     }
 
     private var notice: [String] {

@@ -65,6 +65,7 @@ package struct CheckResult: CommandResult {
     package var scenarios: [ScenariosResult.Scenario]
     package var scenarioErrors: [String]
     package var command: String?
+    @OmittedIfNil package var gate: OverviewResult.Gate?
 
     package init(
         header: ResultHeader, model: String, findings: [Finding], understood: [Line], assumed: [Line], guessed: [Line],

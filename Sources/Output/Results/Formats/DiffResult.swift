@@ -1,4 +1,4 @@
-/// `rehearse.diff/v1`: the differences between two overviews.
+/// `rehearse.diff/v1`: the differences between two versions of a cluster.
 package struct DiffResult: CommandResult {
     package static let format = "rehearse.diff/v1"
 
@@ -11,6 +11,14 @@ package struct DiffResult: CommandResult {
         package var unchanged: Int
         /// Unchanged events after which writes don't resume by themselves.
         package var stillDown: Int
+        /// Both are nil if a side is a saved overview.
+        @OmittedIfNil package var newFindings: [CheckResult.Finding]?
+        @OmittedIfNil package var resolvedFindings: [CheckResult.Finding]?
+        @OmittedIfNil package var year: [YearFigure]?
+        /// Possible regressions that the input can't decide.
+        @OmittedIfNil package var unknown: [String]?
+        /// The objects that change, and how the rollout was simulated.
+        @OmittedIfNil package var notes: [String]?
 
         package init(name: String, headline: String, rest: String, changes: [Change], unchanged: Int, stillDown: Int) {
             self.name = name
@@ -33,6 +41,8 @@ package struct DiffResult: CommandResult {
         package var after: String
         /// Unknown facts could change this line.
         @OmittedIfNil package var undecided: Bool?
+        /// It is worse only in that it was survived, and is now undecided.
+        @OmittedIfNil package var becomesUndecided: Bool?
 
         package init(
             id: String, words: String, verdict: Direction, before: String, after: String, undecided: Bool? = nil
@@ -43,6 +53,23 @@ package struct DiffResult: CommandResult {
             self.before = before
             self.after = after
             self.undecided = undecided
+        }
+    }
+
+    package struct YearFigure: Codable, Sendable {
+        package enum Name: String, Codable, Sendable { case workerExposure, zoneExposure, downtimeMinutes }
+
+        package var id: Name
+        package var before: Double
+        package var after: Double
+        /// Nil if the difference is too small to count.
+        package var verdict: Change.Direction?
+
+        package init(id: Name, before: Double, after: Double, verdict: Change.Direction?) {
+            self.id = id
+            self.before = before
+            self.after = after
+            self.verdict = verdict
         }
     }
 
@@ -59,6 +86,7 @@ package struct DiffResult: CommandResult {
     package var clusters: [Cluster]
     package var gone: [String]
     package var added: [String]
+    @OmittedIfNil package var gate: OverviewResult.Gate?
     @Inline package var basis: ResultBasis
 
     package init(

@@ -13,9 +13,26 @@ struct ManifestOverlay {
             key.isWorkload && !AppliedForm.isSame("template", in: live["spec"], written["spec"])
         }
 
+        /// Of a Secret only configuration files count: generated passwords differ in each rendering of a chart.
         var changesData: Bool {
-            ["ConfigMap", "Secret"].contains(key.kind)
-                && !["data", "binaryData", "stringData"].allSatisfy { AppliedForm.isSame($0, in: live, written) }
+            guard key.kind == "ConfigMap" || key.kind == "Secret" else { return false }
+            return ["data", "binaryData", "stringData"].contains { field in
+                let names = [live, written].flatMap { $0[field]?.entries ?? [] }.map(\.key)
+                return names.contains { name in
+                    (key.kind != "Secret" || name.hasSuffix(".conf"))
+                        && live[field]?[name]?.text != written[field]?[name]?.text
+                }
+            }
+        }
+
+        /// The cluster fills in many fields of other kinds, so a live object's are not compared.
+        var changesAnything: Bool {
+            if changesData || changesTemplate || scaling != nil { return true }
+            guard live["metadata"]?["uid"] != nil, key.kind != "PodDisruptionBudget" else {
+                return !AppliedForm.isSame("spec", in: live, written)
+            }
+            let fields = key.isWorkload ? ["minReadySeconds", "podManagementPolicy", "volumeClaimTemplates"] : []
+            return !fields.allSatisfy { AppliedForm.isSame($0, in: live["spec"], written["spec"]) }
         }
 
         /// The number of pods before and after; nil if it stays.

@@ -4,8 +4,8 @@ import SystemModel
 
 /// Brings the rest of a dump in line with the manifests that are laid over it.
 extension ModelDirectory {
-    mutating func applyOverlay(isWritten: (Place) -> Bool?, _ log: DiagnosticLog) {
-        overlay = ManifestOverlay(manifests, isWritten: isWritten)
+    mutating func applyOverlay(_ log: DiagnosticLog) {
+        overlay = ManifestOverlay(context.removing(from: manifests), isWritten: context.isWritten)
         manifests = overlay.documents
         notes += overlay.notes
         forgetReportedSettings()
@@ -14,8 +14,14 @@ extension ModelDirectory {
 
     /// A server that restarts reads the new files, so its answer to CONFIG GET would hide the change.
     private mutating func forgetReportedSettings() {
-        let changes = overlay.replacements.filter { $0.changesTemplate || $0.changesData && $0.key.kind != "Secret" }
-        guard !changes.isEmpty, !reports.isEmpty else { return }
+        guard !reports.isEmpty, !overlay.replacements.isEmpty else { return }
+        let servers = ListedObject.all(in: manifests).filter { object in
+            object.key.isWorkload && ["redis", "valkey", "6379"].contains(where: object.node.mentions)
+        }
+        let isChanged = overlay.replacements.contains { change in
+            (change.changesTemplate || change.changesData) && servers.contains { $0.node.mentions(change.key.name) }
+        }
+        guard isChanged else { return }
         usesReportedSettings = false
         reports.removeAll(where: \.isForAllServers)
         for index in reports.indices {

@@ -14,6 +14,10 @@ struct ObjectKey: Hashable {
     /// Applying a manifest does not move or rebind these, and deleting a release leaves them.
     private static let state: Set<String> = ["Pod", "Node", "PersistentVolume", "PersistentVolumeClaim", "Namespace"]
 
+    init(_ kind: String, _ namespace: String?, _ name: String) {
+        (self.kind, self.namespace, self.name) = (kind, namespace, name)
+    }
+
     /// - Parameter list: the kind of the list that holds it; the items of a PodList need not state theirs.
     init?(_ object: YAMLNode, in list: String? = nil) {
         guard let kind = object["kind"]?.text ?? list.map({ String($0.dropLast(4)) }),
@@ -97,6 +101,12 @@ struct ListedObject {
 }
 
 extension YAMLNode {
+    /// Whether any of its values contains a word.
+    func mentions(_ word: String) -> Bool {
+        if let text { return text.contains(word) }
+        return (entries?.map(\.value) ?? elements ?? []).contains { $0.mentions(word) }
+    }
+
     /// It holds nothing but the zero values that the API server omits.
     var isBlank: Bool {
         if let children = entries?.map(\.value) ?? elements { return children.allSatisfy(\.isBlank) }

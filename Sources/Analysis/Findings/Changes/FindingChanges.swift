@@ -1,0 +1,37 @@
+import Kubernetes
+package import ModelFile
+import SystemModel
+
+/// The findings that only one of two versions of a cluster has.
+package struct FindingChanges {
+    package let added: [Finding]
+    package let resolved: [Finding]
+
+    /// - Parameter more: further findings of each side.
+    package init(from old: LoadedModel, to new: LoadedModel, more: (old: [Finding], new: [Finding]) = ([], [])) {
+        var before = more.old + old.findings + SeparationRules.weaker(in: old.model, than: new.model)
+        var after = more.new + new.findings + SeparationRules.weaker(in: new.model, than: old.model)
+        // A finding stays the same one if only its figures, or only the names of its objects, differ.
+        let identities: [(Finding) -> String] = [
+            { $0.object + $0.sentence }, { $0.sentence.filter { !$0.isNumber } }, \.object,
+        ]
+        for identity in identities {
+            after.removeAll { finding in
+                let twin = before.firstIndex { other in
+                    (other.rule, other.severity) == (finding.rule, finding.severity)
+                        && identity(other) == identity(finding)
+                }
+                if let twin { before.remove(at: twin) }
+                return twin != nil
+            }
+        }
+        added = after.worstFirst
+        // One that has become more severe is not resolved.
+        resolved = before.worstFirst.filter { finding in
+            finding.severity == .problem || !after.contains { ($0.rule, $0.object) == (finding.rule, finding.object) }
+        }
+    }
+
+    /// A PodDisruptionBudget is gone, or no longer protects the cluster.
+    package var losesBudget: Bool { added.contains { ["no-budget", "loose-budget"].contains($0.rule) } }
+}

@@ -1,0 +1,109 @@
+package import Kubernetes
+package import ModelFile
+import Randomness
+import Survival
+import SystemModel
+
+/// A running cluster after some of its workloads have recreated their pods.
+///
+/// Each pod is scheduled again under the model's rules, within the reach of its volumes. Ties are drawn several times,
+/// and the worst placement counts. Shards stay together, but any of their servers may be the master afterwards.
+package struct Rollout {
+    package let after: LoadedModel
+    /// The number of pods that are recreated.
+    package let restarted: Int
+    /// The number of pods that end on another worker.
+    package private(set) var moved = 0
+    /// The fraction of the rollouts that end as badly as `after`.
+    package private(set) var probability: Double = 1
+    /// A problem if a pod fits on no worker.
+    package private(set) var findings: [Finding] = []
+
+    /// Nil if no pod is recreated.
+    package init?(of loaded: LoadedModel, restarting isChanged: (StatefulSet) -> Bool) {
+        guard case .kubernetes(let deployment) = loaded.model.deployment else { return nil }
+        let order = Self.order(deployment.roster, isChanged)
+        guard !order.isEmpty else { return nil }
+        restarted = order.count
+        var model = loaded.model
+        let roles = model.evidence.roles
+        model.evidence.roles = RoleKnowledge(
+            .assumed, knowsShards: roles.knowsShards, knowsReplicas: roles.knowsReplicas)
+        if let today = deployment.placement {
+            let drawn = Self.placements(after: order, of: deployment, from: today)
+            var risks: [[String?]: Int] = [:]
+            for placement in Set(drawn) { risks[placement] = Self.risk(of: Self.placing(model, at: placement)) }
+            let highest = risks.values.max()
+            let worst = drawn.filter { risks[$0] == highest }
+            let chosen = worst.contains(today) ? today : worst[0]
+            probability = Double(worst.count) / Double(drawn.count)
+            moved = zip(today, chosen).count { $0 != $1 && $1 != nil }
+            findings = order.filter { today[$0] != nil && chosen[$0] == nil }.map { pod in
+                Self.stuckRollout(at: pod, of: deployment, chosen)
+            }
+            model = Self.placing(model, at: chosen)
+        }
+        after = loaded.replacingModel(by: model)
+    }
+
+    /// The pods in the order in which they are replaced.
+    private static func order(_ roster: PodRoster, _ isChanged: (StatefulSet) -> Bool) -> [Int] {
+        roster.sets.enumerated().filter { isChanged($0.element) }.flatMap { index, set -> [Int] in
+            let lowest =
+                switch set.updateStrategy {
+                case .onDelete: set.replicas
+                case .recreate: 0
+                case .rollingUpdate(let partition): min(max(0, partition), set.replicas)
+                }
+            return (lowest..<set.replicas).reversed().map { roster.number(set: index, ordinal: $0) }
+        }
+    }
+
+    /// A rollout stops at the first pod that stays Pending.
+    private static func placements(
+        after order: [Int], of deployment: KubernetesDeployment, from today: [String?]
+    ) -> [[String?]] {
+        let names = deployment.objects.nodes.map(\.name)
+        var scheduler = Rescheduler(objects: deployment.objects, roster: deployment.roster, version: deployment.version)
+        let volumes = scheduler.volumes(placedAt: today)
+        let isClosed = deployment.objects.nodes.map { !$0.ready }
+        return (0..<(today.count > 24 ? 8 : 64)).map { trial in
+            var random = RandomStream(seed: 1, replication: UInt64(trial), purpose: .scheduler, entity: 0)
+            var nodes = today.map { $0.flatMap(names.firstIndex(of:)) ?? -1 }
+            for pod in order where nodes[pod] >= 0 {
+                let node = scheduler.node(
+                    for: pod, nodeOfPod: nodes, isClosed: isClosed, volumes: volumes, random: &random)
+                nodes[pod] = node ?? -1
+                if node == nil { break }
+            }
+            return nodes.map { $0 < 0 ? nil : names[$0] }
+        }
+    }
+
+    private static func placing(_ model: SystemModel, at placement: [String?]) -> SystemModel {
+        guard case .kubernetes(var deployment) = model.deployment else { return model }
+        var model = model
+        for pod in placement.indices where placement[pod] == nil { model.servers[pod].report(.down, from: .manifest) }
+        deployment.placement = placement
+        model.deployment = .kubernetes(deployment)
+        return model
+    }
+
+    /// Orders placements: by their Pending pods, then by the verdict for a worker, then by that for a zone.
+    private static func risk(of model: SystemModel) -> Int {
+        let state = ClusterState(model)
+        return 100 * model.servers.down.count + 10 * state.verdict(of: .loseWorker).severity
+            + state.verdict(of: .loseZone).severity
+    }
+
+    private static func stuckRollout(at pod: Int, of deployment: KubernetesDeployment, _ nodes: [String?]) -> Finding {
+        let others = nodes.map { $0.map(Placement.node) ?? .notCreated }
+        let reason = deployment.placementStudy.recreate(pod: pod, given: others).unschedulableReason
+        return Finding(
+            .problem, "pod/\(deployment.roster.name(of: pod))",
+            "the rollout stops here: the pod is deleted, and its successor stays Pending"
+                + (reason.map { " (\($0))" } ?? ""),
+            advice: "lower its requests, relax its placement rules, or add a worker that its volume can reach",
+            isFundamental: true)
+    }
+}

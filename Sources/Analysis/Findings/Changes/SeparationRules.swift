@@ -1,0 +1,69 @@
+import Kubernetes
+import ModelFile
+import SystemModel
+
+/// The rules that keep a workload's pods on different workers or in different zones.
+///
+/// The scheduler often spreads pods without any rule, so the loss of one may change no verdict until workers fill up.
+enum SeparationRules {
+    private enum Strength: Comparable {
+        case none, preference
+        /// The negative maxSkew.
+        case spread(tightness: Int)
+        case antiAffinity
+    }
+
+    /// A warning for each topology in which a workload's pods are kept apart less strictly than in the other model.
+    static func weaker(in model: SystemModel, than other: SystemModel) -> [Finding] {
+        guard case .kubernetes(let own) = model.deployment, case .kubernetes(let others) = other.deployment else {
+            return []
+        }
+        let isSingle = own.roster.sets.count == 1 && others.roster.sets.count == 1
+        return own.roster.sets.flatMap { set -> [Finding] in
+            guard let twin = others.roster.sets.first(where: { isSingle || $0.name == set.name }) else { return [] }
+            let (have, had) = (strengths(of: set, in: own), strengths(of: twin, in: others))
+            return had.keys.sorted().filter { have[$0, default: .none] < had[$0, default: .none] }.map { key in
+                weakerSeparation(of: set, key: key, have[key, default: .none])
+            }
+        }
+    }
+
+    /// By topology key. A rule counts only if it selects pods of the cluster.
+    private static func strengths(of set: StatefulSet, in deployment: KubernetesDeployment) -> [String: Strength] {
+        let pods = deployment.roster.sets.map { $0.pod(ordinal: 0, version: deployment.version) }
+        func selects(_ selector: LabelSelector?) -> Bool { pods.contains { selector?.matches($0.labels) ?? false } }
+        let spec = set.template.spec
+        var rules: [(String, Strength)] = []
+        for term in spec.affinity.podAnti.required where selects(term.labelSelector) {
+            rules.append((term.topologyKey, .antiAffinity))
+        }
+        for term in spec.affinity.podAnti.preferred.map(\.term) where selects(term.labelSelector) {
+            rules.append((term.topologyKey, .preference))
+        }
+        for spread in spec.topologySpreadConstraints where selects(spread.labelSelector) {
+            let isHard = spread.whenUnsatisfiable == .doNotSchedule
+            rules.append((spread.topologyKey, isHard ? .spread(tightness: -spread.maxSkew) : .preference))
+        }
+        var strengths = Dictionary(rules, uniquingKeysWith: max)
+        // Pods that can't share a zone can't share a worker.
+        if strengths.values.contains(.antiAffinity) { strengths[hostname] = .antiAffinity }
+        return strengths
+    }
+
+    private static let hostname = "kubernetes.io/hostname"
+
+    private static func weakerSeparation(of set: StatefulSet, key: String, _ strength: Strength) -> Finding {
+        let place = key == hostname ? "worker" : key.hasSuffix("/zone") ? "zone" : "value of \(key)"
+        let rule =
+            switch strength {
+            case .none: "no anti-affinity or topology spread constraint keeps"
+            case .preference: "only a preference keeps"
+            case .spread(let tightness): "only a spread constraint with maxSkew \(-tightness) keeps"
+            case .antiAffinity: "anti-affinity keeps"
+            }
+        return Finding(
+            .warning, set.reference,
+            "\(rule) its pods apart by \(key): a master and its replica may share a \(place) after their next restart",
+            advice: "keep the stricter rule")
+    }
+}

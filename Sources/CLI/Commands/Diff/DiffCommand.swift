@@ -1,0 +1,88 @@
+import ArgumentParser
+import Reports
+import Results
+import SavedText
+
+/// Compares two versions of a cluster.
+struct DiffCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "diff",
+        abstract: "Say what a change of files does to a cluster: what gets worse, what gets better.",
+        usage: "rehearse diff <old> <new> [--on <file> ...] [<options>]",
+        discussion: """
+            Lists new and resolved findings, events that get worse or better, and the change over a year, as Markdown
+            for a pull request. With --on, both versions of the manifests are laid over a dump of the running cluster,
+            and the cluster is simulated after the rollout. With --chart, OLD and NEW are values files.
+
+              rehearse diff main.yaml pr.yaml --on dump.yaml --on nodes.txt --fail-on worse
+              rehearse diff --chart charts/redis old-values.yaml new-values.yaml --on dump.yaml --on nodes.txt
+              rehearse diff dump.yaml pr.yaml --on nodes.txt     # can't see deleted objects
+              rehearse diff before/ after/
+              rehearse main.yaml -o json > main.json && rehearse diff main.json mine.yaml
+            """.flowing)
+
+    enum Threshold: String, ExpressibleByArgument, CaseIterable { case worse }
+
+    @OptionGroup var options: GateStudyOptions
+
+    @Option(
+        help: ArgumentHelp(
+            "A file of the running cluster, such as a dump or CLUSTER NODES, that both sides share. Repeatable.",
+            valueName: "file"), completion: .file())
+    var on: [String] = []
+
+    @Option(
+        name: .customLong("fail-on"),
+        help: ArgumentHelp(
+            "Exit with 2 if anything gets worse, and with 3 if the input can't decide it.", valueName: "worse"))
+    var failOn: Threshold?
+
+    @Flag(help: "Assume nothing: if a side does not show the servers' health and settings, its verdicts are undecided.")
+    var strict = false
+
+    @Flag(help: "Accepted for symmetry with rehearse CLUSTER: diff never simulates fixes.")
+    var noAdvice = false
+
+    func validate() throws {
+        let words = options.system.words
+        guard words.count == 2 || words.count == 1 && !on.isEmpty else {
+            throw ValidationError("name two clusters: rehearse diff OLD NEW, and the files of a dump with --on FILE")
+        }
+        guard (words + on + options.system.values).count(where: { $0 == "-" }) < 2 else {
+            throw ValidationError("standard input can be read only once")
+        }
+    }
+
+    func run() throws {
+        let comparison = try DiffSurvey(options: options, on: on, isStrict: strict).comparison()
+        let result = result(of: comparison)
+        if options.output.output.format.isText {
+            let stream = ResultStream()
+            for line in result.markdown { stream.line(line) }
+            stream.flush()
+            try options.output.reporting.writer()?.write(result)
+        } else {
+            try options.output.give(result) { _, stream in stream.write(JUnit.text(of: result.conditions)) }
+        }
+        try Gate.check(result.gate?.conditions ?? [])
+    }
+
+    private func result(of comparison: DiffSurvey.Comparison) -> DiffResult {
+        let (system, sides) = (options.system, comparison.overviews)
+        let chart = system.chartOptions.source(values: system.values).map { " \($0.word)" } ?? ""
+        let gone = comparison.gone.map { "\($0): only in the old files." }
+        var result = DiffResult(
+            format: DiffResult.format, version: Rehearse.version, roles: comparison.roles,
+            command: ResultEnvelope.command("diff", system.words + on.flatMap { ["--on", $0] }, system.overrides)
+                + chart,
+            seed: UInt64(options.random.seed), replications: sides.map(\.replications).min() ?? options.replications,
+            old: system.words.count == 2 ? system.words[0] : on[0], new: system.words[system.words.count - 1],
+            answer: (comparison.clusters.map { "\($0.headline) \($0.rest)" } + gone).joined(separator: " "),
+            clusters: comparison.clusters, gone: comparison.gone, added: comparison.added,
+            basis: ResultBasis(joining: sides.compactMap { $0.basis.provenance(command: $0.command) }))
+        guard failOn != nil else { return result }
+        let conditions = result.conditions
+        result.gate = .init(passed: conditions.allSatisfy { $0.verdict == .passed }, conditions: conditions)
+        return result
+    }
+}

@@ -1,0 +1,134 @@
+import ArgumentParser
+import Dataset
+import Foundation
+import JSON
+import Kubernetes
+import ModelFile
+import Reports
+import Results
+import SavedText
+import SystemModel
+
+/// Reads and simulates the two sides of `diff`.
+struct DiffSurvey {
+    struct Comparison {
+        var clusters: [DiffResult.Cluster] = []
+        /// Clusters that only one side has.
+        var gone: [String] = []
+        var added: [String] = []
+        var overviews: [OverviewResult] = []
+        /// Nil if the input shows the roles.
+        var roles: RoleSource?
+    }
+
+    let options: GateStudyOptions
+    /// The files that both sides share.
+    let on: [String]
+    let isStrict: Bool
+
+    func comparison() throws -> Comparison {
+        let live = on.map(ShippedModels.path)
+        let words = try options.system.words.map { try path(of: $0, beside: live) }
+        let (old, new) = (Array(words.dropLast()), Array(words.suffix(1)))
+        let saved = try [old, new].map { try $0.first.flatMap(Self.savedOverview) }
+        if saved.allSatisfy({ $0 == nil }), let change = try PlannedChange(live: live, old: old, new: new) {
+            return try RolloutSurvey(change: change, survey: self).comparison()
+        }
+        let sides = try [(old, new, saved[0], saved[1]), (new, old, saved[1], saved[0])].map { own, other, kept, peer in
+            try kept.map { ($0, $0.clusters.map { DiffSide(overview: $0) }) }
+                ?? side(live + own, comparedWith: peer == nil ? live + other : nil)
+        }
+        var comparison = Self.pairing(sides[0].1, sides[1].1)
+        comparison.overviews = sides.map(\.0)
+        comparison.roles = Self.roles(
+            query: (sides[1].1 + sides[0].1).lazy.compactMap(\.overview.roles.query).first,
+            use: "as nodes.txt in the folder of each side")
+        return comparison
+    }
+
+    /// With `--chart` a word is a values file, which wins over those of `--values`.
+    private func path(of word: String, beside live: [String]) throws -> String {
+        let system = options.system
+        guard let chart = system.chartOptions.source(values: system.values + [word]) else {
+            return ShippedModels.path(word)
+        }
+        try chart.register(beside: live)
+        return chart.word
+    }
+
+    private static func pairing(_ old: [DiffSide], _ new: [DiffSide]) -> Comparison {
+        // One on each side is the same cluster, whatever its folder is called.
+        let isOne = old.count == 1 && new.count == 1
+        func twin(of side: DiffSide, in others: [DiffSide]) -> DiffSide? {
+            others.first { isOne || $0.overview.name == side.overview.name }
+        }
+        return Comparison(
+            clusters: new.compactMap { after in twin(of: after, in: old).map { ClusterDiff(from: $0, to: after).result }
+            },
+            gone: old.filter { twin(of: $0, in: new) == nil }.map(\.overview.name),
+            added: new.filter { twin(of: $0, in: old) == nil }.map(\.overview.name))
+    }
+
+    /// A side's own command ends by asking for the overview again, which is another question here.
+    static func roles(query: String?, use: String) -> RoleSource? {
+        query.map { query in
+            RoleSource(
+                source: "assumed", notice: "Roles are assumed. Save CLUSTER NODES \(use).",
+                command: "\(query) > nodes.txt")
+        }
+    }
+
+    // MARK: One side
+
+    func overviewSurvey(of paths: [String]) -> OverviewSurvey {
+        var side = options
+        side.system = ModelOptions(words: paths, overrides: options.system.overrides)
+        return OverviewSurvey(options: side, scope: .events, isStrict: isStrict)
+    }
+
+    static func complete(_ report: OverviewReport) throws -> OverviewReport {
+        guard report.isComplete else { throw ExitCode(Interruption.exitStatus) }
+        return report
+    }
+
+    private func side(_ paths: [String], comparedWith other: [String]?) throws -> (OverviewResult, [DiffSide]) {
+        let survey = overviewSurvey(of: paths)
+        let reports = try survey.choices.map { sets in
+            let overrides = survey.overrides(choosing: sets)
+            var teller = WarningTeller()
+            var loaded = try teller.readToRun(paths, overrides)
+            // Assumed workers follow from the placement rules, and a change of rules does not change the workers.
+            if Self.assumedWorkers(of: loaded) != nil, let other,
+                let workers = (try? ModelReader.read(other, overrides: overrides)).flatMap(Self.assumedWorkers)
+            {
+                loaded = try ModelReader.read(paths, overrides: overrides, .assuming(workers)).withDataset
+            }
+            return try Self.complete(survey.report(of: loaded, sets: sets))
+        }
+        return (survey.result(of: reports), reports.map(DiffSide.init))
+    }
+
+    /// Nil if the files have Node objects, or place the pods.
+    private static func assumedWorkers(of loaded: LoadedModel) -> [KubernetesNode]? {
+        guard case .kubernetes(let deployment) = loaded.model.deployment, deployment.placement == nil,
+            loaded.model.evidence.workers == .unknown
+        else { return nil }
+        return deployment.objects.nodes
+    }
+
+    /// Nil if the file is no result; it may hold Kubernetes objects.
+    private static func savedOverview(_ path: String) throws -> OverviewResult? {
+        guard path.lowercased().hasSuffix(".json"), let bytes = FileManager.default.contents(atPath: path),
+            let json = try? JSONValue(parsing: Array(bytes)[...]), let header = try? json.decoded(as: ResultHeader.self)
+        else { return nil }
+        var problem = "it is a \(PrintableText.line(of: header.format))"
+        if header.format == OverviewResult.format {
+            do { return try json.decoded(as: OverviewResult.self) } catch { problem = error.description }
+        }
+        throw ModelError([
+            Diagnostic(
+                at: .start(of: path), "not an overview", problem,
+                instead: "give what rehearse CLUSTER -o json printed, unchanged")
+        ])
+    }
+}

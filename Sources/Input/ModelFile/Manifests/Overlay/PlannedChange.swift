@@ -1,0 +1,105 @@
+package import Kubernetes
+package import SavedText
+
+/// Two versions of a cluster's manifests, each laid over the same dump: a pull request before and after it is applied.
+package struct PlannedChange {
+    /// The files of the running cluster.
+    package let live: [String]
+    /// Empty if the manifests that were applied are not given.
+    package let old: [String]
+    package let new: [String]
+    /// The objects of the old manifests that the new ones lack.
+    private let removed: [ObjectKey]
+    /// Each object of the new manifests that differs from its old version, and those without one.
+    private let changes: [ManifestOverlay.Replacement]
+    private let added: [ObjectKey]
+    private let written: [ObjectKey]
+
+    /// Nil if the two sides are to be read one by one: the new one is a dump or a whole model, or there is no dump.
+    ///
+    /// - Parameter old: manifests, or a dump.
+    package init?(live: [String], old: [String], new: [String]) throws(ModelError) {
+        let (before, after) = (try Side(old), try Side(new))
+        guard after.isManifests, before.isManifests || before.isDump || old.isEmpty else { return nil }
+        guard before.isDump ? !(before.isFolder && after.isFolder) : !live.isEmpty else { return nil }
+        (self.live, self.old, self.new) = before.isDump ? (old + live, [], new) : (live, old, new)
+        let keys = after.objects.map(\.key)
+        written = keys
+        removed = (before.isDump ? [] : before.objects).filter { object in
+            let policy = object.node["metadata"]?["annotations"]?["helm.sh/resource-policy"]?.text
+            return !object.key.isState && policy != "keep" && !keys.contains(where: object.key.matches)
+        }.map(\.key)
+        let known = before.objects + (try Side(live).objects)
+        let pairs = after.objects.filter { !$0.key.isState }.map { object in
+            (new: object, old: known.first { $0.key.matches(object.key) })
+        }
+        // Dumps have only the kinds that a model reads.
+        added = pairs.filter { $0.old == nil }.map(\.new.key).filter { key in
+            !before.isDump && !old.isEmpty || key.isWorkload || key.kind == "PodDisruptionBudget"
+        }
+        changes = pairs.compactMap { pair in
+            pair.old.map { ManifestOverlay.Replacement(key: $0.key, live: $0.node, written: pair.new.node) }
+        }.filter(\.changesAnything)
+    }
+
+    package func before(overrides: [String]) throws(ModelError) -> LoadedModel {
+        try ModelReader.read(live + old, overrides: overrides, ReadingContext(written: old))
+    }
+
+    package func after(overrides: [String]) throws(ModelError) -> LoadedModel {
+        try ModelReader.read(live + new, overrides: overrides, ReadingContext(written: new, removed: removed))
+    }
+
+    /// The objects that are changed, added and deleted, as a sentence; nil if there are none.
+    package var summary: String? {
+        let parts = [("changes", changes.map(\.key)), ("adds", added), ("deletes", removed)].filter { !$0.1.isEmpty }
+        let clauses = parts.map { verb, keys in "\(verb) \(keys.map(\.reference).joined(separator: ", "))" }
+        return clauses.isEmpty ? nil : "Applying the new manifests \(clauses.joined(separator: "; "))."
+    }
+
+    /// A ConfigMap or a Secret has other content.
+    package var changesConfiguration: Bool { changes.contains(where: \.changesData) }
+
+    package func changesTemplate(of set: StatefulSet) -> Bool { change(of: set)?.changesTemplate ?? false }
+
+    package func deletes(_ set: StatefulSet) -> Bool {
+        removed.contains { $0.isWorkload && $0.name == set.name && $0.namespace ?? set.namespace == set.namespace }
+    }
+
+    /// The changed fields of a StatefulSet that the API server refuses to update.
+    package func immutableFields(changedIn set: StatefulSet) -> [String] {
+        guard let change = change(of: set), change.key.kind == "StatefulSet" else { return [] }
+        return ["selector", "serviceName", "volumeClaimTemplates", "podManagementPolicy"].filter { field in
+            !AppliedForm.isSame(field, in: change.live["spec"], change.written["spec"])
+        }
+    }
+
+    /// Whether the new manifests may or may not delete a live object: they lack it, and the old ones are not given.
+    package func mayDelete(_ kind: String, _ name: String) -> Bool {
+        old.isEmpty && !written.contains { $0.kind == kind && $0.name == name }
+    }
+
+    private func change(of set: StatefulSet) -> ManifestOverlay.Replacement? {
+        changes.first {
+            $0.key.isWorkload && $0.key.name == set.name && $0.key.namespace ?? set.namespace == set.namespace
+        }
+    }
+
+    private struct Side {
+        var objects: [ListedObject] = []
+        var isFolder = false
+        var isDump = false
+        /// It has Kubernetes objects, and nothing that only a running cluster or a whole model has.
+        var isManifests = false
+
+        init(_ paths: [String]) throws(ModelError) {
+            guard !paths.isEmpty else { return }
+            // Errors in the files are reported when the model is read.
+            let directory = try ModelDirectory.read(paths, DiagnosticLog())
+            objects = ListedObject.all(in: directory.manifests)
+            isFolder = directory.isFolder
+            isDump = objects.contains { $0.key.kind == "Pod" && $0.node["spec"]?["nodeName"] != nil }
+            isManifests = !objects.isEmpty && !isDump && !objects.contains { $0.key.kind == "Node" && $0.isLive }
+        }
+    }
+}

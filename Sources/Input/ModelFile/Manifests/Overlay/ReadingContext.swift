@@ -1,0 +1,53 @@
+package import Kubernetes
+import SavedText
+
+/// Facts about a model's files that only a comparison of two models knows.
+package struct ReadingContext {
+    /// The files and folders whose objects win over those of the others.
+    var written: [String] = []
+    /// Objects that are deleted from the dump.
+    var removed: [ObjectKey] = []
+    /// The workers to assume if the files have no Node objects, so that both models have the same.
+    var workers: [KubernetesNode] = []
+
+    package static var none: ReadingContext { ReadingContext() }
+
+    package static func assuming(_ workers: [KubernetesNode]) -> ReadingContext { ReadingContext(workers: workers) }
+
+    /// Nil if it is left to the object's own fields.
+    func isWritten(_ place: Place) -> Bool? {
+        guard !written.isEmpty, let file = place.file else { return nil }
+        return written.contains { word in
+            let path = word == "-" ? SourceFile.standardInput : GeneratedText.named(word)?.file.path ?? word
+            return file == path || file.hasPrefix(path.hasSuffix("/") ? path : path + "/")
+        }
+    }
+
+    /// The documents without the removed objects. The pods of a removed StatefulSet go with it.
+    func removing(from documents: [YAMLNode]) -> [YAMLNode] {
+        guard !removed.isEmpty else { return documents }
+        let objects = ListedObject.all(in: documents)
+        let gone = objects.filter { object in
+            guard isWritten(object.node.place) != true else { return false }
+            var keys = [object.key]
+            if object.key.kind == "Pod", let dash = object.key.name.lastIndex(of: "-") {
+                keys.append(ObjectKey("StatefulSet", object.key.namespace, String(object.key.name[..<dash])))
+            }
+            return keys.contains { key in removed.contains(where: key.matches) }
+        }
+        return ListedObject.editing(documents, Dictionary(uniqueKeysWithValues: gone.map { ($0.position, nil) }))
+    }
+
+    /// The workers of the other model, if they are at least as many and have all the labels of these.
+    func workers(insteadOf own: [KubernetesNode]) -> [KubernetesNode] {
+        let labels = own.flatMap(\.labels.entries).filter { $0.key != "kubernetes.io/hostname" }
+        guard let first = own.first, workers.count >= own.count,
+            labels.allSatisfy({ label in workers.contains { $0.labels[label.key] == label.value } })
+        else { return own }
+        return workers.map { worker in
+            var worker = worker
+            (worker.allocatable, worker.allocatablePods) = (first.allocatable, first.allocatablePods)
+            return worker
+        }
+    }
+}

@@ -1,0 +1,81 @@
+import Foundation
+import Testing
+
+/// A stand-in for helm prints the values files as its manifests, with a Secret that differs in each run.
+@Suite("--chart")
+struct ChartTests {
+    private static let helm = """
+        #!/bin/sh
+        echo "$*" >> calls
+        test -f chart/error && { cat chart/error >&2; exit 1; }
+        for word; do case $word in --values=*) cat "${word#--values=}"; echo ---;; esac; done
+        printf 'kind: Secret\\nmetadata: {name: redis}\\nstringData: {password: hunter%s}\\n' $$
+
+        """
+
+    private func run(_ line: String, in scratch: borrowing Scratch) throws -> Tool.Result {
+        try scratch.write("bin/helm", Self.helm)
+        try scratch.write("chart/Chart.yaml", "apiVersion: v2\nname: redis\nversion: 1.0.0\n")
+        try scratch.write("v.yaml", ClusterDump(hasPods: false).text)
+        return try Tool.shell("chmod +x bin/helm; PATH=$PWD/bin:$PATH; \(line)", in: scratch.url)
+    }
+
+    @Test("Helm runs once, results are the same each time, and their command has the options")
+    func repeatable() throws {
+        let scratch = try Scratch()
+        let line = "\"$REHEARSE\" run --chart chart -f v.yaml -n shop kill-master --replications 2 -o json"
+        let first = try run(line, in: scratch)
+        #expect(
+            try first.object()["command"] as? String
+                == "rehearse run --chart chart --values v.yaml --namespace shop --scenario kill-master "
+                + "--replications 2 --seed 1")
+        #expect(
+            try run("cat calls", in: scratch).output
+                == "template --values=v.yaml --skip-tests --namespace=shop -- chart\n")
+        #expect(try run(line, in: scratch).output == first.output && !first.output.contains("hunter"))
+    }
+
+    @Test("The release and its namespace come from the dump, and values may be piped in")
+    func release() throws {
+        let scratch = try Scratch()
+        let annotated = "metadata: {name: redis, uid: a, annotations: {meta.helm.sh/release-name: carts}}"
+        try scratch.write("dump.yaml", ClusterDump().text.replacing("metadata: {name: redis}", with: annotated))
+        let result = try run("\"$REHEARSE\" check dump.yaml --chart chart -f <(echo) && cat calls", in: scratch)
+        #expect(result.output.hasSuffix("--skip-tests -- carts chart\n"), "\(result)")
+    }
+
+    @Test("SARIF points at the values, and every result has a location")
+    func sarif() throws {
+        let scratch = try Scratch()
+        let sarif = try run("\"$REHEARSE\" check --chart chart -f v.yaml -o sarif", in: scratch)
+        let results = try #require(
+            (try sarif.object()["runs"] as? [[String: Any]])?.first?["results"] as? [[String: Any]])
+        #expect(results.first?["ruleId"] as? String == "assumed-roles")
+        #expect(sarif.output.ranges(of: "\"uri\": \"v.yaml\"").count == results.count)
+    }
+
+    @Test("diff takes two values files")
+    func diff() throws {
+        let scratch = try Scratch()
+        let line = "\"$REHEARSE\" diff --chart chart v.yaml <(cat v.yaml) --fail-on worse --replications 1"
+        let result = try run(line, in: scratch)
+        #expect(result.status == 0 && result.output.contains("nothing changes"), "\(result)")
+    }
+
+    @Test(
+        "Errors say what is wrong",
+        arguments: [
+            ("rm bin/helm; PATH=$PWD/bin", "--chart chart", 69, "--chart needs helm"),
+            (":", "--chart chart -f none.yaml", 1, "none.yaml:1:1: can't be read"),
+            (":", "--chart other", 1, "other:1:1: no such chart"),
+            ("echo 'Error: nodes is required' > chart/error", "--chart chart", 1, "failed: nodes is required"),
+            ("echo 'Error: missing in charts/' > chart/error", "--chart chart", 1, "helm dependency build chart"),
+            (":", "check v.yaml -f v.yaml", 64, "--values needs --chart"),
+            (":", "chart", 1, "rehearse --chart chart -f"),
+        ])
+    func errors(before: String, arguments: String, status: Int, words: String) throws {
+        let scratch = try Scratch()
+        let result = try run("\(before); \"$REHEARSE\" \(arguments)", in: scratch)
+        #expect(Int(result.status) == status && result.errors.contains(words), "\(result)")
+    }
+}

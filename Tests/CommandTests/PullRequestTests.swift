@@ -1,0 +1,149 @@
+import Foundation
+import Testing
+
+/// Six pods on six workers with a PodDisruptionBudget, and changes of their manifests.
+@Suite("Manifests over a dump, and diff as a gate")
+struct PullRequestTests {
+    private static let budget = """
+        ---
+        kind: PodDisruptionBudget
+        metadata: {name: redis}
+        spec: {maxUnavailable: 1, selector: {matchLabels: {app: redis}}}
+
+        """
+    private static let apart = """
+              affinity:
+                podAntiAffinity:
+                  requiredDuringSchedulingIgnoredDuringExecution:
+                    - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: redis}}}
+
+        """
+
+    private static func objects(_ dump: ClusterDump) -> String {
+        dump.text.replacing("      containers:\n", with: apart + "      containers:\n") + budget
+    }
+
+    /// The objects after the one Node.
+    private static let main = objects(ClusterDump(workers: 1, hasPods: false)).split(separator: "---\n").dropFirst()
+        .joined(separator: "---\n")
+
+    private static func dump(workers: Int) -> String {
+        objects(ClusterDump(workers: workers)).replacing(/metadata: \{name: (redis|conf)\}/) {
+            "metadata: {name: \($0.1), resourceVersion: '7'}"
+        }
+    }
+
+    private static let live = "--on dump.yaml --on nodes.txt"
+
+    private func run(_ arguments: String, pr: String, workers: Int = 6, more: String = "") throws -> Tool.Result {
+        let scratch = try Scratch()
+        try scratch.write("dump.yaml", Self.dump(workers: workers) + more)
+        try scratch.write("nodes.txt", ClusterDump.roles())
+        try scratch.write("main.yaml", Self.main)
+        try scratch.write("pr.yaml", pr)
+        let few = arguments.hasPrefix("check") ? "" : " --replications 1 --quiet"
+        return try Tool.shell("\"$REHEARSE\" \(arguments)\(few)", in: scratch.url)
+    }
+
+    private func diff(_ pr: String, _ options: String = "") throws -> Tool.Result {
+        try run("diff main.yaml pr.yaml \(Self.live) --fail-on worse \(options)", pr: pr)
+    }
+
+    // MARK: Manifests over a dump
+
+    @Test("Written objects replace live ones, and two written copies stay an error")
+    func overlay() throws {
+        let pr = Self.main.replacing("timeout 5000", with: "timeout 7000")
+        let result = try run("check dump.yaml nodes.txt pr.yaml", pr: pr)
+        #expect(result.output.contains("cluster-node-timeout 7000") && result.output.contains("6 already placed"))
+        #expect(
+            result.errors.contains("replace configmap/conf, statefulset/redis, poddisruptionbudget/redis of the dump"))
+        #expect(
+            try run("check dump.yaml main.yaml pr.yaml", pr: pr).errors.contains("ConfigMap conf is described twice"))
+    }
+
+    @Test("The servers' reported settings don't hide a changed configuration")
+    func reportedSettings() throws {
+        let reports = (0..<6).map { pod in
+            "---\napiVersion: rehearse/v1\nkind: ServerReport\npod: redis-\(pod)\nconfig: {cluster-node-timeout: '5000'}\n"
+        }
+        let pr = Self.main.replacing("timeout 5000", with: "timeout 7000")
+        let result = try run("check dump.yaml nodes.txt pr.yaml", pr: pr, more: reports.joined())
+        #expect(result.output.contains("cluster-node-timeout 7000"), "\(result)")
+    }
+
+    @Test(
+        "Another number of pods keeps the three masters",
+        arguments: [
+            (7, 0, "3 masters with 4 replicas in all"), (5, 0, "3 masters with 2 replicas in all"),
+            (2, 1, "its slots and their keys would be lost"),
+        ])
+    func scaling(replicas: Int, status: Int, words: String) throws {
+        let pr = Self.main.replacing("replicas: 6", with: "replicas: \(replicas)")
+        let result = try run("check dump.yaml nodes.txt pr.yaml", pr: pr, workers: 7)
+        #expect(Int(result.status) == status && (result.output + result.errors).contains(words), "\(result)")
+        #expect(!result.output.contains("not run"))
+    }
+
+    // MARK: diff
+
+    @Test("A comment changes nothing")
+    func comment() throws {
+        let result = try diff("# reviewed\n" + Self.main)
+        #expect(result.status == 0 && result.output.contains("**redis: nothing changes.**"), "\(result)")
+    }
+
+    @Test("A new image restarts the pods, and passes if any roles are safe")
+    func image() throws {
+        let result = try diff(Self.main.replacing("redis:7.2", with: "redis:7.2.7"))
+        #expect(result.status == 0 && result.output.contains("restarts 6 pods, none moves"), "\(result)")
+    }
+
+    @Test("Without its PodDisruptionBudget and its anti-affinity a cluster is worse")
+    func regression() throws {
+        let result = try diff(Self.main.replacing(Self.budget, with: "").replacing(Self.apart, with: ""), "-o junit")
+        #expect(result.status == 2)
+        for words in ["no PodDisruptionBudget covers its pods", "may share a worker after their next restart"] {
+            #expect(
+                result.output.contains(/<failure message="new warning/) && result.output.contains(words), "\(result)")
+        }
+    }
+
+    @Test("A pod that fits on no worker stops the rollout")
+    func pending() throws {
+        let large = "image: redis:7.2\n          resources: {requests: {memory: 9Gi}}"
+        let result = try diff(Self.main.replacing("image: redis:7.2", with: large))
+        #expect(result.status == 2 && result.output.contains("pod/redis-5: the rollout stops here"), "\(result)")
+    }
+
+    @Test("Without the old manifests, a PodDisruptionBudget that the new ones lack is undecided")
+    func unknownDeletion() throws {
+        let pr = Self.main.replacing(Self.budget, with: "")
+        let result = try run("diff dump.yaml pr.yaml --on nodes.txt --fail-on worse", pr: pr)
+        #expect(result.status == 3 && result.output.contains("poddisruptionbudget/redis is in the dump"), "\(result)")
+    }
+
+    @Test("Deleting the StatefulSet fails the gate")
+    func deleted() throws {
+        let result = try diff(Self.budget)
+        #expect(result.status == 2 && result.output == "redis: only in the old files\n", "\(result)")
+    }
+
+    // MARK: Other gates
+
+    @Test("check fails from a severity on", arguments: [("problem", 0), ("warning", 2)])
+    func checkGate(severity: String, status: Int) throws {
+        let pr = Self.main.replacing("maxUnavailable: 1", with: "maxUnavailable: 3")
+        let result = try run("check dump.yaml nodes.txt pr.yaml --fail-on \(severity) -o junit", pr: pr)
+        #expect(Int(result.status) == status, "\(result)")
+        #expect(result.output.contains("name=\"loose-budget\" time=\"0\"><failure") == (status == 2))
+    }
+
+    @Test("The gates of the overview and of availability are test results", arguments: ["", "availability --years 10"])
+    func junit(command: String) throws {
+        let line = "\(command) dump.yaml nodes.txt --no-advice -o junit"
+        let result = try run("\(line) --fail-on freeze-master:1s", pr: "")
+        #expect(result.status == 2 && result.output.contains("name=\"freeze-master\" time=\"0\"><failure"), "\(result)")
+        #expect(try run(line, pr: "").status == 64)
+    }
+}
