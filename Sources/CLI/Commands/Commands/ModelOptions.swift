@@ -114,10 +114,17 @@ struct ModelOptions: ParsableArguments {
 extension ModelOptions {
     /// For a command that parses its model itself.
     init(words: [String], overrides: [String]) {
-        self.init()
-        var none = ChartOptions()
-        (none.chart, none.release, none.namespace) = (nil, nil, nil)
-        (self.words, self.overrides, chartOptions, values) = (words, overrides, none, [])
+        var chart = ChartOptions()
+        chart.chart = nil
+        chart.release = nil
+        chart.namespace = nil
+        // Assigning to a property of self would declare its default instead of setting its value.
+        var options = ModelOptions()
+        options.words = words
+        options.overrides = overrides
+        options.chartOptions = chart
+        options.values = []
+        self = options
     }
 }
 
