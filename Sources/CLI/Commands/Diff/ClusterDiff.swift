@@ -41,20 +41,19 @@ struct ClusterDiff {
             return
         }
         findings = FindingChanges(from: before, to: after, more: (old.findings, new.findings))
-        if findings?.losesBudget == true { discountUnblockedDrains(of: old.overview) }
+        if findings?.losesBudget == true { discountDrains() }
     }
 
     /// A drain that was held up to protect the cluster is not improved by removing the protection.
-    private mutating func discountUnblockedDrains(of old: ClusterOverview) {
+    private mutating func discountDrains() {
         let drains = [FaultKind.drain, .upgradeWorkers, .spotInterruption].map(\.rawValue)
-        let blocked = old.events.filter { drains.contains($0.id) && $0.ends == .never }.map(\.id)
         func isUnblocked(_ change: DiffResult.Change) -> Bool {
-            change.verdict == .better && blocked.contains(change.id)
+            change.verdict == .better && drains.contains(change.id)
         }
         guard changes.contains(where: isUnblocked) else { return }
         changes.removeAll(where: isUnblocked)
         for index in year.indices where year[index].verdict == .better { year[index].verdict = nil }
-        notes.append("A drain no longer blocks, but only because no PodDisruptionBudget holds it up: that is no gain.")
+        notes.append("Drains no longer wait for a PodDisruptionBudget. That does not count as better.")
     }
 
     func isWorse(_ id: String) -> Bool { changes.contains { $0.id == id && $0.verdict == .worse } }
