@@ -65,7 +65,8 @@ struct PullRequestTests {
     @Test("The servers' reported settings don't hide a changed configuration")
     func reportedSettings() throws {
         let reports = (0..<6).map { pod in
-            "---\napiVersion: rehearse/v1\nkind: ServerReport\npod: redis-\(pod)\nconfig: {cluster-node-timeout: '5000'}\n"
+            "---\napiVersion: rehearse/v1\nkind: ServerReport\npod: redis-\(pod)\n"
+                + "config: {cluster-node-timeout: '5000'}\n"
         }
         let pr = Self.main.replacing("timeout 5000", with: "timeout 7000")
         let result = try run("check dump.yaml nodes.txt pr.yaml", pr: pr, more: reports.joined())
