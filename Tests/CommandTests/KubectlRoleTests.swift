@@ -60,6 +60,30 @@ struct KubectlRoleTests {
             """)
     }
 
+    @Test("An operator's resource and pod are added to its objects")
+    func operatorObjects() throws {
+        let scratch = try Scratch()
+        defer { withExtendedLifetime(scratch) {} }
+        let folder = scratch.url.path
+        _ = try scratch.write(
+            "kubectl",
+            """
+            #!/bin/sh
+            case "$*" in
+            *valkeyclusters.valkey.io*) echo 'kind: ValkeyCluster' ;;
+            *--all-namespaces*valkey-operator*) echo 'kind: Pod' ;;
+            *sts*) echo 'apiVersion: valkey.io/v1alpha1' ;;
+            *cronjobs*) ;;
+            *) echo "unexpected: $*" ;;
+            esac
+
+            """)
+        _ = try scratch.write("rehearse", "#!/bin/sh\ncat\n")
+        let result = try Tool.shell(
+            "chmod +x \(folder)/*; PATH=\(folder):$PATH packaging/kubectl-rehearse check -n prod --no-exec")
+        #expect(result.output == "apiVersion: valkey.io/v1alpha1\n---\nkind: ValkeyCluster\n---\nkind: Pod\n")
+    }
+
     @Test("What CLUSTER NODES says counts")
     func asked() throws {
         let result = try ask("advise -n prod --replications 2 --quiet", answer: Self.nodes)

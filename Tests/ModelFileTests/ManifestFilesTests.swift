@@ -120,7 +120,7 @@ struct ManifestFilesTests {
         let model = try ScratchModel()
         try model.write(nodes, to: "kubernetes/nodes.yaml")
         try model.write(
-            "apiVersion: redis.redis.opstreelabs.in/v1beta2\nkind: RedisCluster\n"
+            "apiVersion: example.org/v1\nkind: RedisCluster\n"
                 + "metadata: {name: cache, namespace: data}\nspec: {clusterSize: 3}\n", to: "kubernetes/redis.yaml")
         let error = try #require(try model.errors().first)
         #expect(error.hasPrefix("kubernetes/redis.yaml:1:1: RedisCluster and no servers"), "\(error)")
@@ -130,7 +130,7 @@ struct ManifestFilesTests {
     @Test func adviceForNamedFiles() throws {
         let model = try ScratchModel()
         try model.write(
-            "apiVersion: redis.redis.opstreelabs.in/v1beta2\nkind: RedisCluster\n"
+            "apiVersion: example.org/v1\nkind: RedisCluster\n"
                 + "metadata: {name: cache, namespace: data}\nspec: {clusterSize: 3}\n", to: "cluster.yaml")
         let error = #expect(throws: ModelError.self) { try ModelReader.read(["\(model.path)/cluster.yaml"]) }
         let text = "\(try #require(error?.diagnostics.first))"

@@ -114,7 +114,8 @@ package struct ClusterState: Sendable {
             (.replicaSync, replicas.map(\.health.origin)), (.writeHealth, running.map(\.writeRefusal.origin)),
             (.slotMigrations, masters.map(\.blockingImports.origin)),
         ]
-        return checks.filter { $1.contains(.assumed) }.map(\.0)
+        let isOperatorAssumed = kubernetes?.clusterOperator?.isShown == false
+        return checks.filter { $1.contains(.assumed) }.map(\.0) + (isOperatorAssumed ? [.clusterOperator] : [])
     }
 
     /// Every fault of a kind. A gate passes only if all of them are survived.

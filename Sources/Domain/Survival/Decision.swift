@@ -7,6 +7,10 @@ extension ClusterState {
     ///   zones unless the simulation finds something worse.
     package func verdict(of fault: Fault, simulated: SimulatedResult? = nil) -> Verdict {
         if isDownAlready { return .fails(.downAlready) }
+        if mayBeSavedByTakeover(fault) {
+            if case .failed(let harm) = simulated, harm == .tooSlow || harm == .keysLost { return .fails(harm) }
+            return .undecided(needs: missingStructure(for: fault, isHarmExpected: true) + [.clusterOperator])
+        }
         let expected = likeliestHarm(of: fault)
         if let expected, isCertain(expected, of: fault) { return .fails(expected) }
         var needs = missingStructure(for: fault, isHarmExpected: expected != nil)
@@ -18,7 +22,7 @@ extension ClusterState {
         case .tooClose: needs.append(.moreRuns)
         case .passed, nil: break
         }
-        return accepting(needs)
+        return accepting(needs, for: fault)
     }
 
     /// The worst verdict of all faults of a kind, by the protocol's rules alone.
@@ -38,8 +42,10 @@ extension ClusterState {
         return mayBePods ? .undecided(needs: [.manifests]) : .survives(Proof(assumptions: []))
     }
 
-    private func accepting(_ needs: [MissingEvidence]) -> Verdict {
-        let all = needs + (isStrict ? assumptions : [])
+    private func accepting(_ needs: [MissingEvidence], for fault: Fault) -> Verdict {
+        let assumptions = assumptions.filter { $0 != .clusterOperator || dependsOnOperator(fault) }
+        let unproven: [MissingEvidence] = needsUnseenOperator(fault) ? [.clusterOperator] : []
+        let all = needs + (isStrict ? assumptions : unproven)
         return all.isEmpty ? .survives(Proof(assumptions: assumptions)) : .undecided(needs: all)
     }
 
@@ -81,7 +87,7 @@ extension ClusterState {
         situations.all.lazy.compactMap { harm(of: fault, in: $0.situation) }.first
     }
 
-    private func isOn(_ workers: [String], in situation: Situation) -> (Int) -> Bool {
+    func isOn(_ workers: [String], in situation: Situation) -> (Int) -> Bool {
         let lost = Set(workers)
         return { server in (situation.machines[server] ?? servers[server].worker.value).map(lost.contains) ?? false }
     }

@@ -7,6 +7,11 @@ extension ClusterState {
     package func harm(in situation: Situation, losing isLost: (Int) -> Bool) -> Harm? {
         let loss = situation.losing(isLost)
         if !loss.mastersLost.isEmpty, !loss.hasMajority { return .noQuorum }
+        return harmToShards(in: situation, losing: isLost)
+    }
+
+    /// The same if replicas need no votes to take over.
+    func harmToShards(in situation: Situation, losing isLost: (Int) -> Bool) -> Harm? {
         var harms: [Harm] = []
         var (orphans, spares) = (0, 0)
         for (number, shard) in situation.shards.enumerated() {

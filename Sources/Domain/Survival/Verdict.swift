@@ -87,6 +87,9 @@ package enum MissingEvidence: String, Sendable, CaseIterable {
     case slotMigrations
     /// Whether each address in CLUSTER NODES is a separate host, and not a pod.
     case separateHosts
+    /// Whether the cluster's operator runs, in a version that acts as simulated. Never assumed if nothing else can
+    /// restore the cluster.
+    case clusterOperator = "operator"
 }
 
 /// The result of simulating a fault. It can only make a verdict worse.

@@ -19,6 +19,8 @@ package struct KubernetesDeployment: Sendable {
     package var ports: [Int]?
     /// Before a server starts, its script writes the others' new addresses into nodes.conf.
     package var refreshesPeers = false
+    /// Nil if no operator manages the servers, or none whose actions are simulated.
+    package var clusterOperator: ClusterOperator?
     package var login = ServerLogin()
     /// Nil if neither the nodes nor the environment state it.
     package var release: KubernetesRelease?

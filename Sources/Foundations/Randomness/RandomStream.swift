@@ -94,6 +94,7 @@ public enum StreamPurpose: UInt64, Sendable {
     case workload = 18
     case test = 19
     case replay = 20
+    case clusterOperator = 21
     case resampling = 30
 }
 

@@ -14,6 +14,16 @@ extension ServerSet {
         case .worker, .volume:
             when = "in a directory of the worker\(place): a pod that moves to another worker does not find it"
         }
+        if deployment.clusterOperator?.rejoinsServers == true {
+            return [
+                Finding(
+                    .warning, object,
+                    "\(data.identityPath), which holds a server's identity, is \(when). The operator rejoins a new pod "
+                        + "with a full resync, once all pods are Ready, but a shard that loses all its pods at once "
+                        + "loses its keys",
+                    advice: "create the ValkeyCluster with spec.persistence, which can't be added later")
+            ]
+        }
         let kept =
             data.files.dataset > data.files.identity
             ? "; the keys alone, which are on a volume, don't make it a member" : ""

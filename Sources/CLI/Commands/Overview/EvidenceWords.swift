@@ -55,6 +55,10 @@ struct EvidenceWords {
         case .writeHealth: "whether a server is over its maxmemory or can't save"
         case .slotMigrations: "whether a slot is being migrated"
         case .separateHosts: "whether each address is a separate host"
+        case .clusterOperator:
+            state.kubernetes?.clusterOperator?.takesOver == true
+                ? "whether the operator runs, and sends CLUSTER FAILOVER TAKEOVER in time"
+                : "whether the operator runs, and its version"
         }
     }
 
@@ -65,6 +69,7 @@ struct EvidenceWords {
         case .writeHealth: "memory and disks have room"
         case .slotMigrations: "no slot is being migrated"
         case .separateHosts: "each address is a separate host"
+        case .clusterOperator: "the operator runs, in a current version"
         case .roles, .replicaCount, .placement, .zones, .configuration, .restartProcedure, .storage, .manifests,
             .moreRuns:
             nil
@@ -86,7 +91,9 @@ struct EvidenceWords {
         case .placement, .separateHosts:
             "\(askingKubernetes)    # if they are pods; else add --set cluster.addresses=hosts"
         case .configuration, .settings, .replicaSync, .writeHealth, .slotMigrations: askingServers
-        case .restartProcedure, .moreRuns: nil
+        case .clusterOperator where state.kubernetes?.clusterOperator?.isShown == false:
+            "kubectl get pods -n OPERATOR_NAMESPACE -o yaml > operator.yaml    # and pass that file too"
+        case .restartProcedure, .moreRuns, .clusterOperator: nil
         }
     }
 

@@ -1,8 +1,8 @@
 import Kubernetes
 import SavedText
 
-/// Other things that send commands to the servers: a sidecar, a CronJob, or their operator. What they do after a
-/// failure is not simulated, so they are reported.
+/// Other things that send commands to the servers: a sidecar or a CronJob. What they do after a failure is not
+/// simulated, so they are reported. `OperatorReader` reports on operators.
 struct Caretakers {
     let choice: RedisChoice
     let sets: [StatefulSet]
@@ -17,12 +17,10 @@ struct Caretakers {
     private static let why =
         "that is not simulated: the forecast leaves out its failbacks, CLUSTER MEET and CLUSTER FORGET"
 
-    private var all: [Caretaker] { operators + containers }
-
     var notes: Notes { Notes(warnings: warnings, findings: findings) }
 
     private var warnings: [Diagnostic] {
-        all.map { one in
+        containers.map { one in
             Diagnostic(
                 at: one.place, "\(one.name) \(one.does)", Self.why,
                 instead: "read the answer as that of the servers alone, until then")
@@ -30,41 +28,11 @@ struct Caretakers {
     }
 
     private var findings: [Finding] {
-        all.map { one in
+        containers.map { one in
             Finding(
                 .note, one.object, "\(one.name) \(one.does): \(Self.why)",
                 advice: "compare the forecast with what happens before it steps in")
         }
-    }
-
-    // MARK: Operators
-
-    /// What each operator does to a running cluster (from its controller), by the API group of the sets' owner.
-    private static let known = [
-        (
-            group: "redis.redis.opstreelabs.in", name: "the operator of OT-Container-Kit",
-            does: "looks at the cluster every 10 s, and meets or resets its servers once nearly all of them have failed"
-        ),
-        (
-            group: "valkey.io", name: "valkey-operator",
-            does: "forgets servers that are gone, and hands each shard back to its first pod once that is in sync"
-        ),
-    ]
-
-    private var operators: [Caretaker] {
-        for set in sets {
-            guard let node = choice.manifests.source("StatefulSet", set.namespace, set.name)?.node else { continue }
-            let owners = node["metadata"]?["ownerReferences"]?.elements ?? []
-            for owner in owners {
-                let group = owner["apiVersion"]?.text?.split(separator: "/").first ?? ""
-                guard let known = Self.known.first(where: { $0.group == group }) else { continue }
-                return [
-                    Caretaker(
-                        name: known.name, does: known.does, place: owner.place, object: "statefulset/\(set.name)")
-                ]
-            }
-        }
-        return []
     }
 
     // MARK: Containers

@@ -90,6 +90,7 @@ struct KubernetesModelReader {
         resolveHealth(deployment, shape, listed)
         describe(&deployment, pods)
         readFailbackJob(deployment)
+        readOperator(&deployment)
         notes.findings += deployment.sharedAddresses
         notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings
         let rollouts = DeploymentRollouts(deployment, manifests, &notes)
@@ -106,6 +107,12 @@ struct KubernetesModelReader {
             listsLostNodes: nodes.contains { $0.flags.has([.fail, .noAddress]) })
         notes += failback.notes
         if file.environment.operations.failback == nil { file.environment.operations.failback = failback.job }
+    }
+
+    private mutating func readOperator(_ deployment: inout KubernetesDeployment) {
+        let reader = OperatorReader(deployment, manifests, file.engine)
+        deployment.clusterOperator = reader.clusterOperator
+        notes += reader.notes
     }
 
     private func shapeReader(_ file: EnvironmentFile, _ sets: [StatefulSet], _ log: DiagnosticLog) -> ShapeReader {

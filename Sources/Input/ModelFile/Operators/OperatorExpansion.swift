@@ -105,11 +105,25 @@ struct OperatorExpansion {
             }
             if kept.contains(object["kind"]?.text ?? ""), documents.contains(where: isSame) { continue }
             if let old = running.first(where: isSame), Self.isWorkload(old) {
+                refuseOtherClaims(in: object, running: old, of: resource)
                 for path in Self.immutable { object = object.setting(path, to: old.value(at: path)) }
             }
             if let namespace { object = object.setting(["metadata", "namespace"], to: namespace) }
             documents.append(object)
         }
+    }
+
+    private func refuseOtherClaims(in set: YAMLNode, running: YAMLNode, of resource: OperatorResource) {
+        func claims(_ set: YAMLNode) -> Set<String?> {
+            Set((set["spec"]?["volumeClaimTemplates"]?.elements ?? []).map { $0["metadata"]?["name"]?.text })
+        }
+        guard claims(set) != claims(running) else { return }
+        notes.log.error(
+            at: resource.node.place,
+            "\(resource.kind.rawValue) \(YAMLNode.shortened(resource.name)) changes the volumes of StatefulSet "
+                + YAMLNode.shortened(set["metadata"]?["name"]?.text ?? ""),
+            "the claim templates of a running StatefulSet can't be changed",
+            instead: "ask about the resource without its running objects")
     }
 
     /// Fields of a workload that an update can't change, and the labels that its selector must go on matching.

@@ -14,13 +14,13 @@ struct OperatorResource {
             }
         }
 
+        /// The last part of the name of the operator's image.
+        var imageName: String { self == .redisCluster ? "redis-operator" : "valkey-operator" }
+
+        var operatorName: String { self == .redisCluster ? "OT-Container-Kit's \(imageName)" : imageName }
+
         /// The operator, with the version whose source was read.
-        var source: String {
-            switch self {
-            case .redisCluster: "OT-Container-Kit's redis-operator 0.26"
-            case .valkeyCluster: "valkey-operator 0.5"
-            }
-        }
+        var source: String { "\(operatorName) \(self == .redisCluster ? "0.26" : "0.5")" }
 
         /// The operator of an object or an owner reference, by its API group.
         init?(groupOf node: YAMLNode) {
@@ -38,9 +38,7 @@ struct OperatorResource {
 
     /// Nil for any other object.
     init?(_ node: YAMLNode) {
-        guard let written = node["kind"]?.text, Kind(rawValue: written) != nil, let kind = Kind(groupOf: node),
-            kind.rawValue == written
-        else { return nil }
+        guard let kind = node["kind"]?.text.flatMap(Kind.init), Kind(groupOf: node) == kind else { return nil }
         (self.kind, self.node) = (kind, node)
     }
 

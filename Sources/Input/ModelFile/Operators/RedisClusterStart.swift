@@ -33,19 +33,33 @@ struct RedisClusterStart {
         else { return nil }
         (self.resource, self.set, self.server) = (resource, set, server)
         isGateAssumed = running == nil
-        if let running {
-            let containers = running.value(at: Self.podSpec)?["initContainers"]?.elements ?? []
-            usesAgent = containers.contains { $0["name"]?.text == "init-config" }
-        } else {
-            // Other images have no such script, so they only work with the gate. Mirrors keep the tag: v7.0.15.
-            let image = server["image"]?.text ?? ""
-            usesAgent = !image.contains("opstree") && image.split(separator: "/").last?.contains(":v") != true
-        }
+        usesAgent = running.map(Self.hasAgent) ?? Self.lacksScript(server)
         let name = pod?["volumes"]?.elements?.first { $0["name"]?.text == "external-config" }?["configMap"]?["name"]
         external = name
         let map = maps.first { $0["metadata"]?["name"]?.text == name?.text }
         let isDefaultPath = Self.variable("EXTERNAL_CONFIG_FILE", of: server) == nil
         lacksExternalFile = name != nil && map != nil && isDefaultPath && map?["data"]?[Self.externalKey] == nil
+    }
+
+    private static func hasAgent(_ set: YAMLNode) -> Bool {
+        (set.value(at: podSpec)?["initContainers"]?.elements ?? []).contains { $0["name"]?.text == "init-config" }
+    }
+
+    /// Other images than OT-Container-Kit's only work with the feature gate. Mirrors keep the tag: v7.0.15.
+    private static func lacksScript(_ server: YAMLNode) -> Bool {
+        let image = server["image"]?.text ?? ""
+        return !image.contains("opstree") && image.split(separator: "/").last?.contains(":v") != true
+    }
+
+    /// Whether a set's servers get cluster-announce-hostname: from entrypoint.sh (start_redis) only with clusterVersion
+    /// v7, from the agent with later ones too.
+    static func announcesHostname(_ set: YAMLNode) -> Bool {
+        guard let server = set.value(at: podSpec)?["containers"]?.elements?.first,
+            variable("SETUP_MODE", of: server) != nil
+        else { return false }
+        let version = variable("REDIS_MAJOR_VERSION", of: server)?["value"]?.text ?? "v7"
+        let major = Int(version.drop { $0 == "v" }.prefix { $0 != "." }) ?? 0
+        return version == "v7" || major >= 7 && (hasAgent(set) || lacksScript(server))
     }
 
     private static func variable(_ name: String, of container: YAMLNode) -> YAMLNode? {

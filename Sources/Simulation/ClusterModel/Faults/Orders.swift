@@ -77,7 +77,7 @@ extension ClusterSimulation {
     }
 
     /// Masters with slots have keys, and so does a server that came back with its data but without its nodes.conf.
-    private func hasKeys(_ p: Int) -> Bool {
+    func hasKeys(_ p: Int) -> Bool {
         nodes[p].isMaster && (nodes[p].table.peers[0].ownsSlots || processes[p].isRenamed) && hasData(p)
     }
 

@@ -9,6 +9,7 @@ extension ClusterSimulation {
     package var isSettled: Bool {
         !availability.any.isDown && (0..<count).allSatisfy { isSteady($0) || staysAway($0) } && !awaitsMigration
             && (0..<count).allSatisfy { processes[$0].state != .running || hasCurrentView($0) }
+            && pods?.awaitsOperator(self) != true
     }
 
     /// Kubernetes may still restart a server, or replace a pod of a lost worker, which can take many minutes.

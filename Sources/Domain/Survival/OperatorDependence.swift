@@ -1,0 +1,36 @@
+import SystemModel
+
+/// The faults whose verdict depends on the cluster's operator. The operator is a pod too: it may be on a lost worker,
+/// and its version decides what it does.
+extension ClusterState {
+    private var clusterOperator: ClusterOperator? { kubernetes?.clusterOperator }
+
+    /// Whether the simulation may pass only because of the operator.
+    func dependsOnOperator(_ fault: Fault) -> Bool {
+        guard let clusterOperator, let kubernetes else { return false }
+        if clusterOperator.rejoinsServers, kubernetes.files.contains(where: { $0.identity < .volume }) { return true }
+        switch fault {
+        case .rollingRestart: return true
+        // These may give many pods new addresses at once.
+        case .restartAll, .drain, .upgrade, .spotInterruption: return clusterOperator.repairsAddresses
+        case .loseWorker, .loseWorkerOfMaster, .loseDomain, .loseUnknownZone, .master, .storageStall: return false
+        }
+    }
+
+    /// Nothing but the operator brings the cluster back, and the input does not show that it runs.
+    func needsUnseenOperator(_ fault: Fault) -> Bool {
+        guard let clusterOperator else { return false }
+        return fault == .restartAll && clusterOperator.repairsAddresses && !clusterOperator.isShown
+    }
+
+    /// The loss leaves no quorum, and the operator's CLUSTER FAILOVER TAKEOVER would restore every shard. That is
+    /// never a proof of survival: the operator only acts until Kubernetes marks the lost pods as not Ready.
+    func mayBeSavedByTakeover(_ fault: Fault) -> Bool {
+        guard let clusterOperator, clusterOperator.takesOver, let workers = fault.workers,
+            !workers.contains(where: { $0 == clusterOperator.worker }), likeliestHarm(of: fault) == .noQuorum
+        else { return false }
+        return situations.all.allSatisfy { way in
+            harmToShards(in: way.situation, losing: isOn(workers, in: way.situation)) == nil
+        }
+    }
+}

@@ -1,0 +1,29 @@
+/// The Kubernetes operator that manages the servers, and which of its actions apply to this cluster.
+package struct ClusterOperator: Sendable, Equatable {
+    package enum Kind: Sendable {
+        /// OT-Container-Kit's redis-operator.
+        case redisOperator
+        case valkeyOperator
+    }
+
+    package var kind: Kind
+    /// It sends CLUSTER MEET when servers look for each other at addresses that their pods no longer have.
+    package var repairsAddresses: Bool
+    /// It answers a lost quorum with CLUSTER FAILOVER TAKEOVER.
+    package var takesOver: Bool
+    /// The input has its pod or its Deployment, with a version that acts as simulated.
+    package var isShown: Bool
+    /// The worker of its pod; nil if unknown.
+    package var worker: String?
+
+    package init(kind: Kind, repairsAddresses: Bool, takesOver: Bool, isShown: Bool, worker: String?) {
+        self.kind = kind
+        self.repairsAddresses = repairsAddresses
+        self.takesOver = takesOver
+        self.isShown = isShown
+        self.worker = worker
+    }
+
+    /// It makes a server that has lost its nodes.conf a replica in its shard again.
+    package var rejoinsServers: Bool { kind == .valkeyOperator }
+}
