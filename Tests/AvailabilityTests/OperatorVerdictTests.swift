@@ -2,6 +2,7 @@ import Assessment
 import ClusterModel
 import ModelFile
 import ScratchModels
+import Statistics
 import Survival
 import SystemModel
 import Testing
