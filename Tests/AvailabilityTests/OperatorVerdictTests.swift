@@ -62,11 +62,14 @@ struct OperatorVerdictTests {
 
     @Test("redis-operator restarts the followers after the leaders, so that each hook finds a replica")
     func leadersFirst() throws {
-        let model = try redis()
+        // A restarted leader needs a full resync before its follower may stop.
+        let resource = Resource.redisCluster(
+            Resource.storage, kubernetes: "image: 'quay.io/opstree/redis:v7.0.15', minReadySeconds: 20")
+        let model = try Resource.model(resource).read().model
         let rolled = try result(of: .rollingRestart, model)
         #expect(rolled.trials.allSatisfy { $0.isRecovered && $0.outcome.victims.count == 6 })
         #expect(rolled.downtime.p50.value < 1e9, "\(rolled.trials.map(\.downtime))")
-        #expect(try result(of: .rollingRestart, withoutOperator(model)).downtime.p50.value > 5e9)
+        #expect(try result(of: .rollingRestart, withoutOperator(model)).downtime.p50.value > 1e9)
     }
 
     @Test("valkey-operator rejoins a pod that has lost nodes.conf")

@@ -13,6 +13,8 @@ import Testing
 struct OperatorResourceTests {
     private typealias Resource = OperatorManifests
 
+    private struct NotKubernetes: Error {}
+
     private struct Reading {
         let loaded: LoadedModel
         let deployment: KubernetesDeployment
@@ -21,10 +23,11 @@ struct OperatorResourceTests {
         var conf: RedisConf { loaded.model.conf }
         var pods: [PodSpec] { deployment.roster.sets.map(\.template.spec) }
 
-        func warns(_ start: String) -> Bool { warnings.contains { $0.hasPrefix("kubernetes/resource.yaml:" + start) } }
+        func warns(_ start: String) -> Bool {
+            let prefix = "kubernetes/resource.yaml:" + start
+            return warnings.contains { $0.hasPrefix(prefix) }
+        }
     }
-
-    private struct NotKubernetes: Error {}
 
     private func read(_ resource: String, objects: [String] = []) throws -> Reading {
         let model = try Resource.model(resource, objects: objects)
@@ -68,7 +71,7 @@ struct OperatorResourceTests {
                     + "resources: {limits: {memory: 1Gi}}, redisSecret: {name: auth, key: password}"))
         let deployment = reading.deployment
         #expect(reading.loaded.model.shape.pairing == [0, 1, 2, 0, 1, 2])
-        #expect(reading.loaded.model.engine.version == ServerVersion(.redis, 7, 2))
+        #expect(reading.loaded.model.engine.rawValue == "redis:7.2")
         #expect(
             deployment.objects.podDisruptionBudgets.map(\.rule) == [
                 .minAvailable(.count(2)), .maxUnavailable(.count(2)),
