@@ -71,7 +71,7 @@ struct OperatorResourceTests {
                     + "resources: {limits: {memory: 1Gi}}, redisSecret: {name: auth, key: password}"))
         let deployment = reading.deployment
         #expect(reading.loaded.model.shape.pairing == [0, 1, 2, 0, 1, 2])
-        #expect(reading.loaded.model.engine.rawValue == "redis:7.2")
+        #expect(reading.loaded.model.engine.rawValue == "redis:7.2.7")
         #expect(
             deployment.objects.podDisruptionBudgets.map(\.rule) == [
                 .minAvailable(.count(2)), .maxUnavailable(.count(2)),
