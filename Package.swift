@@ -277,7 +277,7 @@ let package = Package(
         tests(
             "RedisClusterTests", ["RedisCluster", "Randomness"], resources: [.copy("Fixtures"), .copy("Transcripts")]),
         tests("KubernetesTests", ["Kubernetes", "Randomness"], resources: [.copy("Cases")]),
-        tests("SavedTextTests", ["SavedText"]),
+        tests("SavedTextTests", ["SavedText", "YAML"]),
         tests("ContainerScriptsTests", ["ContainerScripts", "Kubernetes"]),
         // Models that tests may break.
         .target(
@@ -353,6 +353,7 @@ let package = Package(
             "SurvivalTests",
             [
                 "Survival", "Assessment", "Advice", "Findings", "Commands", "Results", "ModelFile", "SavedText",
+                "ClusterModel",
                 "ScratchModels", "SystemModel", "Statistics", "Randomness",
             ]),
         tests("IncidentTests", ["Experiments", "ModelFile", "SystemModel", "Quantities", "Statistics"]),

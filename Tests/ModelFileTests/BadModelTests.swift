@@ -155,9 +155,9 @@ struct BadModelTests {
         BadModel(
             "a cluster that isn't one", "two-nodes-six-pods", "kubernetes/redis-configmap.yaml", "cluster-enabled yes",
             "cluster-enabled no",
-            "kubernetes/redis-configmap.yaml:9:5: cluster-enabled is not yes: without it there is no Redis "
-                + "Cluster; write "
-                + "cluster-enabled yes in redis.conf"),
+            "kubernetes/redis-configmap.yaml:9:5: 6 standalone servers, not a Redis Cluster: cluster-enabled is not "
+                + "yes in StatefulSet redis-app, and Rehearse simulates only Redis Cluster; if it is meant to be a "
+                + "cluster, write cluster-enabled yes, or name the servers' redis.conf on the command line"),
         BadModel(
             "numbers that contradict", "two-nodes-six-pods", "environment.yaml", "masters: 3", "masters: 4",
             "environment.yaml:16:14: 4 masters with 1 replica each: that is 8 pods, and StatefulSet redis-app has "

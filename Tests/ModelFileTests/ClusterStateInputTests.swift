@@ -111,6 +111,7 @@ struct ClusterStateInputTests {
         let loaded = try read(listing, pods: Six.pods { "podIP: 10.9.9.\($0)" })
         #expect(loaded.finding("stale-addresses")?.advice.contains("CLUSTER MEET 10.9.9.0 6379") == true)
         #expect(loaded.state.isDownAlready && loaded.finding("failed-master") == nil)
+        #expect(loaded.model.evidence.hasStaleAddresses && !loaded.findings.contains { $0.object.hasPrefix("node/") })
     }
 
     // MARK: Servers that are not working replicas

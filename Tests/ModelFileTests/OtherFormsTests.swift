@@ -47,7 +47,7 @@ struct OtherFormsTests {
     }
 
     @Test func composeFilesWithoutACluster() throws {
-        let text = "services:\n  web: {image: nginx}\n  cache: {image: \"redis:7\"}\n"
+        let text = "services:\n  web: {image: nginx}\n"
         #expect(try errors(text).first?.what == "a docker-compose file without a cluster")
     }
 

@@ -46,7 +46,7 @@ extension Outcome.Obstacle {
             .shardLost
         case .tooFewReplicas, .diskFull, .refusesWrites, .stuckImport: .writesRefused
         case .none, .neverFormed, .filesLost, .podStuck, .storageAway, .busy, .addressesLost, .cutOff, .outOfMemory,
-            .stoppedByProbe, .notYet:
+            .awaitsNames, .stoppedByProbe, .notYet:
             .noRecovery
         }
     }

@@ -28,6 +28,8 @@ extension LoadedModel {
 
     /// If the placement is known, other possible placements get at most one note.
     private static func ofPlacement(_ odds: PlacementOdds) -> [[Finding]] {
+        // No server is known to run in any particular pod, and none of them serves.
+        if odds.model.evidence.hasStaleAddresses { return FindingList.ofPlacementRules(odds) }
         let (possible, rules) = (FindingList.ofPossiblePlacement(odds), FindingList.ofPlacementRules(odds))
         guard let present = odds.present else { return possible + rules }
         return FindingList.ofPresentPlacement(present) + [possible.joined().prefix(1).map(\.ifCreatedAnew)] + rules

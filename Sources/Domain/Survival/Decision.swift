@@ -73,6 +73,7 @@ extension ClusterState {
         case .master(let what, let master) where isPermanent(what):
             let masters = master.map { [$0] } ?? situation.masters
             return masters.lazy.compactMap { lost in harm(in: situation) { $0 == lost } }.first
+        case .restartAll where !model.podsBlockingRestarts.isEmpty: return .noRecovery
         case .master, .drain, .upgrade, .spotInterruption, .restartAll, .rollingRestart, .storageStall: return nil
         }
     }
@@ -92,9 +93,11 @@ extension ClusterState {
         return { server in (situation.machines[server] ?? servers[server].worker.value).map(lost.contains) ?? false }
     }
 
-    /// Nothing restarts a bare process, or a frozen server without a liveness probe.
+    /// Nothing restarts a bare process without a restart policy, or a frozen server without a liveness probe. A start
+    /// script that waits for a missing pod never starts the server.
     private func isPermanent(_ fault: Fault.MasterFault) -> Bool {
-        guard let kubernetes else { return true }
+        guard let kubernetes else { return fault == .freeze || model.restartPolicy == .never }
+        if !model.podsBlockingRestarts.isEmpty { return true }
         return fault == .freeze && kubernetes.containers.allSatisfy { $0.livenessProbe == nil }
     }
 
@@ -105,6 +108,7 @@ extension ClusterState {
         // Settings decide these two harms.
         if hasUnreadConfiguration, harm == .writesRefused || harm == .keysLost { return false }
         if case .master = fault { return knowsRoles || areServersAlike }
+        if fault == .restartAll { return true }
         switch (knowsRoles, knowsPlacement) {
         case (true, true): return true
         // The cluster does not exist yet, and the scheduler may well create it this way.

@@ -21,6 +21,8 @@ package struct KubernetesDeployment: Sendable {
     package var refreshesPeers = false
     /// Nil if no operator manages the servers, or none whose actions are simulated.
     package var clusterOperator: ClusterOperator?
+    /// Nil if a server starts without waiting for the other pods.
+    package var peerLookup: PeerLookup?
     package var login = ServerLogin()
     /// Nil if neither the nodes nor the environment state it.
     package var release: KubernetesRelease?

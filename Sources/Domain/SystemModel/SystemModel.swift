@@ -100,6 +100,7 @@ package struct ProcessDeployment: Sendable {
     package var resources: [String: HostResources] = [:]
     /// Display names of the processes, such as `10.0.0.7:6379`; empty if they only have numbers.
     package var names: [String] = []
+    package var restartPolicy = RestartPolicy.never
 
     package func name(of process: Int) -> String {
         names.indices.contains(process) ? names[process] : "process \(process)"

@@ -10,15 +10,39 @@ package struct YAMLParser {
     private var count = 0
     /// Whether the parser is inside a list item of which only a few fields are needed.
     private var isInItem = false
+    /// Whether the document at an index is read by the specification, and not as kubectl reads it.
+    private let isStandard: (Int) -> Bool
+    private var followsKubectl = false
+    /// Those of the current document.
+    private var ignoredKeys: [YAMLValue.IgnoredKey] = []
+    /// The documents in which kubectl's rules were applied to a merge key or a repeated key.
+    private var irregularDocuments: Set<Int> = []
+    private var documentIndex = 0
 
     /// All documents of a text that are not empty.
     ///
-    /// - Parameter unread: the keys whose values are skipped.
+    /// - Parameters:
+    ///   - unread: the keys whose values are skipped.
+    ///   - isForKubectl: selects the documents in which the last value of a key wins, as it does for kubectl. In others
+    ///     a repeated key is an error, and a written key wins over a merged one.
     package static func documents(
-        of text: String, _ limits: YAMLLimits, leavingOut unread: YAMLUnread? = nil
+        of text: String, _ limits: YAMLLimits, leavingOut unread: YAMLUnread? = nil,
+        isForKubectl: ((YAMLValue) -> Bool)? = nil
     ) throws(YAMLProblem) -> [YAMLValue] {
+        guard let isForKubectl else { return try parse(text, limits, unread) { _ in true }.documents }
+        // A document's kind is known only after parsing, so the rare text that needs both rules is parsed twice.
+        let first = try parse(text, limits, unread) { _ in false }
+        let standard = first.irregular.filter { !isForKubectl(first.documents[$0]) }
+        return standard.isEmpty ? first.documents : try parse(text, limits, unread, standard.contains).documents
+    }
+
+    private typealias Parsed = (documents: [YAMLValue], irregular: Set<Int>)
+
+    private static func parse(
+        _ text: String, _ limits: YAMLLimits, _ unread: YAMLUnread?, _ isStandard: @escaping (Int) -> Bool
+    ) throws(YAMLProblem) -> Parsed {
         var text = text
-        let result = text.withUTF8 { bytes -> Result<[YAMLValue], YAMLProblem> in
+        let result = text.withUTF8 { bytes -> Result<Parsed, YAMLProblem> in
             let parser = UnsafeMutablePointer<yaml_parser_t>.allocate(capacity: 1)
             let event = UnsafeMutablePointer<yaml_event_t>.allocate(capacity: 1)
             event.initialize(to: yaml_event_t())
@@ -34,20 +58,27 @@ package struct YAMLParser {
             defer { yaml_parser_delete(parser) }
             yaml_parser_set_encoding(parser, YAML_UTF8_ENCODING)
             yaml_parser_set_input_string(parser, bytes.baseAddress, bytes.count)
-            var reader = YAMLParser(parser: parser, event: event, limits: limits, unread: unread)
-            do throws(YAMLProblem) { return .success(try reader.documents()) } catch { return .failure(error) }
+            var reader = YAMLParser(
+                parser: parser, event: event, limits: limits, unread: unread, isStandard: isStandard)
+            do throws(YAMLProblem) {
+                let documents = try reader.documents()
+                return .success((documents, reader.irregularDocuments))
+            } catch {
+                return .failure(error)
+            }
         }
         // The anchor may be in a skipped value.
         if unread != nil, case .failure(let problem) = result, case .alias = problem.what {
-            return try documents(of: text, limits)
+            return try parse(text, limits, nil, isStandard)
         }
         return try result.get()
     }
 
     private init(
         parser: UnsafeMutablePointer<yaml_parser_t>, event: UnsafeMutablePointer<yaml_event_t>, limits: YAMLLimits,
-        unread: YAMLUnread?
+        unread: YAMLUnread?, isStandard: @escaping (Int) -> Bool
     ) {
+        self.isStandard = isStandard
         (self.parser, self.event, self.limits, self.unread) = (parser, event, limits, unread)
     }
 
@@ -81,9 +112,11 @@ package struct YAMLParser {
             yaml_event_delete(event)
             if type == YAML_STREAM_END_EVENT || type == YAML_NO_EVENT { return documents }
             guard type == YAML_DOCUMENT_START_EVENT else { continue }
-            anchors = [:]
+            (anchors, ignoredKeys) = ([:], [])
+            (documentIndex, followsKubectl) = (documents.count, !isStandard(documents.count))
             try next()
-            let root = try value(depth: 0, within: nil)
+            var root = try value(depth: 0, within: nil)
+            root.ignoredKeys = ignoredKeys
             if case .scalar(let text, .plain) = root.content, ["", "~", "null", "Null", "NULL"].contains(text) {
                 continue
             }
@@ -144,7 +177,7 @@ package struct YAMLParser {
             switch type {
             case YAML_MAPPING_START_EVENT: ["map"]
             case YAML_SEQUENCE_START_EVENT: ["seq"]
-            default: ["str", "int", "float", "bool", "timestamp", "null"]
+            default: ["str", "int", "float", "bool", "timestamp", "null", "merge"]
             }
         return tag.isEmpty || tag == "!" || names.contains { "tag:yaml.org,2002:" + $0 == tag }
     }
@@ -182,8 +215,7 @@ package struct YAMLParser {
     private mutating func mapping(
         at place: YAMLValue.Position, _ depth: Int, within parent: String?
     ) throws(YAMLProblem) -> YAMLValue {
-        var (written, merged): ([YAMLValue.Entry], [YAMLValue.Entry]) = ([], [])
-        var seen: Set<String> = []
+        var keys = MappingKeys()
         var total = 1
         while true {
             try next()
@@ -194,54 +226,40 @@ package struct YAMLParser {
             guard case .scalar(let key, let style) = keyValue.content else {
                 throw YAMLProblem(what: .key, place: keyPlace)
             }
-            // Small mappings are searched linearly, without a hash set.
-            let isTwin = written.count < 12 ? written.contains { $0.key == key } : !seen.insert(key).inserted
-            if written.count == 11 { seen.formUnion(written.map(\.key) + [key]) }
-            guard !isTwin else { throw YAMLProblem(what: .duplicate(key: key), place: keyPlace) }
+            let isMerge = key == "<<" && style == .plain
+            guard isMerge || keys.begin(key) || followsKubectl else {
+                throw YAMLProblem(what: .duplicate(key: key), place: keyPlace)
+            }
             try next()
             if let unread, let parent, unread.leavesOut(key, in: parent, ofItem: isInItem) {
-                written.append(YAMLValue.Entry(key: key, place: keyPlace, value: try passOver()))
+                keys.add(YAMLValue.Entry(key: key, place: keyPlace, value: try passOver(depth: depth + 1)))
                 continue
             }
             let value = try value(depth: depth + 1, within: key)
             total += value.count
-            if key == "<<", style == .plain {
-                merged += try Self.merged(value)
-            } else {
-                written.append(YAMLValue.Entry(key: key, place: keyPlace, value: value))
-            }
+            if isMerge { try keys.merge(value) } else { keys.add(.init(key: key, place: keyPlace, value: value)) }
         }
         yaml_event_delete(event)
-        if !merged.isEmpty {
-            seen.formUnion(written.map(\.key))
-            for entry in merged where seen.insert(entry.key).inserted { written.append(entry) }
+        guard followsKubectl, !keys.isPlain else {
+            return YAMLValue(content: .mapping(keys.standardEntries), place: place, count: total)
         }
-        return YAMLValue(content: .mapping(written), place: place, count: total)
-    }
-
-    /// What `<<: *base` brings in: the mapping's entries, or those of a list of mappings, the first ones winning.
-    private static func merged(_ value: YAMLValue) throws(YAMLProblem) -> [YAMLValue.Entry] {
-        if case .mapping(let entries) = value.content { return entries }
-        var entries: [YAMLValue.Entry] = []
-        guard case .sequence(let elements) = value.content else { throw YAMLProblem(what: .merge, place: value.place) }
-        for element in elements {
-            guard case .mapping(let more) = element.content else {
-                throw YAMLProblem(what: .merge, place: element.place)
-            }
-            entries += more
-        }
-        return entries
+        let (entries, ignored) = keys.kubectlEntries
+        ignoredKeys += ignored
+        irregularDocuments.insert(documentIndex)
+        return YAMLValue(content: .mapping(entries), place: place, count: total)
     }
 
     /// Skips an unread value and returns an empty placeholder.
-    private mutating func passOver() throws(YAMLProblem) -> YAMLValue {
+    private mutating func passOver(depth outer: Int) throws(YAMLProblem) -> YAMLValue {
         let place = place
         var depth = 0
         while true {
-            let type = event.pointee.type
+            let (type, start) = (event.pointee.type, self.place)
             yaml_event_delete(event)
             switch type {
-            case YAML_SEQUENCE_START_EVENT, YAML_MAPPING_START_EVENT: depth += 1
+            case YAML_SEQUENCE_START_EVENT, YAML_MAPPING_START_EVENT:
+                guard outer + depth <= limits.depth else { throw YAMLProblem(what: .depth, place: start) }
+                depth += 1
             case YAML_SEQUENCE_END_EVENT, YAML_MAPPING_END_EVENT: depth -= 1
             default: break
             }

@@ -15,6 +15,14 @@ package struct YAMLValue: Sendable {
         package var value: YAMLValue
     }
 
+    /// A written key whose value kubectl ignores, because the key is set again later in its mapping.
+    package struct IgnoredKey: Sendable {
+        package var key: String
+        package var place: Position
+        /// The later value comes from a merge key.
+        package var losesToMerge: Bool
+    }
+
     /// Line and column from 1, the latter in Unicode scalars.
     package struct Position: Sendable, Equatable {
         package var line: Int
@@ -27,6 +35,8 @@ package struct YAMLValue: Sendable {
     package var place: Position
     /// The number of values in this one, including itself and every repetition by an alias.
     package var count: Int
+    /// Set for the root of a document.
+    package var ignoredKeys: [IgnoredKey] = []
 }
 
 /// Why a text can't be read, and where.

@@ -67,6 +67,16 @@ package struct ContainerVariables {
         values[name] = ""
     }
 
+    /// With the variables that a script sets, whose values may be unknown.
+    package func overridden(by assigned: [String: String]) -> ContainerVariables {
+        var variables = self
+        for (name, value) in assigned {
+            variables.names.insert(name)
+            variables.values[name] = ShellText.isKnown(value) ? ShellText.plain(value) : nil
+        }
+        return variables
+    }
+
     package subscript(name: String) -> String? { values[name] }
 
     /// Whether it has a value, known or not, and not an empty one.

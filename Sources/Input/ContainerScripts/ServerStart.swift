@@ -9,6 +9,10 @@ package struct ServerStart {
     /// The last command that can be traced, if it isn't the server's: a script of the image, or the image's own
     /// command. Nil if the server's command is visible.
     package var unseen: String?
+    /// The words of that command.
+    package var unseenWords: [String] = []
+    /// The `REDIS_*` and `VALKEY_*` variables that scripts set for it, as `ShellText` has them.
+    package var assignedVariables: [String: String] = [:]
     /// The shell that stays the container's first process while the server runs, if one does.
     package var keeper: String?
     /// What the scripts on the way to the server write into its configuration file.
@@ -51,6 +55,10 @@ package struct ServerStartReader {
     package var files = WrittenFiles()
     /// Maps a path in the container to a key that is unique in the pod.
     package var identity: (String) -> String = { $0 }
+    /// Whether a path is in a volume that is empty when the container starts.
+    package var startsEmpty: (String) -> Bool = { _ in false }
+    /// The pod's name, if one pod is followed.
+    package var hostname: String?
 
     /// Programs that may take the server's name as an argument without starting it.
     private static let others: Set<String> = [
@@ -64,13 +72,14 @@ package struct ServerStartReader {
 
     package mutating func read(_ container: Container) -> ServerStart {
         files.enter(container, mounted: { [script] in script($0)?.text }, identity: identity)
+        files.startsEmpty = startsEmpty
         let words = (container.command + container.arguments).map(variables.substituted)
         guard let first = words.first else { return ServerStart(unseen: "the image's own command") }
         // The entrypoint of the official images puts redis-server before arguments that begin with a file or an option.
         if container.command.isEmpty, first.hasPrefix("-") || first.hasSuffix(".conf") {
             return Self.server(words, keeper: nil)
         }
-        var run = ShellRun(image: image, variables: variables, script: script)
+        var run = ShellRun(image: image, variables: variables, hostname: hostname, script: script)
         run.run(container: words)
         let commands = run.commands.filter { !$0.isSubstituted && $0.pod == nil }
         let starts = commands.indices.filter { Self.server(in: commands[$0]) != nil }
@@ -121,10 +130,13 @@ package struct ServerStartReader {
                 unseen: isCircle ? "a circle of scripts" : "a script without a command", keeper: run.circle.keeper)
         }
         let words = end.words.map(ShellText.plain)
+        let bitnamiFile = BitnamiLayout.allCases.first { words.contains($0.runScript) }?.configuration
         var start = ServerStart(
-            file: words.last { $0.hasSuffix(".conf") }, unseen: SpokenCommand.text(words), keeper: end.keeper)
+            file: bitnamiFile ?? words.last { $0.hasSuffix(".conf") }, unseen: SpokenCommand.text(words),
+            keeper: end.keeper)
         start.written = start.file.flatMap { files[$0] }
         start.denied = run.denial
+        (start.unseenWords, start.assignedVariables) = (words, run.assignedVariables)
         return start
     }
 }

@@ -226,6 +226,15 @@ extension ShellRun {
         return process.directory + (process.directory.hasSuffix("/") ? "" : "/") + below
     }
 
+    /// True for a file of a ConfigMap; nil if only the pod knows.
+    func exists(_ word: String) -> Bool? {
+        guard ShellText.isKnown(word) else { return nil }
+        let file = ShellText.plain(path(word))
+        if script(file) != nil { return true }
+        // Bitnami's charts test for this file in a directory that starts empty.
+        return BitnamiLayout.allCases.contains { $0.configuration == file } ? false : nil
+    }
+
     // MARK: Programs
 
     /// What a call reads.
@@ -250,7 +259,9 @@ extension ShellRun {
         switch name {
         case "true", ":": return .success
         case "false": return .failure
-        case "test", "[", "[[": return ShellTest { [self] in isEmpty($0) }.exitStatus(Array(call.words))
+        case "test", "[", "[[":
+            return ShellTest(isEmpty: { [self] in isEmpty($0) }, exists: { [self] in exists($0) }).exitStatus(
+                Array(call.words))
         case "redis-cli", "valkey-cli", "redis-trib.rb":
             return ClientCall(call.words, input: nil).changesCluster ? .done : .question
         default: return ShellPrograms.does(name) ? .done : ShellPrograms.asks(name) ? .question : .other

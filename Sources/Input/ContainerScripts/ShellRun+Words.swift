@@ -194,6 +194,9 @@ extension ShellRun {
     mutating func assign(_ name: String, _ value: String) {
         process.variables[name] = value
         if Self.settingNames.contains(name) { settings[name] = value }
+        if name.hasPrefix("REDIS_") || name.hasPrefix("VALKEY_") {
+            assignedVariables[name] = context.isConditional ? "$\(name)" : value
+        }
     }
 
     /// The output of a command substitution, or its source text if the output is unknown.
@@ -237,7 +240,7 @@ extension ShellRun {
             let key = rest[rest.index(after: rest.startIndex)..<end]
             guard let elements = known(name).map({ ShellText.split($0) }) else { return asWritten }
             if key == "@" || key == "*" { return .list(elements) }
-            let index = number(String(key)) ?? 0
+            guard let index = number(String(key)) else { return asWritten }
             let position = index < 0 ? elements.count + index : index
             return .text(elements.indices.contains(position) ? elements[position] : "")
         }

@@ -150,6 +150,8 @@ package struct ShellRun {
     static let settingNames: Set<String> = [
         "REDIS_CLUSTER_REPLICAS", "VALKEY_CLUSTER_REPLICAS", "REDIS_NODES", "VALKEY_NODES",
     ]
+    /// The variables for an image's scripts that the traced scripts set. A conditional value counts as unknown.
+    var assignedVariables: [String: String] = [:]
     var process = Process()
     var context = Context()
     var exit: Exit?

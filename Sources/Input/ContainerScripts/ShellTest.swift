@@ -2,6 +2,8 @@
 struct ShellTest {
     /// Whether a text is empty in the pod; nil if that can't be determined.
     let isEmpty: (String) -> Bool?
+    /// Whether a file exists in the pod; nil if that can't be determined.
+    let exists: (String) -> Bool?
 
     /// - Parameter words: with the program's own name.
     func exitStatus(_ words: [String]) -> ShellRun.ExitStatus {
@@ -27,6 +29,7 @@ struct ShellTest {
             switch first {
             case "-z": return isEmpty(last)
             case "-n": return isEmpty(last).map { !$0 }
+            case "-e", "-f", "-r": return exists(last)
             default: return nil
             }
         case 3: return compare(first, words[words.startIndex + 1], last, isExtended)

@@ -25,6 +25,8 @@ package struct WrittenFiles {
     /// The text that a ConfigMap puts at a path of the container; nil if none does.
     private var mounted: (String) -> String? = { _ in nil }
     private var identity: (String) -> String = { $0 }
+    /// Whether a path is in a volume that was empty when the container started.
+    var startsEmpty: (String) -> Bool = { _ in false }
 
     /// Switches to the scripts of another container.
     ///
@@ -96,6 +98,9 @@ package struct WrittenFiles {
             for path in call.files { write(call.input, to: path, appends: appends, by: call) }
             return call.input
         case "cp", "mv", "ln": copy(call)
+        case "touch":
+            for path in call.files where self[path] == nil && startsEmpty(path) { self[path] = WrittenFile(lines: []) }
+            return WrittenFile(lines: [])
         case "rm":
             if !call.command.isDoubtful { deletions.own += call.files.map(identity) }
             for path in call.files { write(WrittenFile(lines: []), to: path, appends: false, by: call) }

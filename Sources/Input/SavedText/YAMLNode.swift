@@ -23,7 +23,7 @@ package struct YAMLNode: Sendable {
 
     package var content: Content
     package var place: Place
-    /// For an object: warnings about lookalike characters in its text.
+    /// For an object: warnings about lookalike characters and repeated keys in its text.
     package var remarks: [Diagnostic] = []
 
     package init(content: Content, place: Place) { (self.content, self.place) = (content, place) }

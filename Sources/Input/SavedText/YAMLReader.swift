@@ -7,6 +7,8 @@ package enum YAMLReader {
     /// Values of all documents of a file, or of all files of a model, together, after the expansion of aliases.
     package static let nodeLimit = 1_000_000
     static let documentLimit = 20_000
+    /// The most warnings about repeated keys in one file.
+    private static let ignoredKeyLimit = 20
 
     /// Selects the parts of a text that can be skipped; nil if all of it is needed.
     package typealias Unread = (String) -> YAMLUnread?
@@ -40,13 +42,45 @@ package enum YAMLReader {
     ) throws(Diagnostic) -> [YAMLNode] {
         let limits = YAMLLimits(depth: depthLimit, values: nodeLimit - nodes, documents: documentLimit)
         do {
-            let documents = try YAMLParser.documents(of: text.text, limits, leavingOut: unread(text.text))
-            nodes += documents.reduce(0) { $0 + $1.count }
-            return documents.map { YAMLNode($0, in: text) }
+            let values = try YAMLParser.documents(
+                of: text.text, limits, leavingOut: unread(text.text), isForKubectl: isKubernetesObject)
+            nodes += values.reduce(0) { $0 + $1.count }
+            var documents = values.map { YAMLNode($0, in: text) }
+            for key in values.flatMap(\.ignoredKeys).prefix(ignoredKeyLimit) {
+                attach(warning(about: key, in: text), to: &documents)
+            }
+            return documents
         } catch {
             if case .values = error.what { nodes = nodeLimit + 1 }
             throw YAMLFault.diagnostic(of: error, in: text)
         }
+    }
+
+    /// Rehearse's own files and compose files are not, and keep the stricter rules.
+    private static func isKubernetesObject(_ document: YAMLValue) -> Bool {
+        if case .sequence(let elements) = document.content { return elements.contains(where: isKubernetesObject) }
+        guard case .mapping(let entries) = document.content else { return false }
+        func text(_ key: String) -> String? {
+            guard case .scalar(let text, _) = entries.first(where: { $0.key == key })?.value.content else { return nil }
+            return text.lowercased()
+        }
+        guard let kind = text("kind") else { return false }
+        if let version = text("apiVersion") { return !version.hasPrefix("rehearse/") }
+        return !["environment", "demand", "scenario", "experiment"].contains(kind)
+    }
+
+    private static func warning(about ignored: YAMLValue.IgnoredKey, in text: EditedText) -> Diagnostic {
+        let place = text.place(line: ignored.place.line, column: ignored.place.column)
+        let key = "the key \"\(YAMLNode.shortened(ignored.key))\""
+        if ignored.losesToMerge {
+            return Diagnostic(
+                at: place, "\(key) is overridden by a later <<", "kubectl uses the merged value, and so does Rehearse",
+                instead: "move << above the key if this value is meant")
+        }
+        let isOfObjects = ["apiVersion", "kind", "metadata"].contains(ignored.key)
+        return Diagnostic(
+            at: place, "\(key) appears again in this mapping", "kubectl uses the last value, and so does Rehearse",
+            instead: isOfObjects ? "write --- where another object begins, or delete one" : "delete one")
     }
 
     /// Attaches a warning about a lookalike character to the object that contains it.
@@ -56,8 +90,14 @@ package enum YAMLReader {
         let remark = Diagnostic(
             at: .file(text.path, line: replacement.line, column: replacement.column), replacement.what,
             LookalikeSigns.Replacement.why, instead: "\(replacement.instead) in what is applied to the cluster")
+        attach(remark, to: &documents)
+    }
+
+    /// Attaches a warning to the object that contains its line.
+    private static func attach(_ remark: Diagnostic, to documents: inout [YAMLNode]) {
+        guard case .file(_, let remarkLine, _) = remark.place else { return }
         func isAbove(_ node: YAMLNode) -> Bool {
-            if case .file(_, let line, _) = node.place { line <= replacement.line } else { false }
+            if case .file(_, let line, _) = node.place { line <= remarkLine } else { false }
         }
         guard let document = documents.lastIndex(where: isAbove) else { return }
         guard var entries = documents[document].entries, let list = entries.firstIndex(where: { $0.key == "items" }),

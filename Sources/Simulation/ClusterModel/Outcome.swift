@@ -83,6 +83,7 @@ package struct Outcome: Sendable, Equatable {
         case addressesLost = "addresses changed together: some nodes know nobody's new one, and nobody knows theirs"
         case cutOff = "a part of the cluster is cut off from the rest"
         case outOfMemory = "the kernel kills a server for want of memory whenever it has loaded its data"
+        case awaitsNames = "a start script waits for the DNS name of a pod that is not up"
         case stoppedByProbe = "a probe stops a server again and again before it is up"
         case notYet = "not yet: still under way at the horizon"
     }

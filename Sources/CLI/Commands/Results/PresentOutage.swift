@@ -14,6 +14,8 @@ struct PresentOutage {
         let condition = state.isDownAlready ? "" : "if the roles and settings are as assumed, "
         let silent = state.silentMasters.map { state.servers[$0].id }
         switch state.presentHarm {
+        case _ where state.model.evidence.hasStaleAddresses:
+            clause = "all writes are refused now: the servers look for each other at their pods' old addresses"
         case .noQuorum, .shardLost:
             clause =
                 condition + Self.unreplacedMasters(state, mayBeCutOff: 2 * silent.count >= state.model.shape.masters)

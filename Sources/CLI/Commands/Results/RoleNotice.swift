@@ -26,8 +26,12 @@ struct RoleNotice {
         self.settings = settings
     }
 
-    /// Without replicas each server is the master of its slots.
-    private var areAssumed: Bool { loaded.model.evidence.roles.source == .assumed && loaded.model.shape.isReplicated }
+    /// Without replicas each server is the master of its slots. With stale addresses the cluster is down whatever the
+    /// roles are, and asking for CLUSTER NODES again would not help.
+    private var areAssumed: Bool {
+        let evidence = loaded.model.evidence
+        return evidence.roles.source == .assumed && loaded.model.shape.isReplicated && !evidence.hasStaleAddresses
+    }
 
     var source: RoleSource {
         var source = RoleSource(

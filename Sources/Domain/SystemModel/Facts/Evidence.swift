@@ -9,7 +9,8 @@ package struct Evidence: Sendable, Equatable {
     /// Why the configuration of some server is `unknown`, each as a clause such as "the manifests don't show what
     /// /start.sh does".
     package var unreadConfiguration: [String] = []
-    /// The pods have new addresses, and the servers still look for each other at the old ones.
+    /// All pods have new addresses, and the servers still look for each other at the old ones. CLUSTER NODES then can't
+    /// be matched with the pods.
     package var hasStaleAddresses = false
 
     package init() {}

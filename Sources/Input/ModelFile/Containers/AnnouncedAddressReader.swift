@@ -25,9 +25,10 @@ struct AnnouncedAddressReader {
         services = pods.choice.manifests.objects.services
         hasOwnPort = ["port", "cluster-announce-port"].contains(where: pods.conf.isUnknown)
         checkPorts(&notes)
-        let name = "cluster-announce-ip"
-        let written = pods.conf.others.last { $0.name == name }?.arguments.first ?? pods.start.value(ofOption: name)
-        guard let written, !written.isEmpty else { return }
+        guard let written = Self.writtenAddress(pods), !written.isEmpty else {
+            if Self.hasAddressForEachPod(pods) { address = .fixed(nil) }
+            return
+        }
         if ShellText.isKnown(written) {
             read(known: ShellText.plain(written), &notes)
             return
@@ -38,6 +39,10 @@ struct AnnouncedAddressReader {
             address = .workerAddress
             let ports = ["cluster-announce-port", "cluster-announce-bus-port", "cluster-port"]
             if !ports.contains(where: pods.conf.isUnknown) { checkWorkersPorts(&notes) }
+        case "status.podIP", "status.podIPs": break
+        case _ where pods.bitnami != nil && !written.contains("POD_IP") && !written.contains("hostname -"):
+            address = .fixed(nil)
+        case _ where Self.hasAddressForEachPod(pods): address = .fixed(nil)
         // The address of a Service for this pod alone, as the kubelet puts it into its environment.
         case nil where written.contains("SERVICE_HOST"): address = .fixed(nil)
         case nil where !written.contains("POD_IP") && !written.contains("hostname"):
@@ -47,6 +52,33 @@ struct AnnouncedAddressReader {
             )
         default: break
         }
+    }
+
+    private static let directive = "cluster-announce-ip"
+
+    /// The value as the manifests have it, perhaps with variables; nil if they have none.
+    private static func writtenAddress(_ pods: PodConfigurationReader) -> String? {
+        guard let image = pods.bitnami else {
+            return pods.conf.others.last { $0.name == directive }?.arguments.first
+                ?? pods.start.value(ofOption: directive)
+        }
+        // The image's script overwrites the directive in any case.
+        guard !image.hasDynamicAddresses else { return nil }
+        let variable = image.layout.variable("CLUSTER_ANNOUNCE_IP")
+        return image["CLUSTER_ANNOUNCE_IP"] ?? pods.start.assignedVariables[variable] ?? "$\(variable)"
+    }
+
+    /// Whether the start script picks a different, written IP address by the pod's name.
+    private static func hasAddressForEachPod(_ pods: PodConfigurationReader) -> Bool {
+        let isWritten = pods.start.written?.lines.contains { $0.text.contains(directive) } ?? false
+        guard isWritten || pods.start.value(ofOption: directive) != nil else { return false }
+        let addresses = (0..<min(pods.set.replicas, 2)).compactMap { ordinal -> String? in
+            let start = pods.choice.start(
+                of: pods.container, in: pods.set, hostname: pods.set.podName(ordinal: ordinal))
+            let line = start.written?.lines.map { ShellText.split($0.text) }.last { $0.first == directive }
+            return (start.value(ofOption: directive) ?? line?.last).flatMap { PodNames.isAddress($0) ? $0 : nil }
+        }
+        return Set(addresses).count == 2
     }
 
     private var object: String { "\(set.controller.rawValue.lowercased())/\(set.name)" }

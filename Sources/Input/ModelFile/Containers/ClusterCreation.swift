@@ -12,7 +12,7 @@ struct ClusterCreation {
         /// `CLUSTER REPLICATE`
         case replicate(server: String, master: String)
 
-        fileprivate var isCreation: Bool { if case .create = self { true } else { false } }
+        var isCreation: Bool { if case .create = self { true } else { false } }
     }
 
     private(set) var steps: [Step] = []
@@ -25,6 +25,9 @@ struct ClusterCreation {
     /// It describes the cluster as it is today, however it was created.
     private(set) var isObserved = false
 
+    /// The replicas per master that a variable of Bitnami's images states.
+    private(set) var statedReplicas: Int?
+
     private static let variables = ["REDIS_CLUSTER_REPLICAS", "VALKEY_CLUSTER_REPLICAS"]
     private static let words = ["--cluster", "redis-trib", "replicate", "REPLICATE"] + variables
 
@@ -32,7 +35,10 @@ struct ClusterCreation {
     static func find(in documents: [YAMLNode]) -> ClusterCreation? {
         let scripts = ManifestScripts(documents, about: words)
         let all = scripts.all
-        return creation(by: all) ?? all.lazy.compactMap(byVariable).first ?? creation(by: scripts.unused)
+        let stated = all.lazy.compactMap(byVariable).first
+        guard var found = creation(by: all) else { return stated ?? creation(by: scripts.unused) }
+        if case .create(_, let replicas) = stated?.steps.first { found.statedReplicas = replicas }
+        return found
     }
 
     private static func creation(by scripts: [ManifestScripts.Script]) -> ClusterCreation? {

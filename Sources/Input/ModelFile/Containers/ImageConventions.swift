@@ -75,14 +75,4 @@ enum ImageConventions {
             value.map { Setting(directive: name, value: $0, variable: "\(product)_TLS_ENABLED=\(enabled)") }
         }
     }
-
-    /// Whether the start script resolves the peers by name and writes their addresses into nodes.conf, as in Bitnami's
-    /// cluster images (redis_cluster_update_ips).
-    static func refreshesPeers(_ image: String, _ variables: ContainerVariables) -> Bool {
-        guard image.contains("redis-cluster") || image.contains("valkey-cluster") else { return false }
-        return ["REDIS", "VALKEY"].contains { product in
-            variables["\(product)_NODES"] != nil
-                && !["no", "false", "0"].contains(variables["\(product)_CLUSTER_DYNAMIC_IPS"]?.lowercased() ?? "yes")
-        }
-    }
 }

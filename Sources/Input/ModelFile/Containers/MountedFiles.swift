@@ -93,14 +93,21 @@ extension RedisChoice {
     }
 
     /// How the container starts its server, after the init containers.
-    func start(of container: Container, in set: StatefulSet) -> ServerStart {
+    func start(of container: Container, in set: StatefulSet, hostname: String? = nil) -> ServerStart {
         var files = WrittenFiles()
+        let volumes = podSpec(of: set)?["volumes"]?.elements ?? []
+        var emptyVolumes = Set(volumes.filter { $0["emptyDir"] != nil }.compactMap { $0["name"]?.text })
         func run(_ container: Container) -> ServerStart {
             var reader = ServerStartReader(
                 image: container.image, variables: variables(of: container, set.namespace)
             ) { script(at: $0, in: container, of: set) }
             reader.files = files
             reader.identity = { Self.identity(of: $0, in: container) }
+            reader.hostname = hostname
+            reader.startsEmpty = { [emptyVolumes] path in
+                Self.innermostMount(over: path, in: container).map { emptyVolumes.contains($0.volume) } ?? false
+            }
+            emptyVolumes.subtract(container.mounts.map(\.volume))
             defer { files = reader.files }
             return reader.read(container)
         }

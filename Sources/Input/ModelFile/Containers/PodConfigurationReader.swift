@@ -11,6 +11,8 @@ struct PodConfigurationReader {
     let set: StatefulSet
     let container: Container
     let start: ServerStart
+    /// Nil unless the scripts of one of Bitnami's cluster images start the server.
+    let bitnami: BitnamiImage?
     var conf: RedisConfReader
     var notes = Notes()
     /// Neither the configuration nor anything like it is among the manifests.
@@ -19,7 +21,7 @@ struct PodConfigurationReader {
     /// The version whose options the servers accept; nil if unknown.
     let release: ServerVersion?
     /// The number of pods in all sets of the cluster.
-    private let count: Int
+    let count: Int
 
     init(_ choice: RedisChoice, _ set: StatefulSet, _ container: Container, _ engine: Engine, ofAll count: Int) {
         self.choice = choice
@@ -28,6 +30,7 @@ struct PodConfigurationReader {
         self.engine = engine
         self.count = count
         start = choice.start(of: container, in: set)
+        bitnami = BitnamiImage(container, start, choice.variables(of: container, set.namespace))
         release = ContainerServer(of: container, in: choice.manifests).release(under: engine)
         conf = RedisConfReader(engine: engine, release: release, log: choice.log)
     }
@@ -46,15 +49,17 @@ struct PodConfigurationReader {
     /// What listings call the text that scripts write.
     private static let scriptOrigin = "the start script"
 
-    private var place: Place { choice.place(of: set) }
+    var place: Place { choice.place(of: set) }
     /// The file as the scripts write it. A redis.conf next to the manifests replaces it, unless the scripts start from
     /// a file in a ConfigMap.
-    private var written: WrittenFile? {
+    var written: WrittenFile? {
         guard let written = start.written, choice.directory.redisConf != nil else { return start.written }
         let first = written.original.flatMap { choice.configuration(at: $0.path, in: $0.container, of: set) }
         return first?.node == nil ? nil : written
     }
-    private var commandPlace: Place { choice.placeOfCommand(of: container, in: set) }
+    var commandPlace: Place { choice.placeOfCommand(of: container, in: set) }
+    /// The command that starts the server, unless the manifests show it or its rules are known.
+    private var unknownCommand: String? { bitnami == nil ? start.unseen : nil }
     private var object: String { "statefulset/\(set.name)" }
 
     mutating func assume(_ text: String) { notes.assume("redis.conf", text) }
@@ -62,17 +67,17 @@ struct PodConfigurationReader {
     mutating func read(_ overrides: [Override]) {
         let variables = choice.variables(of: container, set.namespace)
         // If the server's own command is visible, no image script reads these variables.
-        let isSeen = start.unseen == nil
+        let isSeen = unknownCommand == nil
         if !isSeen { apply(ImageConventions.defaults(variables)) }
         conf.markComplete(.manifest)
         let isTold = readConfiguration()
         if !isSeen { apply(ImageConventions.overrides(variables)) }
-        readOptions()
+        if let bitnami { readOptions(of: bitnami) } else { readOptions() }
         if !start.directory.isEmpty { conf.begin(in: start.directory) }
         conf.read(choice.directory.reports)
         for override in overrides { conf.apply(override) }
-        settleCluster(isTold: isTold)
-        if !isSeen { compareSize(variables) }
+        resolveClusterMode(isTold: isTold)
+        if start.unseen != nil { compareSize(variables) }
         if isUnseen { warnOfDefaultTimeout() }
         // Serious findings need the servers' actual configuration, not a guess at it.
         let isOptionsAlone = start.unseen == nil && start.file == nil
@@ -105,7 +110,7 @@ struct PodConfigurationReader {
                     + "spec in environment.yaml"))
     }
 
-    private mutating func apply(_ settings: [ImageConventions.Setting]) {
+    mutating func apply(_ settings: [ImageConventions.Setting]) {
         for setting in settings {
             conf.apply(
                 setting.directive, value: setting.value, at: place, origin: "variable \(setting.variable)")
@@ -122,14 +127,24 @@ struct PodConfigurationReader {
 
     /// Reads the configuration that the manifests show.
     mutating func readOwnConfiguration() -> Bool {
+        if let bitnami {
+            readFiles(of: bitnami)
+            // The script also sets bind, protected-mode and the passwords.
+            return false
+        }
         guard let written else { return readFile(start.file, in: container) }
+        return read(written)
+    }
+
+    /// True if every line of the file is known.
+    mutating func read(_ written: WrittenFile) -> Bool {
         notes.findings += written.findings(start.file ?? "", of: object)
         if written.isConditional { assume("what the start script writes under a condition is assumed to be written") }
         if hasUnfollowedLines(written) { conf.markUnread("the start script changes the configuration at run time") }
         var isTold = start.unseen == nil && written.unfollowed.isEmpty && written.lines.allSatisfy(\.isKnown)
         if let original = written.original {
             isTold = readFile(original.path, in: original.container) && isTold
-        } else if let unseen = start.unseen {
+        } else if let unseen = unknownCommand {
             admit("what \(unseen) does", "what the start script writes")
         }
         let known = written.lines.filter(\.isKnown).map(\.text)
@@ -148,25 +163,25 @@ struct PodConfigurationReader {
     }
 
     /// - Parameter path: nil if none is named.
-    private mutating func readFile(_ path: String?, in container: Container) -> Bool {
+    mutating func readFile(_ path: String?, in container: Container) -> Bool {
         let named = path.flatMap { ShellText.isKnown($0) ? $0 : nil }
         let found = named.flatMap { choice.configuration(at: $0, in: container, of: set) }
         if let found, let text = choice.text(of: found) {
             conf.isLiteral = start.unseen == nil && written == nil
             read(text, found.map, found.key)
             conf.isLiteral = false
-            if let unseen = start.unseen { admit("what \(unseen) does", "\(found.key) of \(found.object)") }
+            if let unseen = unknownCommand { admit("what \(unseen) does", "\(found.key) of \(found.object)") }
             return start.unseen == nil
         }
         if let file = choice.directory.redisConf {
             conf.read(file.text)
-            if let unseen = start.unseen { conf.markUnread("the manifests don't show what \(unseen) does") }
+            if let unseen = unknownCommand { conf.markUnread("the manifests don't show what \(unseen) does") }
             let reason =
                 found.map { "\($0.object) is not among the manifests" } ?? "no ConfigMap is mounted for it"
             assume("\(file.path) is what the pods read (\(reason))")
             return start.unseen == nil
         }
-        if let path = named, start.unseen == nil, let found {
+        if let path = named, unknownCommand == nil, let found {
             isUnseen = true
             conf.markUnread("\(found.object) or its key \(found.key) is not among the manifests")
             notes.warn(
@@ -186,7 +201,7 @@ struct PodConfigurationReader {
 
     /// What looks like a redis.conf: in a ConfigMap that the pods mount, else in any.
     private mutating func readLikeliest(for path: String?) {
-        let unknown = start.unseen.map { "what \($0) does" } ?? "what is in \(path ?? "")"
+        let unknown = unknownCommand.map { "what \($0) does" } ?? "what is in \(path ?? "")"
         guard let likely = choice.likelyConfiguration(of: set, engine) else {
             isUnseen = true
             admit(unknown, "the defaults of \(engine.server), since no ConfigMap looks like a redis.conf")
@@ -241,10 +256,16 @@ struct PodConfigurationReader {
                 instead: "write redis-server \(YAMLNode.shortened(file)) before the options")
             return
         }
-        let known = lines.filter(ShellText.isKnown)
-        let origin = "the container's command"
-        read(RedisConfText(lines: known, at: commandPlace, origin: origin), at: origin, from: "")
-        for line in lines where !ShellText.isKnown(line) {
+        read(options: start.options, hasFile: start.file != nil, at: commandPlace, origin: "the container's command")
+    }
+
+    /// - Parameter isHidden: the options come from a Secret.
+    mutating func read(options: [String], hasFile: Bool, at place: Place, origin: String, isHidden: Bool = false) {
+        let lines = ServerCommandLine.lines(of: options, hasFile: hasFile, for: release ?? engine.version)
+        var text = RedisConfText(lines: lines.filter { isHidden || ShellText.isKnown($0) }, at: place, origin: origin)
+        for index in text.lines.indices { text.lines[index].isHidden = isHidden }
+        read(text, at: origin, from: "")
+        for line in lines where !isHidden && !ShellText.isKnown(line) {
             let words = (RedisConfText.words(of: line) ?? []).map(\.text)
             leaveOut("--" + words.joined(separator: " "))
             // A variable after an option's value may expand to further options.
@@ -288,44 +309,5 @@ struct PodConfigurationReader {
         }
         if !directive.isOfPlace { conf.markUnknownValue(of: directive) }
         assume("\(PrintableText.line(of: setting)) is left out: its value is known in the pods only")
-    }
-
-    private mutating func settleCluster(isTold: Bool) {
-        guard !conf.conf.clusterEnabled else { return refuseMaster() }
-        let stated = conf.given.first { $0.name == "cluster-enabled" }
-        if isTold || stated != nil {
-            choice.log.error(
-                at: stated?.place ?? place, "cluster-enabled is not yes", "without it there is no Redis Cluster",
-                instead: "write cluster-enabled yes in redis.conf")
-        } else if isBesideSentinel {
-            choice.log.error(
-                at: place, "servers behind Sentinel", "nothing makes them a Redis Cluster, which is what is rehearsed",
-                instead: "name a workload that runs one, or write cluster-enabled yes in a redis.conf")
-        } else {
-            assume("cluster-enabled is yes, set by the image")
-            conf.enableCluster()
-            guard !SetFamily(manifests: choice.manifests).speaksOfCluster(set) else { return }
-            notes.warn(
-                at: place, "nothing says that these servers are a Redis Cluster",
-                "they are assumed to be one; standalone servers have no failover",
-                instead: "add the redis.conf that says so: cluster-enabled yes")
-        }
-    }
-
-    private var isBesideSentinel: Bool {
-        self.set.template.spec.containers.contains { container in
-            container.name == "sentinel"
-                || container.words.contains { $0.hasSuffix("redis-sentinel") || $0 == "--sentinel" }
-        }
-    }
-
-    /// `replicaof` is not allowed in a cluster, which assigns masters itself.
-    private func refuseMaster() {
-        guard let order = conf.others.last(where: { ["replicaof", "slaveof"].contains($0.name) }),
-            order.arguments.joined(separator: " ").lowercased() != "no one"
-        else { return }
-        choice.log.error(
-            at: order.place, order.name, "with cluster-enabled yes redis-server would not start",
-            instead: "delete the line: CLUSTER REPLICATE sets a server's master")
     }
 }

@@ -38,7 +38,7 @@ struct DeploymentStrategy {
         let strategy = spec?["strategy"]
         isRecreate = strategy?["type"]?.text == "Recreate"
         func amount(_ key: String, roundingUp: Int) -> Int {
-            let text = strategy?["rollingUpdate"]?[key]?.text ?? "25%"
+            let text = strategy?["rollingUpdate"]?[key]?.kubectlText ?? "25%"
             guard text.hasSuffix("%") else { return Int(text) ?? 0 }
             let share = min(max(Int(text.dropLast()) ?? 25, 0), 100)
             return (replicas * share + roundingUp) / 100

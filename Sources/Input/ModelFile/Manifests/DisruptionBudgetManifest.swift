@@ -29,7 +29,7 @@ enum DisruptionBudgetManifest {
 
     private static func amount(_ key: String, _ fields: ManifestFields) -> PodDisruptionBudget.Amount? {
         guard let node = fields.value(key) else { return nil }
-        if let text = node.text {
+        if let text = node.kubectlText {
             if let count = Int(text), count >= 0 { return .count(count) }
             if text.hasSuffix("%"), let percent = Int(text.dropLast()), (0...100).contains(percent) {
                 return .percent(percent)

@@ -12,7 +12,7 @@ final class ManifestNotes {
 
     init(log: DiagnosticLog) { self.log = log }
 
-    /// Records an object's warnings about lookalike characters.
+    /// Records an object's warnings about lookalike characters and repeated keys.
     func remark(on node: YAMLNode) {
         for remark in node.remarks where !all.warnings.contains(remark) { all.warnings.append(remark) }
     }
@@ -190,20 +190,15 @@ extension ManifestFields {
 
     func boolean(_ key: String) -> Bool {
         guard let node = take(key) else { return false }
-        // The spellings that the API server's YAML reader accepts.
-        switch node.text {
-        case "true", "True", "TRUE", "yes", "Yes", "YES", "on", "On", "ON": return true
-        case "false", "False", "FALSE", "no", "No", "NO", "off", "Off", "OFF": return false
-        default:
-            refuse(node, key, "it is either true or false", "write true or false")
-            return false
-        }
+        if let value = node.kubectlBoolean { return value }
+        refuse(node, key, "it is either true or false", "write true or false")
+        return false
     }
 
     /// A whole number from 0 (or `range`), nil if absent.
     func integer(_ key: String, in range: ClosedRange<Int> = 0...Int(Int32.max)) -> Int? {
         guard let node = take(key) else { return nil }
-        if let text = node.text, let value = Int(text), range.contains(value) { return value }
+        if let value = node.kubectlInteger, range.contains(value) { return value }
         refuse(
             node, key, "a whole number from \(range.lowerBound) to \(range.upperBound) is needed", "write such a number"
         )
@@ -212,7 +207,7 @@ extension ManifestFields {
 
     func quantity(_ key: String) -> ResourceQuantity? {
         guard let node = take(key) else { return nil }
-        guard let text = node.text else {
+        guard let text = node.kubectlText else {
             refuse(node, key, "a quantity is needed", "write a number with a suffix, such as 100m or 200Mi")
             return nil
         }

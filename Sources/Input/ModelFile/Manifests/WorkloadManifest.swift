@@ -1,4 +1,5 @@
 import Kubernetes
+import SavedText
 
 /// StatefulSets, the workloads whose selectors take part in spreading, Services and ConfigMaps.
 enum WorkloadManifest {
@@ -36,7 +37,7 @@ enum WorkloadManifest {
         let type = fields.text("type") ?? "RollingUpdate"
         let rolling = fields.child("rollingUpdate")
         let partition = rolling?.integer("partition") ?? 0
-        if let written = rolling?.text("maxUnavailable") {
+        if let written = rolling?.value("maxUnavailable")?.kubectlText {
             // A share of the pods is rounded down, but never to none (getStatefulSetMaxUnavailable).
             let share =
                 written.hasSuffix("%")
@@ -79,7 +80,7 @@ enum WorkloadManifest {
             service.ports = spec.children("ports").map { port in
                 let number = port.integer("port", in: 1...65_535) ?? 0
                 // A named target port means the container's port of that name; its number isn't modelled.
-                let target = port.text("targetPort").flatMap { Int($0) }
+                let target = port.value("targetPort")?.kubectlInteger
                 let found = ServicePort(
                     name: port.text("name") ?? "", port: number, targetPort: target,
                     nodePort: port.integer("nodePort", in: 1...65_535))

@@ -8,18 +8,8 @@ import SystemModel
 struct ComposeCluster {
     private let root: YAMLNode
     private let path: String
-    private let servers: [Service]
-    private let others: [Service]
-
-    private struct Service {
-        var name: String
-        var node: YAMLNode
-        /// What it runs: the entry point, and its command.
-        var words: [String]
-        var image: String
-        var count: Int
-        var settings: [String: String]
-    }
+    private let servers: [ComposeService]
+    private let services: [ComposeService]
 
     /// Whether a document is a compose file at all.
     static func isOne(_ document: YAMLNode) -> Bool {
@@ -34,46 +24,55 @@ struct ComposeCluster {
     init?(_ root: YAMLNode, at path: String) {
         guard Self.isOne(root) else { return nil }
         (self.root, self.path) = (root, path)
-        let services = (root["services"]?.entries ?? []).map(Self.service)
-        servers = services.filter(Self.isServer)
-        others = services
-        guard !servers.isEmpty, servers.contains(where: { isOfCluster($0) }) else { return nil }
+        let services = Self.services(root, at: path)
+        self.services = services
+        let candidates = services.filter(\.isServer).map { (service: $0, mode: $0.isInClusterMode) }
+        let known = candidates.filter { $0.mode == true }.map(\.service)
+        let isCreated = Self.replicasPerMaster(services) != nil || services.contains { $0.words.contains("--cluster") }
+        // If the configuration is not visible, anything that suggests a cluster is enough.
+        servers = candidates.filter { service, mode in
+            mode
+                ?? (known.isEmpty ? isCreated || service.mentionsCluster : known.contains { $0.image == service.image })
+        }.map(\.service)
+        guard !servers.isEmpty else { return nil }
     }
 
-    private static func service(_ entry: YAMLNode.Entry) -> Service {
-        func words(_ node: YAMLNode?) -> [String] {
-            node?.elements?.compactMap(\.text) ?? ShellText.split(node?.text ?? "")
+    private static func services(_ root: YAMLNode, at path: String) -> [ComposeService] {
+        (root["services"]?.entries ?? []).map { ComposeService($0, in: root, at: path) }
+    }
+
+    /// Why a compose file without a cluster is refused.
+    static func refusal(of root: YAMLNode, at path: String) -> Diagnostic {
+        let services = services(root, at: path)
+        let servers = services.filter(\.isServer)
+        let topology = OtherTopology(suggestedBy: services.flatMap(\.texts))
+        guard let first = servers.first else {
+            return Diagnostic(
+                at: root.place, "a docker-compose file without a cluster", "none of its services runs Redis or Valkey",
+                instead: "name the file whose services are the cluster, or pipe in what redis-cli cluster nodes prints")
         }
-        let node = entry.value
-        let replicas = node["deploy"]?["replicas"] ?? node["scale"]
-        var settings: [String: String] = [:]
-        for variable in node["environment"]?.entries ?? [] { settings[variable.key] = variable.value.text ?? "" }
-        for text in node["environment"]?.elements?.compactMap(\.text) ?? [] {
-            let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
-            if parts.count == 2 { settings[parts[0]] = parts[1] }
+        if topology == .standalone, let unseen = servers.first(where: { $0.isInClusterMode == nil }) {
+            return Diagnostic(
+                at: unseen.node.place, "a docker-compose file that shows no cluster",
+                "the configuration of \(PrintableText.line(of: unseen.name)) is not beside it, and nothing else "
+                    + "suggests cluster mode",
+                instead: "put the mounted redis.conf beside it, or pipe in what redis-cli cluster nodes prints")
         }
-        return Service(
-            name: entry.key, node: node, words: words(node["entrypoint"]) + words(node["command"]),
-            image: node["image"]?.text ?? "",
-            count: min(max(1, replicas?.text.flatMap { Int($0) } ?? 1), ModelLimits.processes), settings: settings)
+        return topology.refusal(
+            of: "service \(first.name)", servers: servers.reduce(0) { $0 + $1.count }, at: first.node.place,
+            remedy: "add --cluster-enabled yes")
     }
 
-    private static func isServer(_ service: Service) -> Bool {
-        let text = service.words.joined(separator: " ")
-        if text.contains("redis-server") || text.contains("valkey-server") { return true }
-        return ImageVersion(of: service.image).product != nil && !text.contains("-cli") && !text.contains("sentinel")
-            && !service.image.contains("sentinel") && !service.image.contains("exporter")
-            && !service.image.contains("insight")
-    }
+    /// The weakest policy of all servers.
+    var restartPolicy: RestartPolicy { servers.map(\.restartPolicy).min() ?? .never }
 
-    private func isOfCluster(_ service: Service) -> Bool {
-        service.words.contains { $0.contains("cluster-enabled") } || service.image.contains("cluster")
-            || replicasPerMaster != nil
-    }
+    var hasMixedRestartPolicies: Bool { servers.contains { $0.restartPolicy != servers[0].restartPolicy } }
+
+    private var replicasPerMaster: Int? { Self.replicasPerMaster(services) }
 
     /// From the command that creates the cluster, in any of the services.
-    private var replicasPerMaster: Int? {
-        for service in others {
+    private static func replicasPerMaster(_ services: [ComposeService]) -> Int? {
+        for service in services {
             let words = service.words.flatMap { ShellText.split($0) }
             if let option = words.firstIndex(of: "--cluster-replicas"), option + 1 < words.count {
                 return Int(words[option + 1].filter { $0.isNumber })
@@ -127,8 +126,8 @@ struct ComposeCluster {
     }
 
     /// The options of a server's command, except those that are specific to each server.
-    private func options(of server: Service) -> [(name: String, value: String)] {
-        guard let line = commandLine(of: server) else { return [] }
+    private func options(of server: ComposeService) -> [(name: String, value: String)] {
+        guard let line = server.commandLine else { return [] }
         let lines = ServerCommandLine.lines(of: line.options, hasFile: line.file != nil, for: Engine.redis70.version)
         var found: [(name: String, value: String)] = []
         for line in lines {
@@ -146,17 +145,17 @@ struct ComposeCluster {
     var statesReplicas: Bool { replicasPerMaster != nil }
 
     /// The redis.conf beside the compose file that the first server has mounted.
-    var configurationPath: String? { configurationPath(of: servers[0]) }
+    var configurationPath: String? { servers[0].configurationPath }
 
     /// Why the servers' configuration is not known; nil if the file and its mounts show all of it.
     var unreadConfiguration: String? {
-        let first = configurationPath.flatMap { try? SourceFile.read($0) }
+        let first = servers[0].configuration
         for server in servers {
             let name = PrintableText.line(of: server.name)
-            guard let line = commandLine(of: server) else {
+            guard let line = server.commandLine else {
                 return "\(path) does not show how \(name) starts its server"
             }
-            let own = configurationPath(of: server).flatMap { try? SourceFile.read($0) }
+            let own = server.configuration
             if let file = line.file, own == nil {
                 return "\(YAMLNode.shortened(file)) of \(name) is not beside \(path)"
             }
@@ -166,35 +165,5 @@ struct ComposeCluster {
             }
         }
         return nil
-    }
-
-    /// Nil if the image or a script starts the server.
-    private func commandLine(of server: Service) -> ServerCommandLine? {
-        let words = server.words.flatMap { $0.contains(" ") ? ShellText.split($0) : [$0] }
-        // The entrypoint of the official images puts redis-server before options and files.
-        let isImplied = words.first.map { $0.hasPrefix("-") || $0.hasSuffix(".conf") } ?? false
-        guard let start = words.firstIndex(where: { $0.hasSuffix("-server") }).map({ $0 + 1 }) ?? (isImplied ? 0 : nil)
-        else { return nil }
-        return ServerCommandLine(Array(words[start...].prefix { !["&&", ";", "||", "&"].contains($0) }))
-    }
-
-    /// The file that its command names, or else any mounted `.conf` file.
-    private func configurationPath(of server: Service) -> String? {
-        let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
-        let line = commandLine(of: server)
-        if let line, line.file == nil { return nil }
-        let sources = (server.node["volumes"]?.elements ?? []).compactMap { node -> String? in
-            let parts = node.text?.split(separator: ":").map(String.init) ?? []
-            guard let source = parts.first ?? node["source"]?.text,
-                let target = parts.dropFirst().first ?? node["target"]?.text
-            else { return nil }
-            let directory = target.hasSuffix("/") ? target : target + "/"
-            guard let file = line?.file, file.hasPrefix("/") else { return source.hasSuffix(".conf") ? source : nil }
-            if file == target { return source }
-            return file.hasPrefix(directory) ? "\(source)/\(file.dropFirst(directory.count))" : nil
-        }
-        return sources.map { name in
-            name.hasPrefix("/") ? name : folder + (name.hasPrefix("./") ? String(name.dropFirst(2)) : name)
-        }.first(where: SourceFile.exists)
     }
 }

@@ -137,16 +137,12 @@ struct KubernetesModelReader {
         deployment.release = release
         // Without a release the current rules apply, unless the model names 1.17.
         if let release { deployment.rhythm = KubeletRhythm(of: release) }
-        deployment.refreshesPeers = pods.contains(where: refreshesPeers)
+        deployment.refreshesPeers = pods.contains(where: \.refreshesPeers)
+        deployment.peerLookup = pods.lazy.compactMap { [deployment] in $0.peerLookup(among: deployment.roster) }.first
         let access = pods.map { (pods: $0, access: ClientAccess($0)) }
         let strictest = access.first { $0.access.login != ServerLogin() } ?? access[0]
         deployment.login = strictest.access.login
         deployment.login.client = ClientSpecReader(strictest.pods, strictest.access).spec
-    }
-
-    private func refreshesPeers(_ pods: PodConfigurationReader) -> Bool {
-        let variables = pods.choice.variables(of: pods.container, pods.set.namespace)
-        return pods.start.unseen != nil && ImageConventions.refreshesPeers(pods.container.image, variables)
     }
 
     /// The most serious defect that keeps the servers from forming a cluster.

@@ -70,7 +70,7 @@ extension LoadedModel {
             deployment.places.isEmpty, model.shape.nodes >= HostLayout.fewestServers
         else { return nil }
         var (model, spread) = (model, HostLayout.usual(model.shape).deployment(model.shape, deployment.storage))
-        spread.names = deployment.names
+        (spread.names, spread.restartPolicy) = (deployment.names, deployment.restartPolicy)
         model.deployment = .processes(spread)
         return model
     }

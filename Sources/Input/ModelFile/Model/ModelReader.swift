@@ -128,6 +128,7 @@ package enum ModelReader {
             standing: file.standing(
                 shape, nodes: deployment.objects.nodes.map(\.name), observed: reader.standing), defect: reader.defect)
         model.evidence.roles = reader.roles
+        model.evidence.hasStaleAddresses = reader.hasStaleAddresses
         model.evidence.placement = file.placement.isEmpty ? .manifest : .file
         if deployment.placement == nil { model.evidence.placement = .unknown }
         model.evidence.workers = reader.manifests.objects.nodes.isEmpty ? .unknown : .manifest
@@ -169,6 +170,7 @@ package enum ModelReader {
         guard let (found, shape) = reader.read() else { return nil }
         var deployment = found
         if let names = file.processNames(shape) { deployment.names = names }
+        deployment.restartPolicy = directory.compose?.restartPolicy ?? .never
         var environment = file.environment
         // Processes of one host talk over loopback.
         environment.setDelayedAcknowledgements(byDefault: true)

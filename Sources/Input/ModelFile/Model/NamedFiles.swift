@@ -138,12 +138,8 @@ extension ModelDirectory {
             hasManifests = true
         }
         guard objects.isEmpty, others.count == documents.count, !refuse(file, log), !takeScript(file) else { return }
-        if documents.contains(where: ComposeCluster.isOne) {
-            log.error(
-                at: documents[0].place, "a docker-compose file without a cluster",
-                "none of its services runs a server with --cluster-enabled yes",
-                instead: "name the file whose services are the cluster, or pipe in what redis-cli cluster nodes prints")
-            return
+        if let compose = documents.first(where: ComposeCluster.isOne) {
+            return log.add(ComposeCluster.refusal(of: compose, at: file.path))
         }
         log.error(
             at: .start(of: file.path), documents.isEmpty ? "an empty file" : "a file of an unknown kind",

@@ -112,6 +112,11 @@ extension ModelDirectory {
         if let difference = composed.difference { log.add(difference) }
         environments.add(composed.environment, path, .found)
         notes.assume("hosts", "\(path) has its services as processes of one host")
+        if composed.hasMixedRestartPolicies {
+            notes.warn(
+                at: composed.environment.place, "the servers have different restart policies",
+                "the weakest is simulated for all", instead: "write the same restart: for each")
+        }
         if let conf = composed.configurationPath { addConfiguration(at: conf, log) }
         compose = composed
     }

@@ -123,13 +123,14 @@ extension ClusterSimulation {
             for p in targets {
                 hit(p) {
                     die(p, goodbye: true)
-                    restartLater(p, restart, newAddress)
+                    restartLater(p, restart ?? model.restartPolicy.delayAfterCrash, newAddress)
                 }
             }
         case .terminate(_, let restart, let newAddress):
             for p in targets {
                 hit(p) { terminate(p) }
-                if let restart { scheduleReturn(p, after: restart, newAddress: newAddress) }
+                guard let delay = restart ?? model.restartPolicy.delayAfterShutdown else { continue }
+                scheduleReturn(p, after: delay, newAddress: newAddress)
             }
         case .outOfMemory(_, let need, let duration, let restart):
             for p in targets { runOutOfMemory(p, need, for: duration, restartAfter: restart) }

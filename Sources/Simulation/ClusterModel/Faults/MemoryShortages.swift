@@ -42,7 +42,7 @@ extension ClusterSimulation {
         guard processes[p].isAlive else { return }
         faults.setVictim(p, wasMaster: nodes[p].isMaster)
         note(p, "is killed for want of memory (OOMKilled)")
-        let delay = faults.shortages.restartDelay(of: p)
+        let delay = faults.shortages.restartDelay(of: p) ?? model.restartPolicy.delayAfterCrash
         die(p, goodbye: true)
         if pods == nil, let delay { scheduleStart(p, after: delay, newAddress: false) }
     }

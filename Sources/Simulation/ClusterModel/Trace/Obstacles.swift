@@ -16,6 +16,7 @@ extension ClusterSimulation {
         if !isCutForGood, !isConnectedByAddresses { return .addressesLost }
         let unserved = availability.unservedParts
         if unserved.contains(where: isStarved) { return .outOfMemory }
+        if unserved.contains(where: awaitsNames) { return .awaitsNames }
         if unserved.contains(where: isStoppedInVain) { return .stoppedByProbe }
         // If one part has no master none is served (full coverage): that part is the reason, not the first in order.
         guard let part = unserved.first(where: { owner(of: $0) < 0 }) ?? unserved.first else {
@@ -47,6 +48,14 @@ extension ClusterSimulation {
         (0..<count).contains { p in
             !isRunning(p) && faults.shortages.strikes(p, .loaded, at: events.now)
                 && firstMaster(ofPart: part) == shape.master(of: p) ?? p
+        }
+    }
+
+    /// The part has no master, and the start script of one of its servers waits for another pod.
+    private func awaitsNames(_ part: Int) -> Bool {
+        guard let pods, owner(of: part) < 0 else { return false }
+        return (0..<count).contains { p in
+            pods.awaitedPod(of: p) != nil && firstMaster(ofPart: part) == shape.master(of: p) ?? p
         }
     }
 

@@ -92,8 +92,11 @@ extension PodWorld {
     }
 
     fileprivate func staysAway(_ p: Int) -> Bool {
-        isBroken(p) || isLost(worker: pods[p].worker) || pods[p].fitsNowhere || pods[p].isHeldBack
+        isBroken(p) || isLost(worker: pods[p].worker) || isUnschedulable(p)
+            || awaitedPod(of: p).map(isUnschedulable) == true
     }
+
+    private func isUnschedulable(_ p: Int) -> Bool { pods[p].fitsNowhere || pods[p].isHeldBack }
 
     /// A StatefulSet waits for a lost worker, unless the cloud removes its Node. A Deployment does not wait.
     fileprivate func replacesPodOfLostWorker(_ p: Int) -> Bool {

@@ -44,6 +44,10 @@ struct MissingServers {
                     + "kubernetes.io/hostname")
             return true
         }
+        if !workloads.deploymentsOfServers.isEmpty {
+            log.add(choice.refusal(of: workloads.deploymentsOfServers))
+            return true
+        }
         guard choice.manifests.objects.statefulSets.isEmpty else { return false }
         if objects.isEmpty, let listing = directory.manifests.first {
             log.error(

@@ -20,7 +20,13 @@ struct RedisChoice {
         if let first = names.first { return statefulSets(listed: names, at: first.place) }
         let all = manifests.objects.statefulSets
         // Deployments are among them only where they are the servers.
-        let sets = all.contains { $0.controller == .deployment } ? all.filter { $0.controller == .deployment } : all
+        var sets = all.contains { $0.controller == .deployment } ? all.filter { $0.controller == .deployment } : all
+        let others = setsOutsideCluster(among: sets)
+        sets.removeAll(where: others.contains)
+        if !others.isEmpty, !sets.contains(where: Self.runsRedis) {
+            log.add(refusal(of: others.compactMap(source(of:))))
+            return []
+        }
         let likely = sets.map { (set: $0, likeness: likeness($0)) }
         let best = likely.map(\.likeness).max() ?? 0
         let candidates = likely.filter { $0.likeness == best }.map(\.set)
@@ -36,6 +42,16 @@ struct RedisChoice {
             instead: "add --set environment.redis.statefulSet=NAME, or write redis: {statefulSet: NAME} under spec in "
                 + "environment.yaml; [NAME, NAME] for those that are one cluster")
         return []
+    }
+
+    /// If several sets run Redis, those whose servers are not in cluster mode. A single set is checked when it is read.
+    private func setsOutsideCluster(among sets: [StatefulSet]) -> [StatefulSet] {
+        let servers = sets.filter(Self.runsRedis)
+        // So many sets are the shards of an operator.
+        guard (2...50).contains(servers.count) else { return [] }
+        return servers.filter { set in
+            isOutsideCluster(set, among: (family(of: set)?.sets ?? [set]).reduce(0) { $0 + $1.replicas })
+        }
     }
 
     /// The sets that form one cluster with this one, and the evidence; nil if there are none.

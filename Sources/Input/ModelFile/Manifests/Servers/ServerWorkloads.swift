@@ -46,6 +46,14 @@ struct ServerWorkloads {
         (node["metadata"]?["ownerReferences"]?.elements ?? []).contains { $0["kind"]?.text == "Deployment" }
     }
 
+    /// Deployments that run Redis or Valkey, in any mode.
+    var deploymentsOfServers: [ManifestSet.Source] {
+        manifests.sources.filter { source in
+            let containers = source.node["spec"]?["template"]?["spec"]?["containers"]?.elements ?? []
+            return source.kind == "Deployment" && containers.contains(where: Self.runsServer)
+        }
+    }
+
     /// Pods that run cluster servers and that no controller recreates.
     var barePods: [ManifestSet.Source] {
         manifests.sources.filter { source in

@@ -27,6 +27,9 @@ struct CreatedCluster {
             isByName = first.areNamed
             let shape = ClusterShape(servers: first.seats.count, replicas: first.replicas)
             for (index, seat) in first.seats.enumerated() { members.add(seat, following: shape.master(of: index)) }
+        } else if !creation.steps.contains(where: \.isCreation) {
+            guard let existing = Members(before: creation, names) else { return nil }
+            members = existing
         }
         for step in creation.steps {
             switch step {
@@ -102,6 +105,31 @@ private struct Members {
         let shape = ClusterShape(masters: leading.count, replicasPerMaster: 0).with(
             masterOfEach: following.map { numbers[masters[$0] ?? 0] ?? 0 })
         return ((leading + following).map { seats[$0] }, shape)
+    }
+}
+
+extension Members {
+    /// The cluster to which commands only add servers, as a scale-up Job does: all pods that they don't add. Nil if
+    /// nothing says how many of these are masters.
+    init?(before creation: ClusterCreation, _ names: PodNames) {
+        self.init()
+        let additions = creation.steps.compactMap { step -> (new: PodRoster.Seat?, old: PodRoster.Seat?)? in
+            guard case .add(let server, let existing, _, _) = step else { return nil }
+            return (names.seats(in: server).first, names.seats(in: existing).first)
+        }
+        guard !additions.isEmpty else { return }
+        let added = additions.compactMap(\.new)
+        let old = names.seats.filter { !added.contains($0) }
+        guard old.count >= 3 else {
+            for seat in old where additions.contains(where: { $0.old == seat }) { add(seat, following: nil) }
+            return
+        }
+        guard let stated = creation.statedReplicas else { return nil }
+        // The Job may add replicas, so there may have been fewer. If it names no pods, they have all been added.
+        let shardSize = (1...(stated + 1)).last { (size: Int) in old.count.isMultiple(of: size) && old.count >= 3 * size
+        }
+        let shape = ClusterShape(servers: old.count, replicas: (shardSize ?? 1) - 1)
+        for (index, seat) in old.enumerated() { add(seat, following: shape.master(of: index)) }
     }
 }
 

@@ -1,0 +1,69 @@
+/// The entries of one mapping as they are written, with its merge keys and repeated keys.
+struct MappingKeys {
+    private var written: [YAMLValue.Entry] = []
+    /// The entries under each `<<`, and the number of written entries before it.
+    private var merges: [(position: Int, entries: [YAMLValue.Entry])] = []
+    /// Filled only for large mappings: small ones are searched linearly.
+    private var seen: Set<String> = []
+    private var hasRepeatedKey = false
+
+    /// Whether it has neither merge keys nor repeated keys, so that all readers agree on it.
+    var isPlain: Bool { merges.isEmpty && !hasRepeatedKey }
+
+    /// Records a key before its value is parsed; false if the mapping has it already.
+    mutating func begin(_ key: String) -> Bool {
+        if written.count >= 12, seen.isEmpty { seen.formUnion(written.map(\.key)) }
+        let isNew = written.count < 12 ? !written.contains { $0.key == key } : seen.insert(key).inserted
+        if !isNew { hasRepeatedKey = true }
+        return isNew
+    }
+
+    mutating func add(_ entry: YAMLValue.Entry) { written.append(entry) }
+
+    /// Adds `<<: *base` or `<<: [*first, *second]`, where the first mapping wins.
+    mutating func merge(_ value: YAMLValue) throws(YAMLProblem) {
+        var mappings = [value]
+        if case .sequence(let elements) = value.content { mappings = elements }
+        var (entries, keys): ([YAMLValue.Entry], Set<String>) = ([], [])
+        for mapping in mappings {
+            guard case .mapping(let more) = mapping.content else {
+                throw YAMLProblem(what: .merge, place: mapping.place)
+            }
+            entries += more.filter { keys.insert($0.key).inserted }
+        }
+        merges.append((written.count, entries))
+    }
+
+    /// By the specification: a written key wins over a merged one.
+    var standardEntries: [YAMLValue.Entry] {
+        guard !merges.isEmpty else { return written }
+        var keys = Set(written.map(\.key))
+        return written + merges.flatMap(\.entries).filter { keys.insert($0.key).inserted }
+    }
+
+    /// As kubectl reads it: the last value of a key wins, whether it is written or merged. Also returns the written
+    /// entries that lose.
+    var kubectlEntries: (entries: [YAMLValue.Entry], ignored: [YAMLValue.IgnoredKey]) {
+        var (kept, merged, ignored): ([YAMLValue.Entry], [YAMLValue.Entry], [YAMLValue.IgnoredKey]) = ([], [], [])
+        var isWinnerMerged: [String: Bool] = [:]
+        var pending = merges
+        for index in (0...written.count).reversed() {
+            while let last = pending.last, last.position == index {
+                pending.removeLast()
+                for entry in last.entries.reversed() where isWinnerMerged[entry.key] == nil {
+                    isWinnerMerged[entry.key] = true
+                    merged.append(entry)
+                }
+            }
+            guard index > 0 else { break }
+            let entry = written[index - 1]
+            if let isMerged = isWinnerMerged[entry.key] {
+                ignored.append(YAMLValue.IgnoredKey(key: entry.key, place: entry.place, losesToMerge: isMerged))
+            } else {
+                isWinnerMerged[entry.key] = false
+                kept.append(entry)
+            }
+        }
+        return (Array((merged + kept).reversed()), ignored.reversed())
+    }
+}

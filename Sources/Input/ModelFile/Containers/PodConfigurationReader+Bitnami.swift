@@ -1,0 +1,120 @@
+import ContainerScripts
+import Kubernetes
+import SavedText
+import SystemModel
+
+/// Follows the scripts of Bitnami's cluster images: a file, variables that change it, an included file, and options.
+extension PodConfigurationReader {
+    /// The variables that set simulated directives.
+    private static let simulatedVariables = ["AOF_ENABLED", "RDB_POLICY", "RDB_POLICY_DISABLED", "OVERRIDES_FILE"]
+
+    /// Everything but the options.
+    mutating func readFiles(of image: BitnamiImage) {
+        let layout = image.layout
+        if isMounted(layout.replacement) {
+            _ = readFile(layout.replacement, in: container)
+            // Only the variables of cluster mode still apply.
+            let settings = ImageConventions.overrides(image.variables)
+            return apply(settings.filter { ["tls-cluster", "tls-replication"].contains($0.directive) })
+        }
+        if let written, !isMounted(layout.configuration) {
+            _ = read(written)
+        } else if let path = [layout.configuration, layout.defaultConfiguration].first(where: isMounted) {
+            _ = readFile(path, in: container)
+        } else {
+            readBuiltInFile(of: image)
+        }
+        applyVariables(of: image)
+        let overrides = image["OVERRIDES_FILE"] ?? layout.overrides
+        if isMounted(overrides) { _ = readFile(overrides, in: container) }
+    }
+
+    /// Whether a ConfigMap or a Secret may put a file at a path.
+    private func isMounted(_ path: String) -> Bool {
+        guard let file = choice.configuration(at: path, in: container, of: set) else { return false }
+        let isListed =
+            file.isSecret
+            ? choice.secrets.keys(of: file.map, set.namespace) != nil : choice.configMap(file.map, set.namespace) != nil
+        return file.node != nil || !isListed
+    }
+
+    /// The image's own file has the server's defaults, apart from these lines.
+    private mutating func readBuiltInFile(of image: BitnamiImage) {
+        let directory = image.layout.dataDirectory
+        let lines = [
+            ("cluster-enabled", "yes"), ("dir", directory), ("cluster-config-file", "\(directory)/nodes.conf"),
+            ("appendonly", "yes"),
+        ]
+        for (name, value) in lines { conf.apply(name, value: value, at: place, origin: "Bitnami's image") }
+        let isCovered = RedisChoice.innermostMount(over: image.layout.configuration, in: container) != nil
+        guard !image.isOriginal || isCovered || choice.directory.redisConf != nil else { return }
+        _ = readFile(image.layout.configuration, in: container)
+    }
+
+    private mutating func applyVariables(of image: BitnamiImage) {
+        // The script changes lines of the file, and adds none. Without the variable it turns the AOF on.
+        if image["AOF_ENABLED"] == nil, conf.given.contains(where: { $0.name == "appendonly" }) {
+            conf.apply("appendonly", value: "yes", at: place, origin: "Bitnami's image")
+        }
+        apply(ImageConventions.overrides(image.variables))
+        for name in Self.simulatedVariables where image.isUnknown(name) {
+            conf.markUnread("only the pods know the value of \(image.layout.variable(name))")
+        }
+    }
+
+    /// The options that run.sh gives the server. They override every file.
+    mutating func readOptions(of image: BitnamiImage) {
+        let name = image.layout.variable("EXTRA_FLAGS")
+        let hidden = choice.hiddenVariables(of: container, set.namespace).reveal("${\(name)}")
+        if let flags = image["EXTRA_FLAGS"] ?? hidden, !flags.isEmpty {
+            let entry = choice.node(of: container, in: set)?["env"]?.elements?.last { $0["name"]?.text == name }
+            read(
+                options: ShellText.split(flags), hasFile: true, at: entry?["value"]?.place ?? place,
+                origin: "variable \(name)", isHidden: image["EXTRA_FLAGS"] == nil)
+            if !image.passesExtraFlags {
+                leaveUnknown(
+                    "whether the image passes \(name) to the server", "older builds ignore it; it is assumed to apply")
+            }
+        } else if image.isUnknown("EXTRA_FLAGS") {
+            leaveUnknown("the value of \(name)", "its options override the configuration")
+        } else if !image.variables.isComplete {
+            leaveUnknown("all variables of the container", "a ConfigMap or Secret of envFrom may set \(name)")
+        }
+        read(options: image.arguments, hasFile: true, at: commandPlace, origin: "the container's command")
+    }
+
+    private mutating func leaveUnknown(_ subject: String, _ why: String) {
+        let clause = "the manifests don't show \(subject)"
+        conf.markUnread(clause)
+        guard !choice.directory.reports.contains(where: \.hasWholeConfig) else { return }
+        notes.warn(at: place, clause, why, instead: Finding.askingServers)
+    }
+
+    /// Whether the start script writes the peers' current addresses into nodes.conf. Names that a script computes are
+    /// usually those of load balancers, which nodes.conf does not contain.
+    var refreshesPeers: Bool {
+        guard let bitnami, bitnami.hasDynamicAddresses else { return false }
+        return choice.variables(of: container, set.namespace)[bitnami.layout.variable("NODES")] != nil
+    }
+
+    /// Nil unless the start script waits for the names of the cluster's pods.
+    func peerLookup(among roster: PodRoster) -> PeerLookup? {
+        // A name without a dot, or with another domain, belongs to a Service and always resolves.
+        let listed = (bitnami?.peerNames ?? []).compactMap { name -> String? in
+            let labels = name.split { $0 == "." || $0 == ":" }.map(String.init)
+            return labels.count > 1 && roster.sets.contains { $0.serviceName == labels[1] } ? labels[0] : nil
+        }
+        let written = choice.manifests.objects.statefulSets.filter { $0.namespace == roster.namespace }
+            .flatMap { set in (0..<set.replicas).map { set.podName(ordinal: $0) } }
+        guard written.contains(where: Set(listed).contains) else { return nil }
+        var lookup = PeerLookup(unlistedPods: Set(written).subtracting(listed))
+        if let service = choice.manifests.source("Service", set.namespace, set.serviceName)?.node {
+            let annotation = "service.alpha.kubernetes.io/tolerate-unready-endpoints"
+            let fields = [
+                service["spec"]?["publishNotReadyAddresses"], service["metadata"]?["annotations"]?[annotation],
+            ]
+            lookup.needsReadiness = !fields.contains { $0?.kubectlBoolean == true }
+        }
+        return lookup
+    }
+}
