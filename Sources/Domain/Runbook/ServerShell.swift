@@ -65,7 +65,9 @@ package struct ServerShell: Sendable {
 
     /// A shell word for a server's host. A pod's address changes, so the shell looks it up.
     func host(of server: Int) -> String {
-        guard deployment != nil else { return Phrase.shellQuoted(endpoint(of: server)?.host ?? placeholder(for: server)) }
+        guard deployment != nil else {
+            return Phrase.shellQuoted(endpoint(of: server)?.host ?? placeholder(for: server))
+        }
         let lookup =
             target(server).hasPrefix("deploy/")
             ? exec(server, "hostname -i")

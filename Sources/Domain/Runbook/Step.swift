@@ -54,6 +54,7 @@ package struct Step: Sendable, Equatable {
 
     /// A line break in a name would end a comment, and other control characters would reach the terminal.
     private static func oneLine(_ text: String) -> String {
-        String(String.UnicodeScalarView(text.unicodeScalars.map { $0.properties.generalCategory == .control ? " " : $0 }))
+        String(
+            String.UnicodeScalarView(text.unicodeScalars.map { $0.properties.generalCategory == .control ? " " : $0 }))
     }
 }

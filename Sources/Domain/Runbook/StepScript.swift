@@ -23,12 +23,15 @@ package struct StepScript {
         let main = ["main() {"] + body(sections).map { $0.isEmpty ? "" : "  \($0)" } + ["}"]
         let header = [
             "#!/bin/sh", "# Carries out the fixes in order, and stops at the first error. Read it before you run it.",
-            "# Each wait gives up after WAIT_SECONDS (600).",
+            "# Each wait gives up after WAIT_SECONDS (600). The exit status is 3 if steps had to be skipped.",
         ]
         let login = [
             "# Set REDISCLI_AUTH if the servers have a password, and CLI_OPTIONS for TLS or an ACL user."
         ]
-        let blocks = [header + (shell.deployment == nil ? login : []) + ["set -eu"], main] + needed(by: main) + [["main"]]
+        let blocks =
+            [header + (shell.deployment == nil ? login : []) + ["set -eu"], main] + needed(by: main) + [
+                ["status=0", "main", "exit \"$status\""]
+            ]
         return blocks.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
     }
 
@@ -80,13 +83,17 @@ package struct StepScript {
         guard let deployment = shell.deployment else {
             let program = "\"$(command -v redis-cli || command -v valkey-cli || echo redis-cli)\" ${CLI_OPTIONS:-}"
             return [
-                ["cli() (", "  server=$1", "  shift", "  \(program) -h \"${server%:*}\" -p \"${server##*:}\" \"$@\"", ")"],
+                [
+                    "cli() (", "  server=$1", "  shift", "  \(program) -h \"${server%:*}\" -p \"${server##*:}\" \"$@\"",
+                    ")",
+                ],
                 ["manage() (", "  shift", "  \(program) \"$@\"", ")"],
                 ["address() { printf '%s\\n' \"$1\"; }"],
             ]
         }
         func exec(_ name: String, _ purpose: RedisCLI.Purpose) -> [String] {
-            let command = "kube exec \"$server\" -c \"$(container \"$server\")\" -- \(cli.inContainer(for: purpose)) \"$@\""
+            let command =
+                "kube exec \"$server\" -c \"$(container \"$server\")\" -- \(cli.inContainer(for: purpose)) \"$@\""
             return ["\(name)() (", "  server=$1", "  shift", "  \(command)", ")"]
         }
         let options = kubectlOptions.map(Phrase.shellQuoted).joined(separator: " ")

@@ -112,7 +112,8 @@ package final class Advisor {
     func checkFiles(of judged: inout JudgedProposal) throws(Interrupted) {
         let (files, later) = (judged.proposal.files, judged.proposal.filesAfterSteps)
         if files.restartsPods {
-            judged.proposal.rolloutDowntime = try before.results(of: .rollingRestart, runs: runs.usual).worst?.downtime.p50.value
+            judged.proposal.rolloutDowntime = try before.results(of: .rollingRestart, runs: runs.usual).worst?.downtime
+                .p50.value
         }
         guard let reader else { return }
         if !later.isEmpty { judged.proposal.linesAfterSteps = reader(later).lines }

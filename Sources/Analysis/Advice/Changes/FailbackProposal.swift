@@ -28,7 +28,8 @@ struct FailbackProposal {
             settings = ["environment.operations.failbackAfter=30min"]
             steps = [
                 .manual("copy the folder failback to /opt on a host with redis-cli, and check failback/places"),
-                .note("for a password or TLS, set REDISCLI_AUTH or FAILBACK_CLI_OPTIONS, as the top of the script says"),
+                .note(
+                    "for a password or TLS, set REDISCLI_AUTH or FAILBACK_CLI_OPTIONS, as the top of the script says"),
                 .manual("try it: \(run) --dry-run"), .manual("add it to that host's crontab: */10 * * * * \(run)"),
                 .note("tell Rehearse that it runs: --set \(settings[0])"),
             ]

@@ -76,7 +76,8 @@ extension Proposals {
     private func join(_ worker: String, _ place: String) -> Step {
         let label = place.isEmpty ? "" : "; a cloud sets the zone label, elsewhere use kubectl label node"
         return .manual(
-            "add worker \(worker)\(place) and wait until it is Ready (kubeadm: kubeadm token create --print-join-command)\(label)")
+            "add worker \(worker)\(place) and wait until it is Ready (kubeadm: kubeadm token create --print-join-command)\(label)"
+        )
     }
 
     /// Moves replicas to a worker that has none of the pods, such as the last one of a round of drains.
@@ -125,7 +126,8 @@ extension Proposals {
             [hint] + plan.moved.map(shell.recreate))
         steps += shell.replicate(moves: plan.pairs)
         if !plan.promoted.isEmpty {
-            steps += [.hint("wait until all replicas are in sync with their masters")] + plan.promoted.map(shell.promote)
+            steps +=
+                [.hint("wait until all replicas are in sync with their masters")] + plan.promoted.map(shell.promote)
         }
         let named = pods.count > 4 ? "\(pods.count) of the replicas" : pods.joined(separator: " and ")
         return Proposal(
@@ -173,7 +175,9 @@ extension Proposals {
         }
         return Proposal(
             kind: .spareWorker, title: "A spare worker\(place)", model: changed,
-            steps: [.manual("add a worker like \(worker)\(place), so that the pods and their volumes have somewhere to go")])
+            steps: [
+                .manual("add a worker like \(worker)\(place), so that the pods and their volumes have somewhere to go")
+            ])
     }
 }
 

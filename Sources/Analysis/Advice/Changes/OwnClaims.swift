@@ -120,9 +120,12 @@ struct OwnClaims {
     private var steps: [Step] {
         let (shell, roster) = (ServerShell(model), deployment.roster)
         let sets = needs.map { roster.sets[$0.set] }
-        let rejoin = "it comes back with a new ID: CLUSTER FORGET the old one, add it as a replica, and wait for its sync"
+        let rejoin =
+            "it comes back with a new ID: CLUSTER FORGET the old one, add it as a replica, and wait for its sync"
         guard sets.allSatisfy({ $0.controller != .deployment }) else {
-            return [.manual("apply one Deployment at a time, for a master after CLUSTER FAILOVER on its replica; \(rejoin)")]
+            return [
+                .manual("apply one Deployment at a time, for a master after CLUSTER FAILOVER on its replica; \(rejoin)")
+            ]
         }
         let deletions = sets.map { Step(shown: shell.run("delete statefulset", [$0.name, "--cascade=orphan"]).shown) }
         let servers = needs.flatMap { need in
@@ -133,10 +136,14 @@ struct OwnClaims {
             hasReplicas
             ? servers.map(shell.replace)
             : [.manual("a master without a replica loses its data with its pod: back it up, then replace the pods")]
-        return [.hint("claims can't be added to a StatefulSet that exists: delete it without its pods, then apply this")]
+        return [
+            .hint("claims can't be added to a StatefulSet that exists: delete it without its pods, then apply this")
+        ]
             + deletions + [
                 .applyingFiles,
-                .hint("delete one pod at a time, from ordinal 0 up, and for a master run CLUSTER FAILOVER on its replica first"),
+                .hint(
+                    "delete one pod at a time, from ordinal 0 up, and for a master run CLUSTER FAILOVER on its replica first"
+                ),
                 .hint(rejoin),
             ] + replacement
     }

@@ -2,7 +2,6 @@ import Assessment
 package import Kubernetes
 package import Runbook
 package import SystemModel
-import Wording
 
 /// Something to change, with the model as it would be then and how to bring it about.
 package struct Proposal: Sendable {
@@ -72,7 +71,8 @@ package struct Proposal: Sendable {
             ? "applying this restarts every pod once" : "the updateStrategy leaves it to you to restart every pod once"
         let installsHook = files.edits.contains { if case .preStop = $0 { true } else { false } }
         let cost = rolloutDowntime.map { downtime in
-            downtime.isFinite ? ": about \(Phrase.duration(downtime)) of downtime" : ", after which writes don't resume"
+            downtime.isFinite
+                ? ": about \(Int((downtime / 1e9).rounded(.up))) s of downtime" : ", after which writes don't resume"
         }
         return restart + (installsHook ? ", still without the hook" : "") + (cost ?? "") + "; masters may change"
     }

@@ -32,7 +32,8 @@ struct Proposals {
         let repair = Repair(model)?.proposal
         // If the servers can't form a cluster, no other change helps.
         if let repair, model.defect?.separatesServers == true { return [repair] }
-        let repairs = [reconnectedServers ?? runningServers, workingReplicas, finishedMigrations, acceptedWrites].compactMap(\.self)
+        let repairs = [reconnectedServers ?? runningServers, workingReplicas, finishedMigrations, acceptedWrites]
+            .compactMap(\.self)
         // Replicas are not rearranged or added while some can't take their roles.
         let placing =
             repairs.isEmpty

@@ -31,10 +31,17 @@ extension Proposals {
             (server: server, master: shards.first { $0.contains(server) }?.first ?? index)
         }
         var steps = workers.map { join($0, in: settled) }
-        steps += faults.isKubernetes ? scaling(to: settled, pairs, first?.cordons ?? []) : starting(pairs, situation, in: settled)
+        steps +=
+            faults.isKubernetes
+            ? scaling(to: settled, pairs, first?.cordons ?? []) : starting(pairs, situation, in: settled)
         if first?.mayMeetTheirMasters == true {
+            if pairs.allSatisfy({ situation.machines[$0.server] != situation.machines[$0.master] }) {
+                steps.append(ServerShell(settled).keepApart(pairs).as(.scaling))
+            }
             steps.append(
-                .note("kubectl get pods -o wide: if a new pod shares a worker with its master, run rehearse advise again"))
+                .note(
+                    "kubectl get pods -o wide: if a new pod shares a worker with its master, run rehearse advise again")
+            )
         }
         steps += shell.replicate(moves: apart?.moves.filter { !news.contains($0.replica) } ?? [])
         steps += ServerShell(settled).awaitSync(news).map { $0.as(.scaling) }
@@ -102,7 +109,8 @@ extension Proposals {
         let shell = ServerShell(changed)
         let isByHand = !grown.objects.persistentVolumes.isEmpty && !grown.makesVolumes
         let volumes =
-            isByHand ? [Step.manual("create \(model.shape.masters) more PersistentVolumes, like the existing ones")] : []
+            isByHand
+            ? [Step.manual("create \(model.shape.masters) more PersistentVolumes, like the existing ones")] : []
         func scale(_ set: StatefulSet) -> Step {
             shell.run("scale", ["statefulset/\(set.name)", "--replicas=\(set.replicas)"])
         }

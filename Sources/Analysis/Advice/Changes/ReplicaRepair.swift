@@ -16,7 +16,8 @@ extension Proposals {
         for server in broken { repaired.servers[server].health = Fact(.ready, .option) }
         let next = "when all replicas are in sync, run rehearse advise again"
         guard faults.isKubernetes else {
-            return running(broken, in: repaired, steps: [.manual("fix what the log of \(spoken(broken)) says; \(next)")])
+            return running(
+                broken, in: repaired, steps: [.manual("fix what the log of \(spoken(broken)) says; \(next)")])
         }
         let looks = broken.map { shell.describe($0) }
         return running(broken, in: repaired, steps: looks + [.manual("fix what its events say; \(next)")])
@@ -70,7 +71,8 @@ extension Proposals {
         if !servers(.noFailover).isEmpty { steps.append(.manual("set the same in redis.conf, or a restart undoes it")) }
         steps += unlisted.flatMap { shell.add($0, asReplicaOf: master($0)) }
         let moves = (apart?.moves ?? []).filter { !(unlisted + empty).contains($0.replica) }
-        steps += shell.replicate((empty + servers(.chained)).map { ($0, master($0)) } + moves.map { ($0.replica, $0.master) })
+        steps += shell.replicate(
+            (empty + servers(.chained)).map { ($0, master($0)) } + moves.map { ($0.replica, $0.master) })
         steps += shell.awaitSync(unlisted)
         let role = hindered.count == 1 ? "a replica" : "replicas"
         return Proposal(

@@ -39,7 +39,9 @@ extension Proposals {
             kind: .replicasElsewhere,
             title: "Let replicas follow masters of another \(place(situations.likeliest)), and then move masters",
             model: model.placed(moved.result),
-            steps: shell.replicate(moves: apart.moves) + [.hint("wait until all replicas are in sync with their masters")]
+            steps: shell.replicate(moves: apart.moves) + [
+                .hint("wait until all replicas are in sync with their masters")
+            ]
                 + moved.replicas.map(shell.promote), names: names(in: moved.result))
     }
 

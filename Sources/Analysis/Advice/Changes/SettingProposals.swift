@@ -11,7 +11,8 @@ extension Proposals {
         guard model.shape.isReplicated else { return nil }
         let now = (0..<model.shape.nodes).map { model.conf(of: $0).minReplicasToWrite }.max() ?? 0
         let other = now == 0 ? 1 : 0
-        let warning = now == 0 ? [] : [Step.note("a lost master may take more acknowledged writes with it: rehearse losses")]
+        let warning =
+            now == 0 ? [] : [Step.note("a lost master may take more acknowledged writes with it: rehearse losses")]
         return setting(
             .minReplicas, "min-replicas-to-write", "\(other)",
             title: "min-replicas-to-write \(other)" + (now == 0 ? "" : " instead of \(now)"), warning)

@@ -15,7 +15,9 @@ extension ModelOptions {
         return ModelRereader(rendersChart: chart != nil) { patch in
             var texts: [String: String] = [:]
             if let chart, let values = patch.values {
-                guard let text = renderings.value(for: values, { try? chart.render(extraValues: values) }) else { return nil }
+                guard let text = renderings.value(for: values, { try? chart.render(extraValues: values) }) else {
+                    return nil
+                }
                 texts[chart.name] = text
             }
             return try? ModelReader.read(paths, overrides: overrides, with: texts, patch: patch).withDataset

@@ -32,7 +32,8 @@ struct PatchFolder {
         let attributes = source.flatMap { try? manager.attributesOfItem(atPath: $0) }
         let isRegular = attributes?[.type] as? FileAttributeType == .typeRegular
         // A copy may hold secrets, so it is private until it has the original's permissions. A copy of a pipe stays so.
-        _ = manager.createFile(atPath: url.path, contents: nil, attributes: source == nil ? nil : [.posixPermissions: 0o600])
+        _ = manager.createFile(
+            atPath: url.path, contents: nil, attributes: source == nil ? nil : [.posixPermissions: 0o600])
         try Self.bytes(of: file.text, like: isRegular ? source.flatMap(manager.contents(atPath:)) : nil).write(to: url)
         if isRegular, let mode = attributes?[.posixPermissions] {
             try manager.setAttributes([.posixPermissions: mode], ofItemAtPath: url.path)

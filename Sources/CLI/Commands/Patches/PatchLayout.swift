@@ -104,7 +104,9 @@ struct PatchLayout {
             let stem = "\(kind)-\(name)".lowercased().map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "-" }
             let file = String(stem) + (names.contains("\(String(stem)).yaml") ? "-\(names.count)" : "") + ".yaml"
             names.append(file)
-            add(Fragment.file(of: [patch], comments: ["For kubectl patch, not kubectl apply."]), at: "\(folder)/\(file)")
+            add(
+                Fragment.file(of: [patch], comments: ["For kubectl patch, not kubectl apply."]), at: "\(folder)/\(file)"
+            )
             let group = patch["apiVersion"]?.text?.split(separator: "/").dropLast().first { $0 != "apps" }
             let type = kind.lowercased() + (group.map { ".\($0)" } ?? "")
             patches.append(Patch(path: "\(folder)/\(file)", kind: kind, name: name, resource: "\(type)/\(name)"))
@@ -117,7 +119,9 @@ struct PatchLayout {
             index.objectFiles.append(objects)
         }
         guard !changed.beyondChart.isEmpty else { return }
-        var entries: [Fragment.Entry] = [.init("apiVersion", "kustomize.config.k8s.io/v1alpha1"), .init("kind", "Component")]
+        var entries: [Fragment.Entry] = [
+            .init("apiVersion", "kustomize.config.k8s.io/v1alpha1"), .init("kind", "Component"),
+        ]
         if !changed.objects.isEmpty { entries.append(.init("resources", ["new-objects.yaml"])) }
         if !names.isEmpty { entries.append(.init("patches", .list(names.map { ["path": .string($0)] }))) }
         let comment = "List this folder under components in the kustomization of your Helm post-renderer."

@@ -50,14 +50,21 @@ struct PatchOptions: ParsableArguments {
         return PatchOutcome(from: loaded.model, to: after, settings: settings)
     }
 
-    private func summary(_ files: ChangedFiles, _ layout: PatchLayout, _ proposals: [Proposal], _ system: ModelOptions) -> [String] {
+    private func summary(_ files: ChangedFiles, _ layout: PatchLayout, _ proposals: [Proposal], _ system: ModelOptions)
+        -> [String]
+    {
         let folder = folder ?? ""
-        var lines = ["\(folder): \(layout.changedPaths.isEmpty ? "no file changes" : "changed: \(layout.changedPaths.joined(separator: ", "))")"]
-        if files.values != nil { lines.append("values.yaml has values for \(files.owner.displayName): add them to your own.") }
+        var lines = [
+            "\(folder): \(layout.changedPaths.isEmpty ? "no file changes" : "changed: \(layout.changedPaths.joined(separator: ", "))")"
+        ]
+        if files.values != nil {
+            lines.append("values.yaml has values for \(files.owner.displayName): add them to your own.")
+        }
         if !files.beyondChart.isEmpty {
             lines.append(
                 "No key is known in \(files.owner.displayName) for \(Phrase.list(files.beyondChart)): kustomize/ has a patch "
-                    + "for a post-renderer." + (system.chartOptions.chart == nil ? " With --chart, Rehearse tries the usual keys." : ""))
+                    + "for a post-renderer."
+                    + (system.chartOptions.chart == nil ? " With --chart, Rehearse tries the usual keys." : ""))
         }
         lines += files.omissions.map { "Left to you: \($0.what), because \($0.why)." }
         lines += [proposals.lazy.compactMap(\.caution).first.map { "Note: \($0)." }].compactMap(\.self)
@@ -65,6 +72,8 @@ struct PatchOptions: ParsableArguments {
             system.paths.contains("-")
             ? "name \(Phrase.shellQuoted(folder)) after the same input"
             : ResultEnvelope.command("overview", system.paths + [folder], system.overrides)
-        return lines + ["To see the result first: \(forecast)", "To apply it: sh \(Phrase.shellQuoted(folder + "/commands.sh"))"]
+        return lines + [
+            "To see the result first: \(forecast)", "To apply it: sh \(Phrase.shellQuoted(folder + "/commands.sh"))",
+        ]
     }
 }

@@ -15,7 +15,8 @@ struct PatchScript {
     private let chart: ChartSource?
     private let deployment: KubernetesDeployment?
 
-    init(_ proposals: [Proposal], _ files: ChangedFiles, _ layout: PatchLayout, model: LoadedModel, chart: ChartSource?) {
+    init(_ proposals: [Proposal], _ files: ChangedFiles, _ layout: PatchLayout, model: LoadedModel, chart: ChartSource?)
+    {
         (self.proposals, self.files, self.layout, loaded, self.chart) = (proposals, files, layout, model, chart)
         deployment = if case .kubernetes(let deployment) = model.model.deployment { deployment } else { nil }
     }
@@ -37,7 +38,9 @@ struct PatchScript {
     private static func contextOptions(named contextOption: String) -> [String] {
         let environment = ProcessInfo.processInfo.environment
         let options = [("--kubeconfig", "REHEARSE_KUBECONFIG"), (contextOption, "REHEARSE_KUBE_CONTEXT")]
-        return options.flatMap { option, variable in environment[variable].flatMap { $0.isEmpty ? nil : [option, $0] } ?? [] }
+        return options.flatMap { option, variable in
+            environment[variable].flatMap { $0.isEmpty ? nil : [option, $0] } ?? []
+        }
     }
 
     /// Steps name today's masters, and a rollout may change these. So the files come last, unless a step needs them.
@@ -66,9 +69,12 @@ struct PatchScript {
     private func path(_ file: String) -> String { "\"$(dirname \"$0\")\"/\(Phrase.shellQuoted(file))" }
 
     private func application(reaching proposal: Proposal) -> [Step] {
-        var steps = files.omissions.map { Step.manual("\($0.what) is left to you, because \($0.why)", details: $0.lines) }
+        var steps = files.omissions.map {
+            Step.manual("\($0.what) is left to you, because \($0.why)", details: $0.lines)
+        }
         if let name = layout.configuration {
-            steps.append(.manual("give every server the changed \(name) from this folder, or a restart undoes the change"))
+            steps.append(
+                .manual("give every server the changed \(name) from this folder, or a restart undoes the change"))
         }
         let commands = upgrade + deletions + layout.manifests.map(apply) + layout.patches.map(patch)
         guard !commands.isEmpty else { return steps }
@@ -123,9 +129,12 @@ struct PatchScript {
         } else {
             let prompt = "the chart as you install it: a folder, REPOSITORY/NAME, or an oci:// reference"
             questions.append(.init(variable: "CHART", prompt: prompt))
-            words += ["\"$CHART\""] + (owner.isSubchart ? [] : owner.version.map { ["--version", Phrase.shellQuoted($0)] } ?? [])
+            words +=
+                ["\"$CHART\""]
+                + (owner.isSubchart ? [] : owner.version.map { ["--version", Phrase.shellQuoted($0)] } ?? [])
         }
-        words += ((namespace.map { ["-n", $0] } ?? []) + Self.contextOptions(named: "--kube-context")).map(Phrase.shellQuoted)
+        words += ((namespace.map { ["-n", $0] } ?? []) + Self.contextOptions(named: "--kube-context")).map(
+            Phrase.shellQuoted)
         let own = (chart?.valuesFiles ?? []).filter { $0 != "-" && !$0.hasPrefix("/dev/") && !$0.hasPrefix("/proc/") }
         words += ["--reuse-values"] + own.flatMap { ["-f", absolute($0)] } + ["-f", path(PatchIndex.valuesName)]
         let orphans = files.recreated.filter { name in !layout.patches.contains { $0.name == name } }.map(deletion)
@@ -162,6 +171,7 @@ struct PatchScript {
         let places = placement.enumerated().compactMap { server, worker in
             worker.flatMap { workers.contains($0) ? (server, $0) : nil }
         }
-        return shell.ifPlaced(places, (0..<model.shape.masters).map(shell.promote))
+        return shell.ifPlaced(
+            places, (0..<model.shape.masters).map(shell.promote), areEssential: proposals.contains { $0.names != nil })
     }
 }

@@ -63,10 +63,12 @@ struct FaultCommand {
         switch target {
         case .pod(let name): return PodVictim(identity: .name(name), port: port, deployment: pods, cli: RedisCLI(model))
         case .process(let number):
-            return PodVictim(identity: .name(pods.roster.name(of: number)), port: port, deployment: pods, cli: RedisCLI(model))
+            return PodVictim(
+                identity: .name(pods.roster.name(of: number)), port: port, deployment: pods, cli: RedisCLI(model))
         default:
             return server(target).map {
-                PodVictim(identity: .address($0.address.ip), port: $0.address.port, deployment: pods, cli: RedisCLI(model))
+                PodVictim(
+                    identity: .address($0.address.ip), port: $0.address.port, deployment: pods, cli: RedisCLI(model))
             }
         }
     }

@@ -54,7 +54,7 @@ struct PodVictim: FaultVictim {
             // Without --force, kubectl changes a grace period of 0 to 1.
             let period = grace.map { " --grace-period=\($0)\($0 == 0 ? " --force" : "")" } ?? ""
             return ["kubectl delete pod \(name)\(namespace)\(period)"]
-        case .failover(_, let mode): 
+        case .failover(_, let mode):
             let container = Phrase.shellQuoted(deployment.containers[0].name)
             return ["kubectl exec \(name)\(namespace) -c \(container) -- \(cli.inContainer()) \(mode.command)"]
         default: return signalCommands(action)

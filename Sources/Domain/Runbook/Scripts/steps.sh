@@ -209,10 +209,33 @@ replace_server() (
   await_sync "$server"
 )
 
+worker_of() { kube get pod "$1" -o 'jsonpath={.spec.nodeName}'; }
+
+# keep_apart REPLICA=MASTER...: if the scheduler has put a replica on its master's worker, two replicas swap masters.
+keep_apart() (
+  pairs=" $* "
+  for planned; do
+    one=${planned%=*} swapped=''
+    rest=${pairs#* "$one"=}
+    master=${rest%% *} place=$(worker_of "$one")
+    [ "$(worker_of "$master")" = "$place" ] || continue
+    for pair in $pairs; do
+      other=${pair%=*} theirs=${pair#*=}
+      if [ "$(worker_of "$other")" = "$place" ] || [ "$(worker_of "$theirs")" = "$place" ]; then continue; fi
+      replicate "$one" "$theirs"
+      replicate "$other" "$master"
+      pairs=" $one=$theirs $other=$master$pairs" swapped=yes
+      pairs=" $(printf '%s\n' "$pairs" | tr ' ' '\n' | awk -F= 'NF && !seen[$1]++' | tr '\n' ' ')"
+      break
+    done
+    [ -n "$swapped" ] || fail "$one shares worker $place with its master $master: run rehearse on the cluster again"
+  done
+)
+
 # placed POD=WORKER...
 placed() (
   for pair; do
-    worker=$(kube get pod "${pair%=*}" -o 'jsonpath={.spec.nodeName}') || worker=''
+    worker=$(worker_of "${pair%=*}") || worker=''
     [ "$worker" != "${pair##*=}" ] || continue
     printf 'SKIPPED: the steps for the roles expect %s on %s, but it is on %s.\n' \
       "${pair%=*}" "${pair##*=}" "${worker:-no worker}"

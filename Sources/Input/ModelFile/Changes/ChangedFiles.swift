@@ -52,8 +52,10 @@ package struct ChangedFiles: Sendable {
             }
         }
         if let patch = resourcePatch(resourceSpec) { patches.append(patch) }
-        recreated = (direct.changed + indirect.changed).filter { $0.patch[at: ["spec", "volumeClaimTemplates"]] != nil }
-            .compactMap { $0.before[at: ["metadata", "name"]]?.text }
+        recreated = (direct.changed + indirect.changed).filter {
+            $0.patch[at: ["spec", "volumeClaimTemplates"]] != nil
+        }
+        .compactMap { $0.before[at: ["metadata", "name"]]?.text }
     }
 
     private mutating func add(_ part: SettingChange, _ rereader: ModelRereader?) throws(UnsafeEdit) {
@@ -72,8 +74,10 @@ package struct ChangedFiles: Sendable {
                 let reason =
                     resource.table == nil
                     ? "make this change in \(owner.displayName), if it has a field for it"
-                    : "\(owner.displayName) has no field for it" + (resource.node == nil ? ", or is not among the input" : "")
-                throw UnsafeEdit("\(reason); its operator would undo a change of the workload", isFinal: resource.table != nil)
+                    : "\(owner.displayName) has no field for it"
+                        + (resource.node == nil ? ", or is not among the input" : "")
+                throw UnsafeEdit(
+                    "\(reason); its operator would undo a change of the workload", isFinal: resource.table != nil)
             }
             resourceSpec = resourceSpec?.overlaid(with: found) ?? found
             indirect = (try? part.applied(to: indirect)) ?? indirect
@@ -82,7 +86,9 @@ package struct ChangedFiles: Sendable {
 
     // MARK: Charts and operators
 
-    private func chartValues(for part: SettingChange, _ chart: ManifestOwner.Chart, _ rereader: ModelRereader?) -> Fragment? {
+    private func chartValues(for part: SettingChange, _ chart: ManifestOwner.Chart, _ rereader: ModelRereader?)
+        -> Fragment?
+    {
         let renderer = rereader.flatMap { $0.rendersChart ? $0 : nil }
         // Only Helm can tell whether a chart has a conventional key, and a list such as extraDeploy may be in use.
         let table = chart.table ?? (renderer == nil ? nil : KeyTable.conventional)
@@ -92,7 +98,8 @@ package struct ChangedFiles: Sendable {
             var values: Fragment = [:]
             values[at: chart.valuesPath] = own
             guard let renderer else { return values }
-            guard let changed = renderer.read(ModelPatch(values: Fragment.file(of: [values]))), part.hasArrived(in: changed)
+            guard let changed = renderer.read(ModelPatch(values: Fragment.file(of: [values]))),
+                part.hasArrived(in: changed)
             else { continue }
             let keys = Set(changed.editable.listed.map(\.key))
             if loaded.editable.listed.allSatisfy({ keys.contains($0.key) }) { return values }
@@ -100,9 +107,12 @@ package struct ChangedFiles: Sendable {
         return nil
     }
 
-    private func fields(for part: SettingChange, _ resource: ManifestOwner.Resource, _ rereader: ModelRereader?) -> Fragment? {
+    private func fields(for part: SettingChange, _ resource: ManifestOwner.Resource, _ rereader: ModelRereader?)
+        -> Fragment?
+    {
         let spec = resource.node?["spec"].map(Fragment.init)
-        return resource.table?.ways[part.setting]?.lazy.compactMap { part.values($0, of: loaded, spec: spec) }.first { fields in
+        return resource.table?.ways[part.setting]?.lazy.compactMap { part.values($0, of: loaded, spec: spec) }.first {
+            fields in
             guard let rereader, spec != nil, let patch = resourcePatch(fields) else { return true }
             return rereader.read(ModelPatch(patches: [patch], at: place)).map(part.hasArrived) ?? false
         }
@@ -135,7 +145,9 @@ package struct ChangedFiles: Sendable {
     /// The file in which the user keeps an object; nil for a dump, or if the object is generated.
     private func ownFile(of node: YAMLNode) -> SourceFile? {
         guard case .user = owner, !loaded.editable.isPatched, let path = node.place.file else { return nil }
-        let isDump = loaded.editable.objects(inFile: path).contains { $0.key.kind == "Pod" || $0.isLive && !$0.key.isState }
+        let isDump = loaded.editable.objects(inFile: path).contains {
+            $0.key.kind == "Pod" || $0.isLive && !$0.key.isState
+        }
         return isDump || GeneratedText.at(path: path) != nil ? nil : loaded.modelFiles.first { $0.path == path }
     }
 
@@ -151,7 +163,8 @@ package struct ChangedFiles: Sendable {
         let first = direct.workloads.first?.node
         let home = first.flatMap(ownFile)
         let changed = direct.changed
-        var files = changed.compactMap { ownFile(of: $0.node) } + (direct.added.isEmpty ? [] : [home].compactMap(\.self))
+        var files =
+            changed.compactMap { ownFile(of: $0.node) } + (direct.added.isEmpty ? [] : [home].compactMap(\.self))
         while let file = files.first {
             files.removeAll { $0.path == file.path }
             texts[file.path] = try EditedManifest.text(
@@ -221,9 +234,13 @@ package struct ChangedFiles: Sendable {
             lines += ["# in your values for \(owner.displayName)"]
             lines += keys.count > 80 ? ["# --patch FOLDER writes them to FOLDER/values.yaml"] : keys
         }
-        if let resourceSpec { lines += ["# in \(owner.displayName)"] + Fragment.map([.init("spec", resourceSpec)]).yaml() }
+        if let resourceSpec {
+            lines += ["# in \(owner.displayName)"] + Fragment.map([.init("spec", resourceSpec)]).yaml()
+        }
         if !beyondChart.isEmpty {
-            lines.append("# no key is known in \(owner.displayName) for \(beyondChart.joined(separator: ", ")): use a kustomize patch")
+            lines.append(
+                "# no key is known in \(owner.displayName) for \(beyondChart.joined(separator: ", ")): use a kustomize patch"
+            )
         }
         let hasHook = direct.changed.contains { $0.patch.texts.contains { $0.contains("\"$@\" && exit") } }
         if hasHook { lines.append("# keep your existing preStop hook: --patch writes one that runs both") }

@@ -38,7 +38,8 @@ struct DirectiveText {
                 let after = line[word.endIndex...]
                 if after.first == "$" || !after.hasPrefix(quote) { word = word.prefix(0) }
                 let end = after.hasPrefix(quote) ? after.dropFirst(quote.count).startIndex : after.startIndex
-                found.append(Occurrence(style: style, whole: range.lowerBound..<end, value: word.startIndex..<word.endIndex))
+                found.append(
+                    Occurrence(style: style, whole: range.lowerBound..<end, value: word.startIndex..<word.endIndex))
             }
         }
         return found.sorted { $0.whole.lowerBound < $1.whole.lowerBound }
@@ -56,7 +57,8 @@ struct DirectiveText {
     /// How often the texts set the directive, and how often as an option.
     func count(in fragment: Fragment) -> (all: Int, options: Int) {
         let texts = fragment.texts
-        let styles = texts.filter(mentions).flatMap(Self.lines).flatMap { Self.occurrences(of: names, in: $0) }.map(\.style)
+        let styles = texts.filter(mentions).flatMap(Self.lines).flatMap { Self.occurrences(of: names, in: $0) }.map(
+            \.style)
         let words = texts.count(where: isOption)
         return (styles.count + words, styles.count { $0 == .option } + words)
     }
@@ -73,7 +75,8 @@ struct DirectiveText {
             return .list(items)
         }
         if let entries = fragment.entries {
-            let changed = entries.compactMap { entry in replacing(in: entry.value).map { Fragment.Entry(entry.key, $0) } }
+            let changed = entries.compactMap { entry in replacing(in: entry.value).map { Fragment.Entry(entry.key, $0) }
+            }
             return changed.count == entries.count ? .map(changed) : nil
         }
         guard let text = fragment.text, mentions(text) else { return fragment }
@@ -110,13 +113,16 @@ struct DirectiveText {
         guard let text = fragment.text, text.contains(Self.anchor) else { return nil }
         var lines = Self.lines(of: text)
         for (index, line) in lines.enumerated() {
-            guard let found = Self.occurrences(of: [Self.anchor], in: line).first, !found.value.isEmpty else { continue }
+            guard let found = Self.occurrences(of: [Self.anchor], in: line).first, !found.value.isEmpty else {
+                continue
+            }
             let (head, tail) = (line[..<found.whole.upperBound], line[found.whole.upperBound...])
             switch found.style {
             case .option: lines[index] = "\(head) --\(name) \(value)\(tail)"
             case .printed where tail.hasPrefix("\\n"): lines[index] = "\(head)\\n\(name) \(value)\(tail)"
             case .printed where !tail.contains(">>"): continue
-            case .printed: lines.insert(line.replacingCharacters(in: found.whole, with: "\(name) \(value)"), at: index + 1)
+            case .printed:
+                lines.insert(line.replacingCharacters(in: found.whole, with: "\(name) \(value)"), at: index + 1)
             case .line where !tail.allSatisfy(\.isWhitespace): continue
             case .line: lines.insert("\(line[..<found.whole.lowerBound])\(name) \(value)", at: index + 1)
             }
@@ -132,7 +138,9 @@ struct DirectiveText {
 
     private static let anchor = "cluster-enabled"
 
-    private func isOption(_ word: String) -> Bool { word.hasPrefix("--") && names.contains(word.dropFirst(2).lowercased()) }
+    private func isOption(_ word: String) -> Bool {
+        word.hasPrefix("--") && names.contains(word.dropFirst(2).lowercased())
+    }
 
     private func mentions(_ text: String) -> Bool { names.contains(where: text.lowercased().contains) }
 

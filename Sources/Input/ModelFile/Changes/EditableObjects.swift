@@ -39,9 +39,13 @@ struct EditableObjects: Sendable {
                 workloads = []
                 return
             }
-            let takesRoleBack = deployment.stops[index].hook.contains { if case .failoverOfItself = $0 { true } else { false } }
+            let takesRoleBack = deployment.stops[index].hook.contains {
+                if case .failoverOfItself = $0 { true } else { false }
+            }
             workloads.append(
-                Workload(node: node, name: set.name, container: deployment.containers[index].name, takesRoleBack: takesRoleBack))
+                Workload(
+                    node: node, name: set.name, container: deployment.containers[index].name,
+                    takesRoleBack: takesRoleBack))
         }
         let volumes = workloads.flatMap { $0.node["spec"]?["template"]?["spec"]?["volumes"]?.elements ?? [] }
         let names = Set(volumes.flatMap(MountedMap.all(of:)).map(\.name))

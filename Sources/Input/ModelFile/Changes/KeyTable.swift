@@ -49,7 +49,9 @@ struct KeyTable: Sendable {
     /// Known by their objects, because anyone may call a chart redis or redis-cluster.
     static func of(chartRendering workload: YAMLNode) -> KeyTable? {
         let pod = workload.value(at: ObjectEditor.podPath)
-        let variables = (pod?["containers"]?.elements ?? []).flatMap { $0["env"]?.elements ?? [] }.map { $0["name"]?.text }
+        let variables = (pod?["containers"]?.elements ?? []).flatMap { $0["env"]?.elements ?? [] }.map {
+            $0["name"]?.text
+        }
         if variables.contains("REDIS_NODES") { return bitnami("redis") }
         if variables.contains("VALKEY_NODES") { return bitnami("valkey") }
         let preparesRedis = (pod?["initContainers"]?.elements ?? []).contains { $0["name"]?.text == "redis-init" }
@@ -59,13 +61,16 @@ struct KeyTable: Sendable {
 
     /// Tried with redis-cluster 13.0.5 and valkey-cluster 3.0.25. They have no key for minReadySeconds.
     private static func bitnami(_ product: String) -> KeyTable {
-        let lines = Source.configurationLines(after: "# ignore-warnings ARM64-COW-BUG", until: nil, isMarkerOptional: false)
+        let lines = Source.configurationLines(
+            after: "# ignore-warnings ARM64-COW-BUG", until: nil, isMarkerOptional: false)
         return KeyTable(ways: [
             .hook: [[Key("\(product).lifecycleHooks")]], .affinity: [[Key("\(product).affinity")]],
             .spread: [[Key("\(product).topologySpreadConstraints")]], .resources: [[Key("\(product).resources")]],
             .replicas: [[Key("cluster.nodes", .podCount), Key("cluster.replicas", .replicasPerMaster)]],
             .claims: [[Key("persistence.enabled", on)]], .directives: [[Key("\(product).configmap", lines)]],
-            .budget: [[Key("pdb.create", on), Key("pdb.maxUnavailable", .literal(1)), Key("pdb.minAvailable", .literal(""))]],
+            .budget: [
+                [Key("pdb.create", on), Key("pdb.maxUnavailable", .literal(1)), Key("pdb.minAvailable", .literal(""))]
+            ],
             .objects: [[Key("extraDeploy")]],
         ])
     }
@@ -78,10 +83,16 @@ struct KeyTable: Sendable {
         .claims: [[Key("persistence.enabled", on)]],
         .directives: [
             [Key("cluster.config.nodeTimeout", .directive("cluster-node-timeout"))],
-            [Key("extraConfig", .configurationLines(after: "cat >> /tmp/redis.conf << 'EOF'", until: "EOF", isMarkerOptional: true))],
+            [
+                Key(
+                    "extraConfig",
+                    .configurationLines(after: "cat >> /tmp/redis.conf << 'EOF'", until: "EOF", isMarkerOptional: true))
+            ],
         ],
         // The chart's default minAvailable: 1 would be rendered too, which Kubernetes rejects.
-        .budget: [[Key("pdb.enabled", on), Key("pdb.maxUnavailable", .literal(1)), Key("pdb.minAvailable", .literal(0))]],
+        .budget: [
+            [Key("pdb.enabled", on), Key("pdb.maxUnavailable", .literal(1)), Key("pdb.minAvailable", .literal(0))]
+        ],
         .objects: [[Key("extraObjects")]],
     ])
 
@@ -105,7 +116,12 @@ struct KeyTable: Sendable {
         switch kind {
         case .redisCluster:
             func both(_ field: String, _ source: Source) -> [[Key]] {
-                [[Key("redisLeader.\(field)", source, of: "-leader"), Key("redisFollower.\(field)", source, of: "-follower")]]
+                [
+                    [
+                        Key("redisLeader.\(field)", source, of: "-leader"),
+                        Key("redisFollower.\(field)", source, of: "-follower"),
+                    ]
+                ]
             }
             return KeyTable(ways: [
                 .affinity: both("affinity", .difference), .spread: both("topologySpreadConstraints", .extendedList),

@@ -1,7 +1,9 @@
 import SystemModel
 
 extension Fragment {
-    private static let passwordWords = ["requirepass", "masterauth", "primaryauth", "--pass", "-a", "cli_auth", "-pass"]
+    private static let passwordWords = [
+        "requirepass", "masterauth", "primaryauth", "--pass", "-a", "cli_auth", "-pass",
+    ]
 
     /// Whether a configuration or a command in it spells out a password. A patch must repeat a whole text to change
     /// one line of it, and so would copy that password into a new file.
@@ -19,7 +21,8 @@ extension Fragment {
         guard words.first?.first != "#" else { return false }
         func isLiteral(_ word: Substring) -> Bool { word.first.map { !"$`%*\\".contains($0) } ?? false }
         let isRule = words.contains { $0 == "user" || $0 == "--user" }
-        if isRule, words.contains(where: { "><#".contains($0.prefix(1)) && $0.count > 2 && isLiteral($0.dropFirst()) }) {
+        if isRule, words.contains(where: { "><#".contains($0.prefix(1)) && $0.count > 2 && isLiteral($0.dropFirst()) })
+        {
             return true
         }
         let callsClient = words.contains { $0.hasSuffix("-cli") }

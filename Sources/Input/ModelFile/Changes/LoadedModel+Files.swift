@@ -30,7 +30,9 @@ extension LoadedModel {
 
     /// Some file is the output of `kubectl get`, which may hold Secrets and other people's objects.
     package var hasDump: Bool {
-        editable.listed.contains { $0.node["metadata"]?["resourceVersion"] != nil || $0.node["metadata"]?["uid"] != nil }
+        editable.listed.contains {
+            $0.node["metadata"]?["resourceVersion"] != nil || $0.node["metadata"]?["uid"] != nil
+        }
     }
 
     /// Whether the input states the servers' namespace. If not, the user chooses it with `kubectl -n`.

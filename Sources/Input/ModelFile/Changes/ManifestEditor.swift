@@ -37,7 +37,9 @@ struct ManifestEditor {
             guard change(old, to: entry, in: node) else { return false }
         }
         for old in all where !entries.contains(where: { $0.key == old.key }) {
-            guard !isFlow(node), let key = old.keyPlace.textPosition, key >= start, beginsLine(key) else { return false }
+            guard !isFlow(node), let key = old.keyPlace.textPosition, key >= start, beginsLine(key) else {
+                return false
+            }
             let end = patch.end(ofKeyAt: key)
             let kept = comments(from: key, to: end, besides: old.value).map { "\($0)\n" }.joined()
             patch.replace(.init(line: key.line, column: 1), .init(line: end, column: 1), by: kept)
@@ -60,9 +62,13 @@ struct ManifestEditor {
             return true
         }
         let end = patch.end(ofKeyAt: key)
-        let (kept, lines) = (comments(from: key, to: end, besides: old.value), Fragment.map([entry]).readable.yaml(indent: key.column - 1))
+        let (kept, lines) = (
+            comments(from: key, to: end, besides: old.value),
+            Fragment.map([entry]).readable.yaml(indent: key.column - 1)
+        )
         let text = (beginsLine(key) ? kept + lines : lines + kept).joined(separator: "\n").dropFirst(key.column - 1)
-        patch.replace(key, .init(line: end - 1, column: patch.lines[end - 2].unicodeScalars.count + 1), by: String(text))
+        patch.replace(
+            key, .init(line: end - 1, column: patch.lines[end - 2].unicodeScalars.count + 1), by: String(text))
         return true
     }
 
@@ -73,7 +79,8 @@ struct ManifestEditor {
             guard let sign = (" " + line).range(of: " #") else { return nil }
             let comment = (" " + line)[sign.lowerBound...].dropFirst()
             let firstWords = comment.prefix { !"\"'\\".contains($0) }
-            return texts.contains { $0.contains(firstWords) } ? nil : String(repeating: " ", count: key.column - 1) + comment
+            return texts.contains { $0.contains(firstWords) }
+                ? nil : String(repeating: " ", count: key.column - 1) + comment
         }
     }
 
@@ -93,7 +100,8 @@ struct ManifestEditor {
             return true
         }
         guard let last = known.compactMap(\.keyPlace.textPosition).max(), last >= start else { return false }
-        patch.insert(lines: Fragment.map(entries).readable.yaml(indent: last.column - 1), before: patch.end(ofKeyAt: last))
+        patch.insert(
+            lines: Fragment.map(entries).readable.yaml(indent: last.column - 1), before: patch.end(ofKeyAt: last))
         return true
     }
 
@@ -179,7 +187,9 @@ struct ManifestEditor {
 
     /// Replaces only the lines that differ.
     private mutating func changeBlock(at header: TextPatch.Position, _ old: String, _ new: String) -> Bool {
-        func lines(_ text: String) -> [String] { (text.hasSuffix("\n") ? String(text.dropLast()) : text).components(separatedBy: "\n") }
+        func lines(_ text: String) -> [String] {
+            (text.hasSuffix("\n") ? String(text.dropLast()) : text).components(separatedBy: "\n")
+        }
         let (before, after) = (lines(old), lines(new))
         guard patch.sign(at: header) == "|", let sample = before.firstIndex(where: { !$0.isEmpty }),
             header.line + before.count <= patch.lines.count

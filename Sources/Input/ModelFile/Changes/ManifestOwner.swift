@@ -90,7 +90,9 @@ extension ManifestOwner.Chart {
     private static func sourceFolders(of workload: YAMLNode, in file: SourceFile?) -> [String] {
         guard let file, let line = workload.place.textPosition?.line else { return [] }
         let above = file.lines.prefix(line - 1).reversed().prefix { !$0.hasPrefix("---") }
-        guard let source = above.first(where: { $0.hasPrefix("# Source: ") }), source.contains("/templates/") else { return [] }
+        guard let source = above.first(where: { $0.hasPrefix("# Source: ") }), source.contains("/templates/") else {
+            return []
+        }
         let folders = source.dropFirst("# Source: ".count).split(separator: "/").prefix { $0 != "templates" }
         return folders.enumerated().filter { $0.offset.isMultiple(of: 2) }.map { String($0.element) }
     }

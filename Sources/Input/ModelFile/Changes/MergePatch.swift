@@ -39,7 +39,8 @@ enum MergePatch {
         let changed = after.compactMap { item -> Fragment? in
             guard let old = before.first(where: { $0[key]?.text == item[key]?.text }) else { return item }
             guard !old.isSame(as: item) else { return nil }
-            return Fragment.map([.init(key, item[key] ?? .null)]).overlaid(with: difference(old, item, isStrategic: true))
+            return Fragment.map([.init(key, item[key] ?? .null)]).overlaid(
+                with: difference(old, item, isStrategic: true))
         }
         let removed = before.filter { !names.contains($0[key]?.text) }
         return changed + removed.map { [key: $0[key] ?? .null, directive: "delete"] }
@@ -76,7 +77,9 @@ enum MergePatch {
     }
 
     private static func merge(_ changes: [YAMLNode], into old: [YAMLNode], by key: String) -> [YAMLNode] {
-        if changes.contains(where: { $0[directive]?.text == "replace" }) { return changes.filter { $0[directive] == nil } }
+        if changes.contains(where: { $0[directive]?.text == "replace" }) {
+            return changes.filter { $0[directive] == nil }
+        }
         var items = old
         for change in changes {
             let index = items.firstIndex { $0[key]?.text == change[key]?.text }

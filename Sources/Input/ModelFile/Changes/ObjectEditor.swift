@@ -48,7 +48,8 @@ struct ObjectEditor {
 
     private func containerIndex(of workload: Int, in object: Fragment) -> Int? {
         let containers = object[at: Self.podPath + ["containers"]]?.items ?? []
-        return containers.firstIndex { $0["name"]?.text == originals.workloads[workload].container } ?? containers.indices.first
+        return containers.firstIndex { $0["name"]?.text == originals.workloads[workload].container }
+            ?? containers.indices.first
     }
 
     /// An edit that the objects already have changes nothing.
@@ -77,7 +78,8 @@ struct ObjectEditor {
         }
     }
 
-    private func editContainer(_ edit: FileChange.Edit, of workload: Int, in object: inout Fragment) throws(UnsafeEdit) {
+    private func editContainer(_ edit: FileChange.Edit, of workload: Int, in object: inout Fragment) throws(UnsafeEdit)
+    {
         guard var containers = object[at: Self.podPath + ["containers"]]?.items,
             let index = containerIndex(of: workload, in: object)
         else { return }
@@ -184,7 +186,9 @@ struct ObjectEditor {
             configuration = isThere ? directive.replacing(in: .string(text))?.text : directive.appended(to: text)
             isWritten = isWritten || configuration != nil
         }
-        guard isWritten else { throw UnsafeEdit("the input does not show the servers' configuration in a form that can be edited") }
+        guard isWritten else {
+            throw UnsafeEdit("the input does not show the servers' configuration in a form that can be edited")
+        }
     }
 }
 

@@ -55,7 +55,8 @@ struct SettingChange {
         case .claims: return deployment.files.allSatisfy { $0.identity >= .volume }
         case .budget:
             let specs = changed.editable.listed.filter { $0.key.kind == "PodDisruptionBudget" }.map { $0.node["spec"] }
-            return deployment.isBudgeted && specs.contains { $0?["maxUnavailable"]?.text == "1" && $0?["minAvailable"] == nil }
+            return deployment.isBudgeted
+                && specs.contains { $0?["maxUnavailable"]?.text == "1" && $0?["minAvailable"] == nil }
         default:
             guard let editor = try? applied(to: ObjectEditor(changed)) else { return false }
             return editor.changed.isEmpty && editor.added.isEmpty
@@ -84,7 +85,9 @@ struct SettingChange {
         return values.entries?.isEmpty == false && !values.hasLiteralPassword ? values : nil
     }
 
-    private func value(_ key: KeyTable.Key, _ workload: Int, _ editor: ObjectEditor, masters: Int, spec: Fragment?) -> Fragment? {
+    private func value(_ key: KeyTable.Key, _ workload: Int, _ editor: ObjectEditor, masters: Int, spec: Fragment?)
+        -> Fragment?
+    {
         func field(_ object: Fragment) -> Fragment? {
             guard let path = setting.field else { return nil }
             return (path.count == 1 ? editor.container(of: workload, in: object) : object)?[at: path]
@@ -99,7 +102,8 @@ struct SettingChange {
         case .difference: return after.map { MergePatch.difference(before, $0) }
         case .extendedList:
             let old = before?.items ?? []
-            return .list((spec.map { $0[at: key.path]?.items ?? [] } ?? old) + (after?.items ?? []).dropFirst(old.count))
+            return .list(
+                (spec.map { $0[at: key.path]?.items ?? [] } ?? old) + (after?.items ?? []).dropFirst(old.count))
         case .hookCommand: return after?[at: ["preStop", "exec", "command"]]
         case .podCount: return editor.workloads.count == 1 ? .plain("\(pods)") : nil
         case .replicasPerMaster: return .plain("\(pods / max(1, masters) - 1)")
@@ -116,18 +120,24 @@ struct SettingChange {
         case .configurationLines(let start, let end, let isMarkerOptional):
             // An option on the command line would override the line.
             guard directives.allSatisfy({ $0.count(in: texts).options == 0 }) else { return nil }
-            let lines = texts.texts.first { $0.contains(start) }?.split(separator: "\n", omittingEmptySubsequences: false)
+            let lines = texts.texts.first { $0.contains(start) }?.split(
+                separator: "\n", omittingEmptySubsequences: false)
             guard lines != nil || isMarkerOptional else { return nil }
             let own = (lines ?? []).drop { !$0.contains(start) }.dropFirst().prefix { String($0).trimmed != end }
-            let kept = own.filter { line in !line.isEmpty && !directives.contains { $0.count(in: .string(String(line))).all > 0 } }
+            let kept = own.filter { line in
+                !line.isEmpty && !directives.contains { $0.count(in: .string(String(line))).all > 0 }
+            }
             return .script(kept.map { String($0).trimmed } + directives.map { "\($0.name) \($0.value)" })
         case .extendedList:
             // A merge patch replaces the whole list, so its other items must be known.
             guard let spec else { return nil }
-            let kept = (spec[at: key.path]?.items ?? []).filter { item in !directives.contains { $0.count(in: item).all > 0 } }
+            let kept = (spec[at: key.path]?.items ?? []).filter { item in
+                !directives.contains { $0.count(in: item).all > 0 }
+            }
             return .list(kept + directives.map { .string("\($0.name) \($0.value)") })
         case .directiveMap(let fixed):
-            return directives.contains { fixed.contains($0.name) } ? nil : .map(directives.map { .init($0.name, .string($0.value)) })
+            return directives.contains { fixed.contains($0.name) }
+                ? nil : .map(directives.map { .init($0.name, .string($0.value)) })
         default: return nil
         }
     }

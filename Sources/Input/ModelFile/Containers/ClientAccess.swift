@@ -66,6 +66,10 @@ extension ClientAccess {
             login.password = .configuration(file)
         }
         take(rules, variables)
+        // valkey-operator gives its own probes an ACL user in these variables.
+        if let user = variables["VALKEY_USER"], Self.isPlainPath("/" + user), variables.isSet("VALKEYCLI_AUTH") {
+            (login.user, login.password) = (user, .variable("VALKEYCLI_AUTH"))
+        }
         takePorts(last, hasPlainPort: pods.conf.conf.port != 0)
     }
 
@@ -105,7 +109,9 @@ extension ClientAccess {
             isUnknown = true
             return []
         }
-        return text.split(separator: "\n").map { (ShellText.split(String($0)), path) }.filter { $0.0.count > 1 && $0.0[0] == "user" }
+        return text.split(separator: "\n").map { (ShellText.split(String($0)), path) }.filter {
+            $0.0.count > 1 && $0.0[0] == "user"
+        }
     }
 
     /// The default user logs in if it can; otherwise the first user who may run every command.
@@ -113,11 +119,14 @@ extension ClientAccess {
         guard let own = rules.last(where: { $0.words[1] == "default" }) else { return }
         func isAdministrator(_ rule: Rule) -> Bool {
             rule.words.contains("on") && rule.words.contains { ["+@all", "allcommands"].contains($0) }
-                && !rule.words.contains { ["-@all", "-@admin", "-@dangerous"].contains($0) && rule.words.last != "+@all" }
+                && !rule.words.contains {
+                    ["-@all", "-@admin", "-@dangerous"].contains($0) && rule.words.last != "+@all"
+                }
         }
         func password(_ rule: Rule) -> ServerLogin.Password? {
             guard let word = rule.words.first(where: { $0.hasPrefix(">") }) else { return nil }
-            return Self.source(of: String(word.dropFirst()), variables) ?? rule.file.flatMap { Self.isPlainPath($0) ? .rule($0) : nil }
+            return Self.source(of: String(word.dropFirst()), variables)
+                ?? rule.file.flatMap { Self.isPlainPath($0) ? .rule($0) : nil }
         }
         if own.words.contains("nopass"), !own.words.contains("off") {
             (asksForPassword, login.password) = (false, nil)
@@ -126,7 +135,9 @@ extension ClientAccess {
             login.password = own.words.contains("off") ? nil : login.password ?? password(own)
         }
         guard !isAdministrator(own) || asksForPassword && login.password == nil else { return }
-        let others = rules.filter { $0.words[1] != "default" && Self.isPlainPath("/" + $0.words[1]) && isAdministrator($0) }
+        let others = rules.filter {
+            $0.words[1] != "default" && Self.isPlainPath("/" + $0.words[1]) && isAdministrator($0)
+        }
         guard let rule = others.first(where: { password($0) != nil && !$0.words[1].contains("/") }) else { return }
         (login.user, login.password) = (rule.words[1], password(rule))
     }

@@ -16,7 +16,8 @@ struct ClientSpecReader {
         spec.imagePullSecrets = (pod?["imagePullSecrets"]?.elements ?? []).map(Fragment.init)
         switch access.login.password {
         case .variable(let name): spec.lacksPassword = !copyVariable(name)
-        case .configuration(let path), .file(let path), .rule(let path): spec.lacksPassword = !copyMount(over: path, pods.container)
+        case .configuration(let path), .file(let path), .rule(let path):
+            spec.lacksPassword = !copyMount(over: path, pods.container)
         case nil: spec.lacksPassword = !copyVariable("REDISCLI_AUTH") && access.asksForPassword
         }
         for path in access.login.tlsOptions where path.hasPrefix("/") && !copyMount(over: path, pods.container) {

@@ -28,7 +28,8 @@ struct KubernetesModelReader {
     /// The configuration of each set of the roster.
     private(set) var setConfigurations: [RedisConfReader] = []
     /// The servers look for each other at addresses that their pods no longer have.
-    private(set) var hasStaleAddresses = false
+    private(set) var staleAddresses: StaleAddresses?
+    var hasStaleAddresses: Bool { staleAddresses != nil }
 
     init(_ directory: ModelDirectory, _ file: EnvironmentFile, _ overrides: [Override], log: DiagnosticLog) {
         self.directory = directory
@@ -85,7 +86,7 @@ struct KubernetesModelReader {
             ports: Set(ports).count > 1 ? ports : nil, dataOnNFS: data.contains(where: \.isNFS),
             nfsServerNode: data.lazy.compactMap(\.servers.first).first.flatMap(node(ofServer:)))
         placePods(&deployment)
-        hasStaleAddresses = reader.hasStaleAddresses
+        staleAddresses = reader.staleAddresses
         structure.isHypothetical = file.isResized && (roles.source == .stated || directory.listing != nil)
         resolveHealth(deployment, shape, listed)
         describe(&deployment, pods)

@@ -103,7 +103,9 @@ struct ModelDirectory {
         if let file = Self.demandPath(in: path).flatMap({ source(at: $0, log) }) {
             demands.add(file, file.path, .usual)
         }
-        unread.removeAll { files[$0.first.file ?? ""] != nil || Self.name(of: $0.first.file ?? "") == PatchIndex.fileName }
+        unread.removeAll {
+            files[$0.first.file ?? ""] != nil || Self.name(of: $0.first.file ?? "") == PatchIndex.fileName
+        }
         listScenarios(log)
     }
 

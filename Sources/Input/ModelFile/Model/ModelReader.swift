@@ -1,4 +1,5 @@
 import Kubernetes
+import Runbook
 package import SavedText
 import SystemModel
 
@@ -144,13 +145,13 @@ package enum ModelReader {
         if let epoch = directory.listing?.standing.currentEpoch, model.standing.currentEpoch == nil, !file.isResized {
             model.standing.currentEpoch = max(epoch, model.standing.currentEpoch(shape))
         }
-        model.evidence.hasStaleAddresses = reader.hasStaleAddresses
         let facts = ServerFactsReader(model, directory, reader.structure, conf: reader.conf) { server in
             reader.setConfigurations[deployment.roster.seats[server].set]
         }
         notes += facts.notes
         model = facts.model
         for outcome in directory.outcomes { outcome.apply(to: &model, log) }
+        if model.evidence.hasStaleAddresses, let stale = reader.staleAddresses { notes += stale.notes(RedisCLI(model)) }
         notes +=
             UnhealthyServers(
                 of: model, at: directory.listing?.place ?? reader.place(of: deployment.roster.sets[0]),
@@ -159,7 +160,8 @@ package enum ModelReader {
         notes.warnings += LooseConfiguration.warnings(directory, reader.conf, reader.file.engine)
         return LoadedModel(
             model: model, directory: directory, conf: reader.conf, notes: notes,
-            misfits: reader.misfits(of: deployment.roster), editable: EditableObjects(directory, reader.manifests, deployment))
+            misfits: reader.misfits(of: deployment.roster),
+            editable: EditableObjects(directory, reader.manifests, deployment))
     }
 
     private static func readProcesses(

@@ -41,7 +41,8 @@ package struct PatchOutcome: Sendable {
             }
             let copies = old.filter { $0.taints == node.taints && $0.allocatable == node.allocatable }.map { other in
                 let labels = node.labels.entries.filter { other.labels[$0.key] != $0.value }
-                return Worker(name: node.name, like: other.name, labels: labels.map { .init($0.key, .string($0.value)) })
+                return Worker(
+                    name: node.name, like: other.name, labels: labels.map { .init($0.key, .string($0.value)) })
             }
             workers += [copies.min { $0.labels.count < $1.labels.count }].compactMap(\.self)
         }
@@ -49,9 +50,11 @@ package struct PatchOutcome: Sendable {
         let names = (0..<before.shape.nodes).map(before.name(ofProcess:))
         servers = (0..<after.shape.nodes).map { server in
             let name = after.name(ofProcess: server)
-            let isRepaired = names.firstIndex(of: name).map { before.needsRepair($0) && !after.needsRepair(server) } ?? true
+            let isRepaired =
+                names.firstIndex(of: name).map { before.needsRepair($0) && !after.needsRepair(server) } ?? true
             return Server(
-                name: name, worker: machines[server], master: after.shape.master(of: server).map(after.name(ofProcess:)),
+                name: name, worker: machines[server],
+                master: after.shape.master(of: server).map(after.name(ofProcess:)),
                 isRepaired: isRepaired)
         }
         let isSame = servers.map(\.name) == names && machines == before.machines && after.shape == before.shape
@@ -110,7 +113,8 @@ package struct PatchOutcome: Sendable {
         let attachments = servers.compactMap { $0.master.flatMap(masters.firstIndex) }
         let hosts = model.hostNames
         guard Set(names) == Set(servers.map(\.name)), masters.count == model.shape.masters,
-            masters.count + attachments.count == names.count, servers.allSatisfy({ $0.worker.map(hosts.contains) ?? true })
+            masters.count + attachments.count == names.count,
+            servers.allSatisfy({ $0.worker.map(hosts.contains) ?? true })
         else {
             return log.error(
                 at: place, "a patch for other servers or workers", "the input does not have those that it lists",

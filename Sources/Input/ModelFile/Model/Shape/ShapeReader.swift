@@ -21,7 +21,8 @@ struct ShapeReader {
     /// CLUSTER NODES, if it lists these pods.
     private(set) var listed: ListedPods?
     /// The servers look for each other at addresses that their pods no longer have.
-    private(set) var hasStaleAddresses = false
+    private(set) var staleAddresses: StaleAddresses?
+    var hasStaleAddresses: Bool { staleAddresses != nil }
 
     init(
         _ file: EnvironmentFile, _ directory: ModelDirectory, pods: [Pod], addresses: [String: [String]], place: Place,
@@ -112,10 +113,7 @@ struct ShapeReader {
             ListedPods(listing, sets, pods: pods, addresses: addresses, reports: directory.reports)
         }
         let matched = match(listing)
-        if let stale = StaleAddresses(listing, sets, addresses: addresses) {
-            hasStaleAddresses = true
-            notes += stale.notes
-        }
+        staleAddresses = StaleAddresses(listing, sets, addresses: addresses)
         if matched.fits, CreatedCluster(matched.creation, PodNames(sets, pods: pods))?.isByName == true {
             return take(matched)
         }

@@ -1,11 +1,16 @@
 import Kubernetes
 import RedisCluster
+import Runbook
 import SavedText
 import SystemModel
 
 /// All pods were replaced at once, and the servers still look for each other at their old addresses.
 struct StaleAddresses {
-    private(set) var notes = Notes()
+    private let set: StatefulSet
+    private let pods: [String]
+    /// Of the first pod.
+    private let address: String
+    private let place: Place
 
     /// Nil unless the server that printed the listing reaches no other, and most of their addresses belong to no pod.
     ///
@@ -20,18 +25,24 @@ struct StaleAddresses {
         guard pods.count > 1, let address = addresses[pods[0]]?.first, peers.allSatisfy(\.isUnreachable),
             peers.contains(where: { $0.flags.has([.pfail, .fail, .noAddress]) }), 2 * stale.count > peers.count
         else { return nil }
-        let port = nodes.map(\.address.port).first { $0 > 0 } ?? 6379
+        (self.set, self.pods, self.address, place) = (sets[0], pods, address, listing.place)
+    }
+
+    func notes(_ cli: RedisCLI) -> Notes {
         let cause = "the pods have new addresses, and the servers still look for each other at the old ones"
         let consequence = "the cluster takes no writes until they meet again"
         let remedy =
             "run: for pod in \(pods.dropFirst().map(ShellArgument.quoted).joined(separator: " ")); do kubectl exec -n "
-            + "\(ShellArgument.quoted(sets[0].namespace)) $pod -- redis-cli \(port == 6379 ? "" : "-p \(port) ")"
-            + "CLUSTER MEET \(ShellArgument.quoted(address)) \(port); done"
-        notes.warn(at: listing.place, cause, consequence, instead: remedy)
+            + "\(ShellArgument.quoted(set.namespace)) $pod -- \(cli.inContainer()) CLUSTER MEET "
+            + "\(ShellArgument.quoted(address)) \(cli.port(for: .bus)); done; then repair the replicas that still "
+            + "follow an old address (rehearse advise has all commands)"
+        var notes = Notes()
+        notes.warn(at: place, cause, consequence, instead: remedy)
         notes.findings.append(
             Finding(
-                .problem, "statefulset/\(sets[0].name)", "\(cause): \(consequence)", advice: remedy,
-                isFundamental: true, "staleAddresses"))
+                .problem, "statefulset/\(set.name)", "\(cause): \(consequence)", advice: remedy, isFundamental: true,
+                "staleAddresses"))
+        return notes
     }
 }
 
