@@ -286,7 +286,8 @@ let package = Package(
         tests(
             "ModelFileTests",
             [
-                "ModelFile", "ContainerScripts", "SavedText", "Findings", "ScratchModels", "SystemModel", "Quantities",
+                "Runbook", "ModelFile", "ContainerScripts", "SavedText", "Findings", "ScratchModels", "SystemModel",
+                "Quantities",
                 "RedisCluster", "Kubernetes", "DiscreteEvent", "Randomness", "Survival",
             ]),
         tests("FindingsTests", ["Findings", "ModelFile", "SavedText", "ScratchModels", "SystemModel"]),
@@ -323,7 +324,6 @@ let package = Package(
         tests(
             "AdviceTests",
             [
-                "Runbook",
                 "Advice", "Assessment", "Survival", "Clients", "Experiments", "ClusterModel", "SystemModel",
                 "ModelFile", "Kubernetes",
                 "Statistics", "DiscreteEvent",

@@ -80,11 +80,11 @@ struct AdviseTests {
         #expect(text.contains("One more replica for each master: it helps"))
         #expect(text.contains("This holds only if the scheduler puts no new pod on its master's worker"))
         let script = try String(contentsOfFile: "\(folder)/commands.sh", encoding: .utf8)
-        #expect(script.contains("kubectl rollout status statefulset/r\n"))
-        #expect(script.contains("add-node $(kubectl get pod r-3 -o jsonpath='{.status.podIP}'):6379"))
-        #expect(!script.contains("ADDRESS-OF-r"))
-        let manifest = try String(contentsOfFile: "\(folder)/cluster.yaml", encoding: .utf8)
-        #expect(manifest.contains("\n  replicas: 6\n") && !script.contains("set the same replicas"))
+        // A new pod may become Ready only after it has joined.
+        #expect(script.contains("await_start r-3\n  add_replica r-3 ") && !script.contains("rollout status"))
+        #expect(script.contains("keep_apart r-3=") && !script.contains("ADDRESS-OF-r"))
+        let patch = try String(contentsOfFile: "\(folder)/patches/statefulset-r.yaml", encoding: .utf8)
+        #expect(patch.contains("replicas: 6") && !script.contains("set the same replicas"))
     }
 
     @Test("Pods that were never added to the cluster are no replicas, and the advice is to add them")

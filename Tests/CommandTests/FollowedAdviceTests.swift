@@ -16,22 +16,23 @@ struct FollowedAdviceTests {
         return try #require((try answer.object()["bestChange"] as? [String: Any])?["apply"] as? [String])
     }
 
-    @Test("Claims are written into the manifests, and the folder answers as promised")
+    @Test("Claims are written as a patch, and the patched cluster answers as promised")
     func claims() throws {
         let scratch = try Scratch()
         let (paths, folder) = (try files(ClusterDump(hasClaims: false), in: scratch), scratch.url.path + "/better")
         let before = try Tool.run(["run"] + paths + ["delete-master", "--patch", folder, "-o", "json"] + Self.few)
         #expect(try before.object()[number: "probabilities.recovered.value"] == 0, "\(before.errors)")
-        let after = try Tool.run("run", folder, "delete-master", "--replications", "4", "-o", "json").object()
+        let after = try Tool.run(["run"] + paths + [folder, "delete-master", "--replications", "4", "-o", "json"])
+            .object()
         #expect(after[number: "probabilities.recovered.value"] == 1)
         #expect((after["roles"] as? [String: Any])?["source"] as? String == "observed")
         let script = try String(contentsOfFile: folder + "/commands.sh", encoding: .utf8)
-        let deletion = try #require(script.firstRange(of: "kubectl delete statefulset redis --cascade=orphan"))
-        #expect(script[deletion.upperBound...].contains("apply the changed manifests"))
+        let deletion = try #require(script.firstRange(of: "replace_set statefulset/redis"))
+        #expect(script[deletion.upperBound...].contains("replace_server redis-0 "))
         #expect(try Tool.shell("sh -n \(folder)/commands.sh").status == 0)
     }
 
-    @Test("Piped objects with the roles among them, as from kubectl rehearse, are written as manifests")
+    @Test("Piped objects with the roles among them, as from kubectl rehearse, give only a patch")
     func piped() throws {
         let scratch = try Scratch()
         let roles = ClusterDump.roles().split(separator: "\n").map { "  \($0)\n" }.joined()
@@ -40,9 +41,12 @@ struct FollowedAdviceTests {
         let result = try Tool.shell(
             """
             "$REHEARSE" run - delete-master --replications 12 --patch better <input >/dev/null
-            ls better; "$REHEARSE" check better -o json | grep -c '"source": "observed"'
+            ls better better/patches; "$REHEARSE" check - better -o json <input | grep -c '"source": "observed"'
             """, in: scratch.url)
-        #expect(result.output == "cluster.yaml\n1\n", "\(result.errors)")
+        #expect(
+            result.output
+                == "better:\ncommands.sh\npatches\nrehearse.patch\n\nbetter/patches:\nstatefulset-redis.yaml\n1\n",
+            "\(result)")
     }
 
     @Test("A hook for servers with TLS has their port and certificates")

@@ -113,7 +113,7 @@ struct ChangedFilesTests {
         try model.write(text, to: "kubernetes/\(name)")
         let loaded = try model.read()
         let changed = loaded.files(with: Self.change)
-        #expect(changed.unwritten == [])
+        #expect(changed.omissions.isEmpty)
         let again = try ModelReader.read([model.path], with: changed.texts)
         #expect(again.model.conf.nodeTimeout == 7000)
         guard case .kubernetes(let deployment) = again.model.deployment else { return }
@@ -141,7 +141,7 @@ struct ChangedFilesTests {
                 .withoutVolume("data"), .only("redis", .workloadItem("volumeClaimTemplates", claim)),
             ])
         let changed = try model.read().files(with: change)
-        #expect(changed.unwritten == [])
+        #expect(changed.omissions.isEmpty)
         let set = try #require(try Self.deployment(model, changed)?.roster.sets.first)
         #expect(set.template.spec.volumes.map(\.name) == (isLast ? ["conf"] : ["conf", "tmp"]))
         #expect(set.volumeClaimTemplates.map(\.name) == ["data"])
@@ -196,8 +196,8 @@ struct ChangedFilesTests {
     }
 
     @Test func whatNoFileHasRoomForIsNamed() throws {
-        let model = try SmallManifests.model(container: "args: [--cluster-enabled, \"yes\"]")
+        let model = try SmallManifests.model(container: "command: [/start.sh]")
         let change = FileChange([.directive(name: "maxmemory", value: "1gb")])
-        #expect(try model.read().files(with: change).unwritten == ["maxmemory 1gb"])
+        #expect(try model.read().files(with: change).omissions.map(\.what) == ["maxmemory 1gb"])
     }
 }

@@ -76,7 +76,8 @@ extension Proposals {
     private func join(_ worker: String, _ place: String) -> Step {
         let label = place.isEmpty ? "" : "; a cloud sets the zone label, elsewhere use kubectl label node"
         return .manual(
-            "add worker \(worker)\(place) and wait until it is Ready (kubeadm: kubeadm token create --print-join-command)\(label)"
+            "add worker \(worker)\(place) and wait until it is Ready "
+                + "(kubeadm: kubeadm token create --print-join-command)\(label)"
         )
     }
 

@@ -142,7 +142,7 @@ struct OwnClaims {
             + deletions + [
                 .applyingFiles,
                 .hint(
-                    "delete one pod at a time, from ordinal 0 up, and for a master run CLUSTER FAILOVER on its replica first"
+                    "delete one pod at a time, from ordinal 0 up; for a master, first run CLUSTER FAILOVER"
                 ),
                 .hint(rejoin),
             ] + replacement

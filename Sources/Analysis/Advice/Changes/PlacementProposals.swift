@@ -61,7 +61,8 @@ extension Proposals {
             model: model.placed(situation),
             steps: [
                 .manual(
-                    "for a new cluster: replace \(name) by \(model.shape.masters) StatefulSets like it, with N from 0 to "
+                    "for a new cluster: replace \(name) by \(model.shape.masters) StatefulSets like it, "
+                        + "with N from 0 to "
                         + "\(model.shape.masters - 1), and change or add this in each", details: set.yaml())
             ], names: namesByShard(name))
     }

@@ -98,7 +98,8 @@ extension Proposals {
     private func starting(_ pairs: [Pair], _ situation: Situation, in grown: SystemModel) -> [Step] {
         let starts = pairs.map { server, master in
             Step.manual(
-                "start a new, empty server (\(grown.name(ofProcess: server))) on host \(situation.machines[server] ?? "-"), "
+                "start a new, empty server (\(grown.name(ofProcess: server))) "
+                    + "on host \(situation.machines[server] ?? "-"), "
                     + "with the configuration of \(faults.name(of: master)), a free port and its own directory")
         }
         return starts + pairs.flatMap { ServerShell(grown).add($0.server, asReplicaOf: $0.master) }

@@ -1,5 +1,6 @@
 import Kubernetes
 import ModelFile
+import SystemModel
 
 extension ServerSet {
     /// Clients that come through a NodePort are sent to pod addresses by MOVED.
@@ -8,7 +9,7 @@ extension ServerSet {
         let open = objects.services.first { service in
             (service.kind == .nodePort || service.kind == .loadBalancer) && service.selects(pod)
         }
-        guard let open, !announces else { return [] }
+        guard let open, deployment.announced[index] == .podAddress, !announces else { return [] }
         return [
             Finding(
                 .warning, "service/\(open.name)",

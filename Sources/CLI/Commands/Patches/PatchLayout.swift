@@ -51,8 +51,7 @@ struct PatchLayout {
     /// If the user's own files are all there is to change, the others are copied too, so that the folder is a model.
     private mutating func addCopies(_ changed: ChangedFiles) {
         let places = places
-        let onlyEditsFiles = changed.patches.isEmpty && changed.objects.isEmpty && changed.values == nil
-        index.isWholeModel = onlyEditsFiles && changed.isOfOwnFiles
+        index.isWholeModel = changed.isOfOwnFiles
         for (name, text) in loaded.fileTexts {
             let place = places[name] ?? name
             if let edited = changed.texts[name] {
@@ -97,7 +96,7 @@ struct PatchLayout {
 
     /// They lie in a subfolder, where `kubectl apply -f FOLDER` does not take them for whole objects.
     private mutating func addPatches(_ changed: ChangedFiles) {
-        let folder = changed.beyondChart.isEmpty ? "patches" : "kustomize"
+        let folder = changed.beyondChart.isEmpty ? PatchIndex.patchesName : "kustomize"
         var names: [String] = []
         for patch in changed.patches {
             let (kind, name) = (patch["kind"]?.text ?? "", patch["metadata"]?["name"]?.text ?? "")
@@ -112,7 +111,7 @@ struct PatchLayout {
             patches.append(Patch(path: "\(folder)/\(file)", kind: kind, name: name, resource: "\(type)/\(name)"))
             if !changed.lacksTarget(patch) { index.patchFiles.append("\(folder)/\(file)") }
         }
-        let objects = changed.beyondChart.isEmpty ? "new-objects.yaml" : "kustomize/new-objects.yaml"
+        let objects = "\(folder)/new-objects.yaml"
         if !changed.objects.isEmpty {
             add(Fragment.file(of: changed.objects), at: objects)
             manifests.append(objects)

@@ -53,16 +53,17 @@ struct PatchOptions: ParsableArguments {
     private func summary(_ files: ChangedFiles, _ layout: PatchLayout, _ proposals: [Proposal], _ system: ModelOptions)
         -> [String]
     {
-        let folder = folder ?? ""
+        let (folder, changed) = (folder ?? "", layout.changedPaths.joined(separator: ", "))
         var lines = [
-            "\(folder): \(layout.changedPaths.isEmpty ? "no file changes" : "changed: \(layout.changedPaths.joined(separator: ", "))")"
+            "\(folder): " + (changed.isEmpty ? "no file changes" : "changed: \(changed)")
         ]
         if files.values != nil {
             lines.append("values.yaml has values for \(files.owner.displayName): add them to your own.")
         }
         if !files.beyondChart.isEmpty {
             lines.append(
-                "No key is known in \(files.owner.displayName) for \(Phrase.list(files.beyondChart)): kustomize/ has a patch "
+                "No key is known in \(files.owner.displayName) for \(Phrase.list(files.beyondChart)): "
+                    + "kustomize/ has a patch "
                     + "for a post-renderer."
                     + (system.chartOptions.chart == nil ? " With --chart, Rehearse tries the usual keys." : ""))
         }

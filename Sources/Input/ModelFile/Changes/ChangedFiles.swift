@@ -239,7 +239,8 @@ package struct ChangedFiles: Sendable {
         }
         if !beyondChart.isEmpty {
             lines.append(
-                "# no key is known in \(owner.displayName) for \(beyondChart.joined(separator: ", ")): use a kustomize patch"
+                "# no key is known in \(owner.displayName) for \(beyondChart.joined(separator: ", ")): "
+                    + "use a kustomize patch"
             )
         }
         let hasHook = direct.changed.contains { $0.patch.texts.contains { $0.contains("\"$@\" && exit") } }

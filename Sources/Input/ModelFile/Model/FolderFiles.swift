@@ -33,6 +33,7 @@ extension ModelDirectory {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
         return names.filter { name in
             ["scenarios", "recordings", "redis.conf"].contains(name)
+                || name == PatchIndex.patchesName && PatchIndex.isPatch(directory)
                 || environmentNames.contains(name.lowercased()) || "\(directory)/\(name)" == demandPath(in: directory)
         }
     }

@@ -7,6 +7,8 @@ package import SystemModel
 package struct PatchIndex {
     package static let fileName = "rehearse.patch"
     package static let valuesName = "values.yaml"
+    /// The subfolder with the files for kubectl.
+    package static let patchesName = "patches"
 
     /// The folder also has the unchanged files, so it can be read alone.
     package var isWholeModel = false

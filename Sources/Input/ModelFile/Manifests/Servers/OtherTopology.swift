@@ -52,7 +52,8 @@ enum OtherTopology: Comparable {
             }
         return Diagnostic(
             at: place, "\(name), not a Redis Cluster",
-            "cluster-enabled is not yes in \(PrintableText.line(of: subject)), and Rehearse simulates only Redis Cluster",
+            "cluster-enabled is not yes in \(PrintableText.line(of: subject)), "
+                + "and Rehearse simulates only Redis Cluster",
             instead: "if it is meant to be a cluster, \(remedy)")
     }
 }
