@@ -40,6 +40,8 @@ package enum ModelReader {
         let log = DiagnosticLog()
         let typed = texts.compactMap { Override($0, log: log) }
         let directory = try ModelDirectory.read(paths, log, context)
+        let ofPatches = directory.outcomes.flatMap(\.settings)
+        let overrides = (observed + ofPatches).compactMap { Override($0, log: log) } + typed
         // Stop here: a parse error would later look like missing input.
         try log.throwIfFailed()
         let environment = environmentNode(of: directory, overrides, log)
