@@ -56,10 +56,10 @@ struct PatchScriptTests {
         let result = try Tool.shell(
             """
             gate() { "$REHEARSE" "$@" --fail-on lose-worker --no-advice --replications 4 >/dev/null 2>&1; echo $?; }
-            "$REHEARSE" run dump.yaml nodes.txt lose-worker --replications 14 --patch fix >/dev/null 2>&1
-            gate dump.yaml nodes.txt; gate dump.yaml nodes.txt fix; gate fix; ls fix
+            "$REHEARSE" advise dump.yaml nodes.txt --replications 4 --patch fix >/dev/null 2>&1
+            gate dump.yaml nodes.txt; gate dump.yaml nodes.txt fix; gate fix; grep -rl "kind: Pod$" fix
             """, in: scratch.url)
-        #expect(result.output == "2\n0\n1\ncommands.sh\nrehearse.patch\n", "\(result)")
+        #expect(result.output == "2\n0\n1\n", "\(result)")
     }
 
     @Test("An edited copy keeps CRLF")

@@ -85,7 +85,8 @@ struct FindingTests {
     @Test func adviceThatFits() throws {
         let labels = Array(repeating: "", count: 6)
         let model = try SmallManifests.model(
-            container: "volumeMounts: [{name: data, mountPath: /data}]", nodes: labels)
+            container: "args: [--cluster-enabled, \"yes\"], volumeMounts: [{name: data, mountPath: /data}]",
+            nodes: labels)
         let shared = try findings(model).first { $0.sentence.hasPrefix("a master can share a worker") }
         if let shared { #expect(shared.advice.contains("the 6 workers are enough for 6 pods")) }
         let advice = try findings(model).map(\.advice)

@@ -151,7 +151,7 @@ struct DeploymentServerTests {
         #expect(try deployment(loaded).roster.names == Self.names)
         #expect(loaded.findings.contains { $0.sentence.hasPrefix("pods name claims that are not among") })
         let error = try model(Self.others).errors()
-        #expect(error.first?.hasPrefix("kubernetes:1:1: no StatefulSet, and no Deployment that runs a server") == true)
+        #expect(error.first?.contains("not a Redis Cluster") == true, "\(error)")
         // Where a StatefulSet can be meant, it is.
         let set = try SmallManifests.model(
             container: "command: [redis-server, --cluster-enabled, 'yes']", objects: Self.others)

@@ -196,7 +196,7 @@ struct PreStopTests {
     func serversThatAsk(conf: String, asks: Bool) throws {
         let found = try hook("redis-cli -h x cluster failover", conf: conf)
         #expect(found.hook.isEmpty == asks && (found.problem?.contains("NOAUTH") ?? false) == asks)
-        #expect(found.problem?.contains("with the server's password") ?? false == asks)
+        #expect(found.problem?.contains("export REDISCLI_AUTH") ?? false == asks)
     }
 
     @Test func encryptedServers() throws {

@@ -89,7 +89,7 @@ struct ServerReportTests {
         #expect(loaded.warnings.count { $0.what == "cluster-node-timeout 20000 is ignored" } == 1)
         #expect(loaded.verdict(losing: "w1").isSurvival)
         // A patch edits the ConfigMap, not the report.
-        #expect(loaded.writtenDirectives["cluster-node-timeout"] == "5000")
+        #expect(loaded.writtenDirectives["cluster-node-timeout"] == "20000")
     }
 
     @Test func differencesLeaveOtherValuesToRedisConf() throws {

@@ -163,7 +163,8 @@ struct SeveralSetsTests {
         let model = try ScratchModel(copyOf: "three-shards")
         try model.replace(
             old, by: new, in: old.hasPrefix("replicas") ? "kubernetes/redis.yaml" : "kubernetes/nodes.yaml")
-        #expect(try model.errors().first?.contains("it is unclear which StatefulSet runs Redis") == true)
+        let error = try #require(try model.errors().first)
+        #expect(error.contains(old.hasPrefix("replicas") ? "it is unclear which" : "not a Redis Cluster"), "\(error)")
     }
 
     @Test("Labels and owners tie sets together, or keep them apart")

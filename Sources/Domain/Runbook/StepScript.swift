@@ -14,6 +14,8 @@ package struct StepScript {
     private let shell: ServerShell
     /// Nil leaves the namespace to kubectl's context.
     package var namespace: String?
+    /// The input does not show the namespace that the objects get.
+    package var asksForNamespace = false
     /// Options that choose the Kubernetes cluster, such as `--context prod`.
     package var kubectlOptions: [String] = []
 
@@ -37,7 +39,7 @@ package struct StepScript {
 
     private func body(_ sections: [Section]) -> [String] {
         var asked: Set<String> = []
-        var lines: [String] = []
+        var lines = asksForNamespace ? ["ask NAMESPACE 'the namespace of the servers'"] : []
         for section in sections where section.steps.contains(where: { !$0.script.isEmpty }) {
             lines += (lines.isEmpty ? [] : [""]) + Step.note(section.title).script
             for step in section.steps {
@@ -97,7 +99,8 @@ package struct StepScript {
             return ["\(name)() (", "  server=$1", "  shift", "  \(command)", ")"]
         }
         let options = kubectlOptions.map(Phrase.shellQuoted).joined(separator: " ")
-        let namespace = namespace.map { "-n \(Phrase.shellQuoted($0)) " } ?? ""
+        let namespace =
+            asksForNamespace ? "-n \"$NAMESPACE\" " : namespace.map { "-n \(Phrase.shellQuoted($0)) " } ?? ""
         return [
             ["# Runs \(cli.program) in a server's container, so that the password stays there."] + exec("cli", .client),
             exec("manage", .bus), container(deployment),

@@ -227,7 +227,9 @@ package struct YAMLParser {
                 throw YAMLProblem(what: .key, place: keyPlace)
             }
             let isMerge = key == "<<" && style == .plain
-            guard isMerge || keys.begin(key) || followsKubectl else {
+            // A second kind means that "---" is missing, and kubectl would drop a whole object.
+            let beginsObject = parent == nil && (key == "kind" || key == "apiVersion")
+            guard isMerge || keys.begin(key) || followsKubectl && !beginsObject else {
                 throw YAMLProblem(what: .duplicate(key: key), place: keyPlace)
             }
             try next()

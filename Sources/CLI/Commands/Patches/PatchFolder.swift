@@ -31,9 +31,9 @@ struct PatchFolder {
         let source = file.original.map { URL(filePath: $0).resolvingSymlinksInPath().path }
         let attributes = source.flatMap { try? manager.attributesOfItem(atPath: $0) }
         let isRegular = attributes?[.type] as? FileAttributeType == .typeRegular
-        // A copy may hold secrets, so it is private until it has the original's permissions. A copy of a pipe stays so.
+        // Parts of the user's objects may hold secrets, so a file is private unless its original is not.
         _ = manager.createFile(
-            atPath: url.path, contents: nil, attributes: source == nil ? nil : [.posixPermissions: 0o600])
+            atPath: url.path, contents: nil, attributes: [.posixPermissions: 0o600])
         try Self.bytes(of: file.text, like: isRegular ? source.flatMap(manager.contents(atPath:)) : nil).write(to: url)
         if isRegular, let mode = attributes?[.posixPermissions] {
             try manager.setAttributes([.posixPermissions: mode], ofItemAtPath: url.path)

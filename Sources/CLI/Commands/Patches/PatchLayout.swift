@@ -37,7 +37,7 @@ struct PatchLayout {
             index.hasValues = true
         }
         for (name, text) in changed.added.sorted(by: { $0.key < $1.key }) { add(text, at: name) }
-        index.equivalents = changed.equivalents
+        index.equivalents = changed.equivalentsWithoutPasswords
         files.append(.init(path: PatchIndex.fileName, text: index.text))
     }
 

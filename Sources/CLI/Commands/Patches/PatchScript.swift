@@ -24,6 +24,7 @@ struct PatchScript {
     var text: String {
         var script = StepScript(loaded.model)
         (script.namespace, script.kubectlOptions) = (namespace, Self.contextOptions(named: "--context"))
+        script.asksForNamespace = loaded.isKustomized && !loaded.hasDump
         return script.text(of: sections)
     }
 
@@ -93,7 +94,17 @@ struct PatchScript {
 
     /// A file that states its namespaces may have several, so kubectl is given none.
     private func apply(_ file: String) -> Step {
-        Step(script: ["\(loaded.statesNamespace && namespace != nil ? "kubectl" : "kube") apply -f \(path(file))"])
+        if loaded.statesNamespace, namespace != nil, !loaded.isKustomized {
+            return Step(script: ["kubectl apply -f \(path(file))"])
+        }
+        // In the wrong namespace, kubectl would create a second cluster.
+        let set = deployment?.roster.sets.first.flatMap { files.recreated.isEmpty ? Self.resource($0) : nil }
+        return Step(
+            script: (set.map { ["kube get \(Phrase.shellQuoted($0))"] } ?? []) + ["kube apply -f \(path(file))"])
+    }
+
+    private static func resource(_ set: StatefulSet) -> String {
+        "\(set.controller == .deployment ? "deployment" : "statefulset")/\(set.name)"
     }
 
     /// kubectl can't add claims to a StatefulSet. Its pods keep running while it is created again.
@@ -103,7 +114,7 @@ struct PatchScript {
     }
 
     private func deletion(of set: String) -> Step {
-        Step(script: ["kube delete statefulset \(Phrase.shellQuoted(set)) --cascade=orphan --ignore-not-found"])
+        Step(script: ["orphan_set \(Phrase.shellQuoted("statefulset/\(set)"))"])
     }
 
     private func patch(_ patch: PatchLayout.Patch) -> Step {
@@ -115,7 +126,7 @@ struct PatchScript {
         return Step(script: ["kube patch \(resource) --type \(type) --patch-file \(path(patch.path))"])
     }
 
-    /// `--reuse-values` keeps what the release was given with `--set`, such as a password.
+    /// `--reuse-values` keeps the release's values. The user's files would override what was given with `--set`.
     private var upgrade: [Step] {
         guard files.values != nil, case .chart(let owner) = files.owner else { return [] }
         func absolute(_ path: String) -> String { Phrase.shellQuoted(URL(filePath: path).standardizedFileURL.path) }
@@ -135,10 +146,11 @@ struct PatchScript {
         }
         words += ((namespace.map { ["-n", $0] } ?? []) + Self.contextOptions(named: "--kube-context")).map(
             Phrase.shellQuoted)
-        let own = (chart?.valuesFiles ?? []).filter { $0 != "-" && !$0.hasPrefix("/dev/") && !$0.hasPrefix("/proc/") }
-        words += ["--reuse-values"] + own.flatMap { ["-f", absolute($0)] } + ["-f", path(PatchIndex.valuesName)]
+        words += ["--reuse-values", "-f", path(PatchIndex.valuesName)]
         let orphans = files.recreated.filter { name in !layout.patches.contains { $0.name == name } }.map(deletion)
-        return [Step(questions: questions)] + orphans + [Step(script: [words.joined(separator: " ")])]
+        let command = words.joined(separator: " ")
+        let trial = orphans.isEmpty ? [] : ["\(command) --dry-run=server >/dev/null"]
+        return [Step(script: trial, questions: questions)] + orphans + [Step(script: [command])]
     }
 
     // MARK: The rollout
@@ -149,7 +161,7 @@ struct PatchScript {
         if case .resource = files.owner { return [.manual("wait until the operator has replaced every pod")] }
         let after = if case .kubernetes(let changed) = proposal.model.deployment { changed } else { deployment }
         let waits = after.roster.sets.map { set -> Step in
-            let name = "\(set.controller == .deployment ? "deployment" : "statefulset")/\(set.name)"
+            let name = Self.resource(set)
             guard set.rollsOutByItself else {
                 return .manual(
                     "\(name) does not replace its pods by itself (updateStrategy): lower its partition or delete the "

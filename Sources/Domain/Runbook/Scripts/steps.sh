@@ -182,6 +182,8 @@ uncordon() {
 # recreate REPLICA
 recreate() (
   require_role "$1" slave
+  # Without a link to its master, it might hold the shard's only copy.
+  await_sync "$1"
   kube delete pod "$1"
   await_start "$1"
   await_sync "$1"
@@ -244,8 +246,22 @@ placed() (
   done
 )
 
+# save_set STATEFULSET: in case it is deleted, and its successor is then refused.
+save_set() (
+  backup=$(mktemp)
+  kube get "$1" -o json >"$backup"
+  printf 'If %s is missing after this step, restore it with: kubectl create -f %s\n' "$1" "$backup"
+)
+
+# orphan_set STATEFULSET: the pods keep running.
+orphan_set() {
+  save_set "$1"
+  kube delete "$1" --cascade=orphan
+}
+
 # replace_set STATEFULSET PATCH: for a field that can't be updated. The pods keep running.
 replace_set() (
+  save_set "$1"
   current=$(kube get "$1" -o json)
   changed=$(printf '%s\n' "$current" | kube patch --local -f - --type strategic --patch-file "$2" -o json)
   printf '%s\n' "$changed" | kube replace --force --cascade=orphan -f -

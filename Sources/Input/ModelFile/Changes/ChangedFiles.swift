@@ -170,9 +170,7 @@ package struct ChangedFiles: Sendable {
             texts[file.path] = try EditedManifest.text(
                 of: file, patches: changed.filter { $0.node.place.file == file.path }.map(\.patch),
                 adding: file.path == home?.path ? direct.added : [], beside: first.flatMap { ObjectKey($0) })
-            // Nodes, and documents of Rehearse's own, only describe the cluster.
-            let describes = loaded.editable.objects(inFile: file.path).contains { $0.key.kind == "Node" || $0.isLive }
-            if !describes, !file.text.contains(FileHeader.apiVersion) { applicable.append(file.path) }
+            if isApplicable(file) { applicable.append(file.path) }
         }
         patches = changed.filter { !applicable.contains($0.node.place.file ?? "") }.map(\.patch)
         objects = applicable.contains(home?.path ?? "") ? [] : direct.added
@@ -180,6 +178,14 @@ package struct ChangedFiles: Sendable {
             throw UnsafeEdit("a patch would have to repeat a password that is written next to it")
         }
         if let (path, text) = configuration { texts[path] = text }
+    }
+
+    /// Whether applying the whole file is safe. Nodes and Rehearse's own documents only describe the cluster, a Secret
+    /// may hold a placeholder, and kustomize changes the objects first.
+    private func isApplicable(_ file: SourceFile) -> Bool {
+        let objects = loaded.editable.objects(inFile: file.path)
+        return !objects.contains { ["Node", "Secret"].contains($0.key.kind) || $0.isLive }
+            && !file.text.contains(FileHeader.apiVersion) && !loaded.isKustomized
     }
 
     /// The edited redis.conf, if one lies beside the manifests.
@@ -201,9 +207,14 @@ package struct ChangedFiles: Sendable {
     private var place: Place { loaded.editable.workloads.first?.node.place ?? .start(of: loaded.directoryPath) }
 
     /// What the values, or the patch of a resource that the input lacks, do to the objects.
-    package var equivalents: (patches: [Fragment], objects: [Fragment]) {
+    private var equivalents: (patches: [Fragment], objects: [Fragment]) {
         if case .resource(let resource) = owner, resource.node != nil { return ([], []) }
         return (indirect.changed.map(\.patch), indirect.added)
+    }
+
+    /// The equivalents that may be written to a file.
+    package var equivalentsWithoutPasswords: (patches: [Fragment], objects: [Fragment]) {
+        (equivalents.patches.filter { !$0.hasLiteralPassword }, equivalents.objects)
     }
 
     /// Whether a patch is for a custom resource that is not among the input.

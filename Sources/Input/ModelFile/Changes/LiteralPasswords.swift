@@ -2,7 +2,7 @@ import SystemModel
 
 extension Fragment {
     private static let passwordWords = [
-        "requirepass", "masterauth", "primaryauth", "--pass", "-a", "cli_auth", "-pass",
+        "requirepass", "masterauth", "primaryauth", "-a", "cli_auth", "-pass", "-password", "_password",
     ]
 
     /// Whether a configuration or a command in it spells out a password. A patch must repeat a whole text to change
@@ -17,16 +17,24 @@ extension Fragment {
     }
 
     private static func hasPassword(_ line: String) -> Bool {
-        let words = line.lowercased().split { " \t\"'=".contains($0) }
-        guard words.first?.first != "#" else { return false }
-        func isLiteral(_ word: Substring) -> Bool { word.first.map { !"$`%*\\".contains($0) } ?? false }
-        let isRule = words.contains { $0 == "user" || $0 == "--user" }
+        let words = line.split { " \t\"'=".contains($0) }
+        let lowered = words.map { $0.lowercased() }
+        // The stock redis.conf explains these directives in comments. Only a commented-out setting counts.
+        if words.first?.first == "#", words.count > 3 || lowered.contains("foobared") || line.contains("<") {
+            return false
+        }
+        if line.contains(/:\/\/[^\s\/@]*:[^\s\/@$][^\s\/@]*@/) { return true }
+        // A variable, a command, a format of printf, or a pattern of sed.
+        func isLiteral(_ word: Substring) -> Bool {
+            word.prefixMatch(of: /\$[{(]|\$[A-Z_][A-Z0-9_]*\b|`|%s|\*\/\/|\\\(/) == nil
+        }
+        let isRule = lowered.contains { $0 == "user" || $0 == "--user" }
         if isRule, words.contains(where: { "><#".contains($0.prefix(1)) && $0.count > 2 && isLiteral($0.dropFirst()) })
         {
             return true
         }
-        let callsClient = words.contains { $0.hasSuffix("-cli") }
-        return zip(words, words.dropFirst()).contains { word, next in
+        let callsClient = lowered.contains { $0.hasSuffix("-cli") }
+        return zip(lowered, words.dropFirst()).contains { word, next in
             isLiteral(next) && passwordWords.contains { $0 == "-a" ? word == $0 && callsClient : word.hasSuffix($0) }
         }
     }

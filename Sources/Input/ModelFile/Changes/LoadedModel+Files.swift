@@ -35,6 +35,11 @@ extension LoadedModel {
         }
     }
 
+    /// A kustomization lies among the manifests. It may give them a namespace and labels.
+    package var isKustomized: Bool {
+        ignored.contains { Kustomization.names.contains(ModelDirectory.name(of: $0.first.file ?? "").lowercased()) }
+    }
+
     /// Whether the input states the servers' namespace. If not, the user chooses it with `kubectl -n`.
     package var statesNamespace: Bool { editable.workloads.first?.node["metadata"]?["namespace"] != nil }
 

@@ -122,6 +122,12 @@ struct ManifestEditor {
             let index = zip(old, items).prefix { Fragment($0).isSame(as: $1) }.count
             return remove(at: index, positions, isFlow: patch.sign(at: start) == "[")
         }
+        // In brackets a script would be one long line, so the caller writes the list again.
+        if patch.sign(at: start) == "[", items.count > old.count,
+            items.contains(where: { $0.text?.contains("\n") == true })
+        {
+            return false
+        }
         guard items.count >= old.count, zip(old, items).allSatisfy({ change($0, to: $1) }) else { return false }
         return items.dropFirst(old.count).allSatisfy { add($0, after: old[old.count - 1], in: list) }
     }

@@ -82,7 +82,9 @@ struct SettingChange {
             guard let value else { return nil }
             values[at: key.path] = value
         }
-        return values.entries?.isEmpty == false && !values.hasLiteralPassword ? values : nil
+        // New objects have nothing of the user's in them.
+        let repeatsPassword = setting != .objects && values.hasLiteralPassword
+        return values.entries?.isEmpty == false && !repeatsPassword ? values : nil
     }
 
     private func value(_ key: KeyTable.Key, _ workload: Int, _ editor: ObjectEditor, masters: Int, spec: Fragment?)

@@ -7,12 +7,12 @@ extension ModelDirectory {
     static func read(_ named: [String], _ log: DiagnosticLog, _ context: ReadingContext = .none) throws(ModelError)
         -> ModelDirectory
     {
+        let patches = PatchIndex.folders(among: named)
+        let cluster = try PatchIndex.cluster(among: named, besides: patches)
         var paths: [String] = []
-        for path in folder(writtenOutAs: named).map({ [$0] }) ?? named where !paths.contains(path) {
+        for path in folder(writtenOutAs: cluster).map({ [$0] }) ?? cluster where !paths.contains(path) {
             paths.append(path)
         }
-        let patches = PatchIndex.folders(among: paths)
-        paths = try PatchIndex.cluster(among: paths, besides: patches)
         let kinds = try paths.map(Kind.init)
         let directories = zip(paths, kinds).filter { $0.1 == .directory }.map(\.0)
         guard directories.count < 2 else {

@@ -78,6 +78,9 @@ extension ModelDirectory {
                 let path = ["metadata", "namespace"]
                 let placed = key.namespace == nil ? object.setting(path, to: old.node.value(at: path)) : object
                 manifests = ListedObject.editing(manifests, [old.position: placed])
+            } else if key.isWorkload || key.kind == "ConfigMap" {
+                // A patch only changes such objects, and never adds one.
+                refuseStranger(object, log)
             } else {
                 manifests.append(object)
             }
@@ -86,12 +89,16 @@ extension ModelDirectory {
         outcomes += [patch.outcome].compactMap(\.self)
     }
 
+    private func refuseStranger(_ patch: YAMLNode, _ log: DiagnosticLog) {
+        log.error(
+            at: patch.place, "a patch of \(ObjectKey(patch)?.reference ?? "an object without kind and name")",
+            "the input has no such object", instead: "name the files that the patch was made for")
+    }
+
     private mutating func lay(_ patch: YAMLNode, _ log: DiagnosticLog) {
         let key = ObjectKey(patch)
         guard let old = ListedObject.all(in: manifests).last(where: { key?.matches($0.key) == true }) else {
-            return log.error(
-                at: patch.place, "a patch of \(key?.reference ?? "an object without kind and name")",
-                "the input has no such object", instead: "name the files that the patch was made for")
+            return refuseStranger(patch, log)
         }
         var changed = MergePatch.apply(patch, to: old.node)
         if OperatorResource(changed) != nil {
