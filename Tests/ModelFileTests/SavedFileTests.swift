@@ -260,7 +260,8 @@ struct SavedFileTests {
             }
             {
               "kind": "StatefulSet", "metadata": {"name": "redis",},
-              "spec": {"replicas": 6, "template": {"spec": {"containers": [{"name": "redis", "image": "my/redis:7.2"},]}}}
+              "spec": {"replicas": 6,
+                "template": {"spec": {"containers": [{"name": "redis", "image": "my/redis:7.2"},]}}}
             }
             """, to: "kubernetes/all.json")
         guard case .kubernetes(let deployment) = try model.read().model.deployment else { return }
