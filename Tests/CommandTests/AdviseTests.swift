@@ -111,7 +111,7 @@ struct AdviseTests {
         #expect(text.contains("1. Make r-3, r-4 and r-5 replicas that can take over: it helps"), "\(text)")
         #expect(text.contains("If n0 dies you keep the quorum but lose the slots of r-0"), "\(text)")
         #expect(
-            text.contains("add-node 10.0.0.4:6379 10.0.0.1:6379 --cluster-slave") && !text.contains("kubectl scale"))
+            text.contains("add-node \"$(kubectl get pod r-3 ") && !text.contains("kubectl scale"))
     }
 
     /// The proposal of first replicas for three masters, each in its own StatefulSet and on its own worker.
@@ -175,7 +175,7 @@ struct AdviseTests {
         let joins = lines.filter { $0.contains("add-node") }
         #expect(joins.count == 3)
         for (number, line) in joins.enumerated() {
-            #expect(line.contains("ADDRESS-OF-s\(number)-1:") && line.contains("$(kubectl exec s\(number)-0 "))
+            #expect(line.contains("get pod s\(number)-1 ") && line.contains("$(kubectl exec s\(number)-0 "))
         }
     }
 }

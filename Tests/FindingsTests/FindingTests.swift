@@ -85,8 +85,7 @@ struct FindingTests {
     @Test func adviceThatFits() throws {
         let labels = Array(repeating: "", count: 6)
         let model = try SmallManifests.model(
-            container: "args: [--cluster-enabled, \"yes\"], volumeMounts: [{name: data, mountPath: /data}]",
-            nodes: labels)
+            container: "volumeMounts: [{name: data, mountPath: /data}]", nodes: labels)
         let shared = try findings(model).first { $0.sentence.hasPrefix("a master can share a worker") }
         if let shared { #expect(shared.advice.contains("the 6 workers are enough for 6 pods")) }
         let advice = try findings(model).map(\.advice)

@@ -199,9 +199,7 @@ struct ExperimentFileTests {
     @Test("Whatever manifests say otherwise is a difference, with both values and without secrets")
     func deploymentDifferences() throws {
         func load(set: String = "", container: String = "", pod: String = "") throws -> LoadedModel {
-            let model = try SmallManifests.model(
-                container: container.contains("args") || container.contains("command")
-                    ? container : "args: [--cluster-enabled, \"yes\"], \(container)", pod: pod)
+            let model = try SmallManifests.model(container: container, pod: pod)
             try model.replace("  serviceName: redis\n", by: "  serviceName: redis\n\(set)", in: "kubernetes/all.yaml")
             return try model.read()
         }

@@ -260,8 +260,7 @@ struct SavedFileTests {
             }
             {
               "kind": "StatefulSet", "metadata": {"name": "redis",},
-              "spec": {"replicas": 6,
-                "template": {"spec": {"containers": [{"name": "redis", "image": "my/redis:7.2"},]}}}
+              "spec": {"replicas": 6, "template": {"spec": {"containers": [{"name": "redis", "image": "redis:7.2"},]}}}
             }
             """, to: "kubernetes/all.json")
         guard case .kubernetes(let deployment) = try model.read().model.deployment else { return }
@@ -340,7 +339,6 @@ struct SavedFileTests {
         let text = Self.manifests.replacingOccurrences(of: "kind: ConfigMap", with: "kind: Configmap")
             .replacingOccurrences(of: "terminationGracePeriodSeconds", with: "terminationgraceperiodseconds")
             .replacingOccurrences(of: "command: [\"redis-server\", \"/conf/redis.conf\"]", with: "tty: True")
-            .replacingOccurrences(of: "image: redis", with: "image: my/redis")
         try model.write(text, to: "kubernetes/all.yaml")
         let warnings = try model.read().warnings.map(model.relative)
         #expect(

@@ -10,8 +10,7 @@ struct StartTimeTests {
     private func timings(
         _ runtime: String?, policy: String = "IfNotPresent", pods: [String] = [], _ overrides: [String] = []
     ) throws -> Environment {
-        let model = try SmallManifests.model(
-            container: "args: [--cluster-enabled, \"yes\"], imagePullPolicy: \(policy)", objects: pods)
+        let model = try SmallManifests.model(container: "imagePullPolicy: \(policy)", objects: pods)
         if let runtime {
             try model.replace(
                 "kubeletVersion: v1.31.2", by: "kubeletVersion: v1.20.2, containerRuntimeVersion: \"\(runtime)\"",

@@ -84,8 +84,9 @@ extension PodConfigurationReader {
         if conf.origin.isKnown || OtherTopology(suggestedBy: texts) != .standalone { return true }
         let isCreated = ClusterCreation.find(in: choice.directory.manifests) != nil
         guard !isSuggested, !isCreated, choice.directory.environment?["spec"]?["cluster"] == nil else { return false }
-        // redis-cli creates no cluster of fewer than three servers.
-        return count < 3 || runsPlainImage
+        // redis-cli creates no cluster of fewer than three servers. Six or more pods without any configuration are
+        // more likely a shortened manifest of a cluster, whose configuration is then unknown.
+        return count < 3 || count < 6 && runsPlainImage
     }
 
     /// The container runs the default command of a public image, which starts a standalone server.
