@@ -1,0 +1,14 @@
+# shellcheck shell=bash
+# A chart with a password file. The hook goes into its values, and minReadySeconds into a kustomize patch.
+echo "existingSecret: cache" >values.yaml
+add_workers node1 node2 node3
+start_pods "node1 node2 node3 node2 node3 node1" helm install cache ./chart -n shop -f values.yaml
+form_cluster 6
+ask rehearse maintenance --chart ./chart -f values.yaml --release cache --namespace shop --patch fix
+apply_patch 6
+
+release_has() { helm get values cache -n shop -o json | jq -e "$1"; }
+check "the release has the hook, and still has the user's values" \
+    release_has '.lifecycleHooks.preStop and .existingSecret == "cache"'
+check "minReadySeconds is set" statefulset_has '.spec.minReadySeconds >= 10'
+restart_pods "$(answer .bestChange.after.value)"

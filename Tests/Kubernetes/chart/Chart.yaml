@@ -1,0 +1,4 @@
+apiVersion: v2
+name: small-redis-cluster
+description: A Redis Cluster for Rehearse's Kubernetes test. It has the usual keys, but none for minReadySeconds.
+version: 1.0.0

@@ -1,0 +1,12 @@
+image: redis:8.8.0
+replicaCount: 6
+# A Secret with the key "password". It is mounted as a file.
+existingSecret: ""
+resources: {}
+affinity: {}
+topologySpreadConstraints: []
+lifecycleHooks: {}
+pdb:
+  create: false
+  maxUnavailable: 1
+extraDeploy: []

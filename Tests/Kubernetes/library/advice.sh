@@ -1,0 +1,93 @@
+# shellcheck shell=bash
+# Asks Rehearse, and does what it says.
+
+# ask COMMAND...: runs rehearse or its kubectl plug-in, and saves the answer as answer.json.
+ask() {
+    step "$*"
+    "$@" --replications 24 --quiet -o json >answer.json
+}
+
+# answer FILTER: prints a part of the answer, and fails if it is missing.
+answer() { jq -er "$1" answer.json; }
+
+# promised EVENT: the p90 of the downtime that the overview promises once its fixes are applied.
+promised() {
+    answer ".clusters[0].events | map(select(.id == \"$1\") | (.fix // .).downtime.p90 // infinite) | max"
+}
+
+# Saves what manifests and charts don't show: the workers, the volumes, the pods' places and the servers' roles.
+save_state() {
+    kube get nodes,storageclasses,persistentvolumes,persistentvolumeclaims,pods -o yaml >state.yaml
+    redis 0 CLUSTER NODES >nodes.txt
+}
+
+# on_manual_step TEXT: a case that expects manual steps redefines this.
+on_manual_step() { fail "unexpected manual step: $1"; }
+
+# Runs fix/commands.sh as written, and acts as the operator at each manual step.
+run_commands() {
+    local line enter script
+    step "sh fix/commands.sh"
+    rm -f /run/lab/keyboard
+    mkfifo /run/lab/keyboard
+    exec {enter}<>/run/lab/keyboard {script}< <(
+        sh fix/commands.sh </run/lab/keyboard 2>&1 && echo "exit status 0" || echo "exit status $?"
+    )
+    commands_status=
+    while IFS= read -r -t 300 -u "$script" line; do
+        echo "  | $line"
+        case $line in
+        "MANUAL STEP: "*)
+            on_manual_step "${line#MANUAL STEP: }"
+            echo >&"$enter"
+            ;;
+        *"exit status "*) commands_status=${line##* } ;;
+        esac
+    done
+    exec {enter}>&- {script}<&-
+    [ -n "$commands_status" ] || fail "commands.sh hangs: it printed nothing for 300 s"
+}
+
+commands_fail() {
+    run_commands
+    check "commands.sh fails" [ "$commands_status" != 0 ]
+}
+
+# apply_patch COUNT: runs the script, which must succeed, keep all writes and leave COUNT healthy servers.
+apply_patch() {
+    run_commands
+    check "commands.sh succeeds (exit status $commands_status)" [ "$commands_status" = 0 ]
+    check "the rollout is complete when commands.sh ends" kube rollout status statefulset/cache --timeout 5s
+    wait_until "the cluster is healthy after commands.sh" is_healthy "$1"
+    expect_writes_kept
+}
+
+# statefulset_has FILTER
+statefulset_has() { kube get statefulset cache -o json | jq -e "$1"; }
+
+# Runs the failback CronJob's job now. Its quiet time is 20 s instead of 30 minutes.
+run_failback_job() {
+    local job=failback-$SECONDS
+    step "run the failback job"
+    sleep 21
+    kube create job "$job" --from cronjob/cache-failback --dry-run=client -o json |
+        jq '(.. | objects | select(.name == "FAILBACK_QUIET_SECONDS") | .value) = "20"' | kube create -f -
+    wait_until "the failback job ends" job_has "$job" '.succeeded or .failed'
+    kube logs "job/$job" --all-containers
+    check "the failback job succeeds" job_has "$job" .succeeded
+}
+
+job_has() { kube get job "$1" -o json | jq -e ".status | $2"; }
+
+# Types the commands of the answer's intervention, as long after the fault as Rehearse assumes, and checks its promise.
+intervene() {
+    local delay
+    delay=$(answer '.intervention.at / 1000 | floor')
+    answer '.intervention.commands[]' >intervention.sh
+    sleep $((delay - $(seconds_since_fault)))
+    check "writes don't resume by themselves" not takes_writes
+    measure_from_now "$(answer .intervention.title)"
+    sh -e intervention.sh </dev/null &
+    expect_downtime "$(answer '.intervention | .outage.p90 - .at')"
+    wait $! || fail "the commands of the intervention ended with status $?"
+}

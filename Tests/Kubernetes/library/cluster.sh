@@ -1,0 +1,118 @@
+# shellcheck shell=bash
+# Creates and inspects the Redis Cluster of a case: StatefulSet "cache" in namespace "shop". Pods are named by ordinal.
+: "${password:?}"
+
+# The context's own namespace stays "default", so a command of Rehearse's that omits the namespace fails.
+kube() { kubectl --namespace shop "$@"; }
+
+# add_workers NAME[:ZONE]...
+add_workers() {
+    local worker name zone
+    for worker; do
+        IFS=: read -r name zone <<<"$worker"
+        worker on "$name" "$zone"
+    done
+    for worker; do wait_until "${worker%:*} is ready" accepts_pods "${worker%:*}"; done
+}
+
+accepts_pods() {
+    kubectl get node "$1" -o json |
+        jq -e '.spec.taints == null and any(.status.conditions[]; .type == "Ready" and .status == "True")'
+}
+
+# Creates the namespace, the Secret, and volumes that every worker can mount.
+prepare_namespace() {
+    kubectl create namespace shop
+    kube create secret generic cache --from-file=password=<(printf %s "$password")
+    jq -n '{apiVersion: "storage.k8s.io/v1", kind: "StorageClass", provisioner: "kubernetes.io/no-provisioner",
+            metadata: {name: "shared", annotations: {"storageclass.kubernetes.io/is-default-class": "true"}}},
+        (range(9) | {apiVersion: "v1", kind: "PersistentVolume", metadata: {name: "volume-\(.)"},
+            spec: {storageClassName: "shared", capacity: {storage: "1Gi"}, accessModes: ["ReadWriteOnce"],
+                nfs: {server: "10.96.0.1", path: "/volume-\(.)"}}})' | kubectl create -f -
+}
+
+# start_pods "WORKER..." COMMAND...: runs a command that creates the pods, and puts pod N on the Nth worker.
+start_pods() {
+    local worker pod=0 workers=$1
+    shift
+    prepare_namespace
+    kubectl cordon --selector kubernetes.io/hostname
+    "$@"
+    for worker in $workers; do
+        wait_until "cache-$pod exists" kube get pod "cache-$pod"
+        jq -n --arg pod "cache-$pod" --arg worker "$worker" \
+            '{apiVersion: "v1", kind: "Binding", metadata: {name: $pod}, target: {kind: "Node", name: $worker}}' |
+            kube create -f -
+        pod=$((pod + 1))
+    done
+    kubectl uncordon --selector kubernetes.io/hostname
+    while ((pod--)); do wait_until "cache-$pod answers" replies "$pod" PONG PING; done
+}
+
+# form_cluster COUNT: pods 0 to 2 become masters. Pod 3 follows pod 0, pod 4 follows pod 1, and so on.
+form_cluster() {
+    local pod
+    for ((pod = 0; pod < $1; pod++)); do redis "$pod" CLUSTER SET-CONFIG-EPOCH $((pod + 1)); done
+    redis 0 CLUSTER ADDSLOTSRANGE 0 5460
+    redis 1 CLUSTER ADDSLOTSRANGE 5461 10922
+    redis 2 CLUSTER ADDSLOTSRANGE 10923 16383
+    for ((pod = 1; pod < $1; pod++)); do redis 0 CLUSTER MEET "$(address_of "$pod")" 6379; done
+    for ((pod = 3; pod < $1; pod++)); do
+        wait_until "cache-$pod is a replica" redis "$pod" CLUSTER REPLICATE "$(redis $((pod % 3)) CLUSTER MYID)"
+    done
+    wait_until "the cluster is healthy" is_healthy "$1"
+    start_writer
+}
+
+# deploy WORKER...: applies the folder "manifests" with pod N on the Nth worker, and forms the cluster.
+deploy() {
+    sed -i "s/^  replicas: .*/  replicas: $#/" manifests/statefulset.yaml
+    start_pods "$*" kubectl apply -f manifests
+    form_cluster $#
+} >>setup.log
+
+# configure DIRECTIVE VALUE: sets a directive in the manifests.
+configure() {
+    sed -i "/^    $1 /d" manifests/config.yaml
+    echo "    $1 $2" >>manifests/config.yaml
+}
+
+address_of() { kube get pod "cache-$1" -o 'jsonpath={.status.podIP}'; }
+worker_of() { kube get pod "cache-$1" -o 'jsonpath={.spec.nodeName}'; }
+
+# redis POD COMMAND...: fails if the server answers with an error.
+redis() { redis_at "$(address_of "$1")" "${@:2}"; }
+redis_at() { REDISCLI_AUTH=$password timeout 5 redis-cli -e -h "$@" | tr -d '\r'; }
+
+# replies POD PATTERN COMMAND...
+replies() { [[ $(redis "$1" "${@:3}") =~ $2 ]]; }
+is_master() { replies "$1" ^master ROLE; }
+
+# Prints "POD WORKER ADDRESS" for each pod that has an address and is not being deleted.
+list_pods() {
+    kube get pods --selector app=cache -o json | jq -r '.items[] | select(.status.podIP and
+        (.metadata.deletionTimestamp | not)) | "\(.metadata.name | ltrimstr("cache-")) \(.spec.nodeName) \(.status.podIP)"'
+}
+
+# Prints "POD WORKER" for each master.
+list_masters() {
+    local pod worker address
+    list_pods | while read -r pod worker address; do
+        if [[ $(redis_at "$address" ROLE) == master* ]]; then echo "$pod $worker"; fi
+    done
+}
+first_master() { list_masters | awk 'NR == 1 { print $1 }'; }
+masters_are_spread() { [ "$(list_masters | cut -d' ' -f2 | sort -u | wc -l)" = 3 ]; }
+
+# is_healthy COUNT: each of COUNT servers knows all others and their roles, and all but three are replicas in sync.
+is_healthy() {
+    local address
+    list_pods | while read -r _ _ address; do
+        redis_at "$address" <<<$'CLUSTER INFO\nINFO replication\nCLUSTER NODES'
+    done | awk -v count="$1" '
+        /^cluster_state:ok/ { ok++ }
+        /^master_link_status:up/ { synced++ }
+        $8 == "connected" && $3 !~ /fail|handshake|noaddr/ { links++; if ($3 ~ /slave/) replicas++ }
+        $8 == "disconnected" { broken++ }
+        END { exit !(ok == count && synced == count - 3 && links == count * count && replicas == count * synced && !broken) }'
+}

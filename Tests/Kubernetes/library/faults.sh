@@ -1,0 +1,46 @@
+# shellcheck shell=bash
+# The faults. Each one takes the promised downtime in milliseconds, and checks it and the acknowledged writes.
+
+# delete_master PROMISE
+delete_master() {
+    local pod
+    pod=$(first_master)
+    begin_fault "delete the master cache-$pod"
+    kube delete pod "cache-$pod"
+    wait_until "the cluster is healthy again" is_healthy "$(pod_count)"
+    expect_downtime "$1"
+    expect_writes_kept
+}
+
+# restart_pods PROMISE
+restart_pods() {
+    begin_fault "rolling restart"
+    kube rollout restart statefulset/cache
+    kube rollout status statefulset/cache --timeout 400s
+    wait_until "the cluster is healthy again" is_healthy "$(pod_count)"
+    expect_downtime "$1"
+    expect_writes_kept
+}
+
+# drain WORKER PROMISE
+drain() {
+    begin_fault "drain $1"
+    kubectl drain "$1" --delete-emptydir-data --timeout 180s
+    sleep 5
+    expect_downtime "$2"
+    expect_writes_kept
+}
+
+# lose_workers "WORKER..." PROMISE
+lose_workers() {
+    local worker
+    begin_fault "power off $1"
+    for worker in $1; do worker off "$worker"; done
+    expect_downtime "$2"
+    expect_writes_kept 1
+}
+
+pod_count() { kube get statefulset cache -o 'jsonpath={.spec.replicas}'; }
+
+# Prints the worker with the most masters, whose loss is the hardest to survive.
+busiest_worker() { list_masters | cut -d' ' -f2 | sort | uniq -c | sort -srn | awk 'NR == 1 { print $2 }'; }

@@ -1,0 +1,39 @@
+#!/bin/bash
+# Usage, inside the lab: run-case.sh NAME FOLDER REHEARSE
+# Runs one case in FOLDER, which gets its own copies of the manifests and the chart.
+set -Eeuo pipefail
+shopt -s inherit_errexit
+[ "${KUBECONFIG:-}" = /run/lab/kubeconfig ] || { echo "run-case.sh only runs inside lab.sh" >&2; exit 1; }
+tests=$(dirname "$(dirname "$(readlink -f "$0")")")
+# The space, the quote and the dollar sign find commands that don't quote the password.
+password="it's \$ $(openssl rand -hex 8)"
+
+# shellcheck source=Tests/Kubernetes/library/checks.sh
+. "$tests/library/checks.sh"
+# shellcheck source=Tests/Kubernetes/library/cluster.sh
+. "$tests/library/cluster.sh"
+# shellcheck source=Tests/Kubernetes/library/advice.sh
+. "$tests/library/advice.sh"
+# shellcheck source=Tests/Kubernetes/library/faults.sh
+. "$tests/library/faults.sh"
+
+cd "$2"
+cp -r "$tests/manifests" "$tests/chart" .
+ln -s "$3" /run/lab/bin/rehearse
+ln -s "$tests/../../packaging/kubectl-rehearse" /run/lab/bin/
+
+save_final_state() {
+    local pod address
+    kube get pods,statefulsets,events -o wide
+    list_pods | while read -r pod _ address; do
+        echo "--- cache-$pod"
+        redis_at "$address" CLUSTER NODES || true
+        kube logs --request-timeout 3s --tail 40 "cache-$pod" || true
+    done
+}
+trap 'echo "FAILED: ${BASH_SOURCE[0]##*/}:$LINENO: $BASH_COMMAND" >last-error' ERR
+trap '[ $? = 0 ] || { grep -q ^FAILED summary || cat last-error >>summary; save_final_state >final-state.log 2>&1; }' EXIT
+
+# shellcheck source=/dev/null
+. "$tests/cases/$1.sh"
+check "the password is in no file" not grep -rqF "${password##* }" .

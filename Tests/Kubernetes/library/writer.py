@@ -1,0 +1,86 @@
+"""The application of the Kubernetes test.
+
+  writer.py write LOG               writes to each shard 20 times a second, and logs every acknowledged write
+  writer.py downtime LOG FROM TO    prints the seconds in which some shard took no writes
+
+The password is in REDISCLI_AUTH. A line of the log is "TIME KEY NUMBER": NUMBER was added to the set KEY.
+"""
+import itertools
+import os
+import random
+import socket
+import subprocess
+import sys
+import threading
+import time
+
+KEYS = ["b", "c", "a"]  # Slots 3300, 7365 and 15495: one in each third.
+INTERVAL = 0.05
+TIMEOUT = 0.5
+SHORTEST_OUTAGE = 0.25
+
+
+class Connection:
+    def __init__(self, address):
+        self.socket = socket.create_connection((address, 6379), TIMEOUT)
+        self.replies = self.socket.makefile("rb")
+        self.call("AUTH", os.environ["REDISCLI_AUTH"])
+
+    def call(self, *words):
+        """Returns the reply, which must be a single line."""
+        request = f"*{len(words)}\r\n" + "".join(f"${len(word.encode())}\r\n{word}\r\n" for word in words)
+        self.socket.sendall(request.encode())
+        return self.replies.readline().decode().strip()
+
+
+def write_forever(key, addresses, log):
+    connection = redirect = None
+    for number in itertools.count():
+        try:
+            connection = connection or Connection(redirect or random.choice(list(addresses.values())))
+            reply = connection.call("SADD", key, str(number))
+        except OSError:
+            reply = ""
+        was_redirected = redirect is not None
+        redirect = reply.split()[2].rpartition(":")[0] if reply.startswith("-MOVED") else None
+        if reply.startswith(":"):
+            os.write(log, f"{time.time():.3f} {key} {number}\n".encode())
+        else:
+            connection = None
+        if was_redirected or not redirect:
+            time.sleep(INTERVAL)
+
+
+def write(path):
+    log = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_APPEND)
+    template = '{.metadata.name} {.status.podIP}{"\\n"}'
+    command = ["kubectl", "get", "pods", "-n", "shop", "-l", "app=cache", "--watch", "-o", f"jsonpath={template}"]
+    addresses = {}
+    writers = [threading.Thread(target=write_forever, args=(key, addresses, log), daemon=True) for key in KEYS]
+    for line in subprocess.Popen(command, stdout=subprocess.PIPE, text=True).stdout:
+        pod, *address = line.split()
+        if address:
+            addresses[pod] = address[0]
+            while writers:
+                writers.pop().start()
+
+
+def downtime(path, start, end):
+    times = {key: [start] for key in KEYS}
+    with open(path) as log:
+        for moment, key, _ in map(str.split, log):
+            if start < float(moment) < end:
+                times[key].append(float(moment))
+    gaps = [gap for moments in times.values() for gap in zip(moments, moments[1:] + [end])]
+    total, counted_until = 0.0, start
+    for begin, finish in sorted(gaps):
+        if finish - begin >= SHORTEST_OUTAGE and finish > counted_until:
+            total += finish - max(begin, counted_until)
+            counted_until = finish
+    return total
+
+
+if sys.argv[1] == "write":
+    write(sys.argv[2])
+else:
+    print(f"{downtime(sys.argv[2], float(sys.argv[3]), float(sys.argv[4])):.1f}")

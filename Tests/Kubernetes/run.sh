@@ -1,0 +1,67 @@
+#!/bin/bash
+# Follows Rehearse's advice on a real Kubernetes, and checks the promised results. See docs/contributing.md.
+#   REHEARSE  the program to test
+#   CASES     the cases to run, by their names in the folder "cases" (default: all)
+#   JOBS      how many cases run at the same time (default: 2)
+set -euo pipefail
+tests=$(dirname "$(readlink -f "$0")")
+build=$(dirname "$(dirname "$tests")")/.build/kubernetes
+
+refuse() {
+    echo "kubernetes-test: $*" >&2
+    exit 69
+}
+
+[ "$(id -u)" = 0 ] || refuse "it needs root, to create namespaces and cgroups for its own Kubernetes"
+command -v micromamba >/dev/null || refuse "it needs micromamba, to download Kubernetes, Helm and Redis from conda-forge"
+for program in apt-get curl dpkg ip jq nsenter openssl python3 unshare; do
+    PATH=/usr/sbin:/usr/bin command -v $program >/dev/null ||
+        refuse "it needs $program: use Debian, with the packages curl, iproute2, jq, openssl and python3"
+done
+[ -d /sys/fs/cgroup/memory ] || refuse "it needs cgroup v1: boot with systemd.unified_cgroup_hierarchy=0"
+[ -x "${REHEARSE:-}" ] || refuse "REHEARSE must be the path of the program to test"
+[[ ${JOBS:=2} =~ ^[1-9][0-9]*$ ]] || refuse "JOBS must be a positive number"
+
+all=$(basename --suffix .sh "$tests"/cases/*.sh | xargs)
+read -ra cases <<<"${CASES:-$all}"
+for name in "${cases[@]}"; do
+    [[ " $all " == *" $name "* ]] || refuse "there is no case \"$name\"; the cases are: $all"
+done
+
+"$tests/lab/install.sh" "$build/tools"
+
+declare -A running=() started=()
+failed=()
+
+start_case() {
+    local folder=$build/results/$1
+    rm -rf "$folder"
+    mkdir -p "$folder"
+    touch "$folder/summary"
+    "$tests/lab/lab.sh" "$build/tools" "$folder/lab" timeout --foreground 900 \
+        "$tests/library/run-case.sh" "$1" "$folder" "$(readlink -f "$REHEARSE")" </dev/null >"$folder/log" 2>&1 &
+    running[$!]=$1 started[$1]=$SECONDS
+}
+
+finish_next_case() {
+    local pid name result=passed
+    wait -n -p pid "${!running[@]}" || result=FAILED
+    name=${running[$pid]}
+    unset "running[$pid]"
+    echo "$result: $name ($((SECONDS - ${started[$name]})) s)"
+    sed 's/^/    /' "$build/results/$name/summary"
+    if [ $result = FAILED ]; then
+        failed+=("$name")
+        echo "    see $build/results/$name/log"
+    fi
+}
+
+trap 'kill "${!running[@]}" 2>/dev/null || true; wait; exit 130' INT TERM HUP
+for name in "${cases[@]}"; do
+    if [ ${#running[@]} -ge "$JOBS" ]; then finish_next_case; fi
+    start_case "$name"
+done
+while [ ${#running[@]} -gt 0 ]; do finish_next_case; done
+
+echo "$((${#cases[@]} - ${#failed[@]})) of ${#cases[@]} cases passed in $((SECONDS / 60)) min $((SECONDS % 60)) s"
+[ ${#failed[@]} = 0 ] || { echo "failed: ${failed[*]}"; exit 1; }
