@@ -6,5 +6,6 @@ save_state
 ask rehearse manifests state.yaml nodes.txt --patch fix
 apply_patch 6
 check "the manifests have the new pods too" grep -rq '^  replicas: 6' fix
-run_failback_job
-lose_workers "$(busiest_worker)" "$(promised lose-worker)"
+check "no replica is on its master's worker" replicas_are_elsewhere
+masters_are_spread || run_failback_job
+lose_workers node1 "$(promised lose-worker)"

@@ -7,7 +7,6 @@ form_cluster 6
 ask rehearse maintenance --chart ./chart -f values.yaml --release cache --namespace shop --patch fix
 apply_patch 6
 
-release_has() { helm get values cache -n shop -o json | jq -e "$1"; }
 check "the release has the hook, and still has the user's values" \
     release_has '.lifecycleHooks.preStop and .existingSecret == "cache"'
 check "minReadySeconds is set" statefulset_has '.spec.minReadySeconds >= 10'

@@ -4,7 +4,8 @@
 # ask COMMAND...: runs rehearse or its kubectl plug-in, and saves the answer as answer.json.
 ask() {
     step "$*"
-    "$@" --replications 24 --quiet -o json >answer.json
+    [[ $* == *--replications* ]] || set -- "$@" --replications 24
+    "$@" --quiet -o json >answer.json
 }
 
 # answer FILTER: prints a part of the answer, and fails if it is missing.
@@ -62,16 +63,27 @@ apply_patch() {
     expect_writes_kept
 }
 
-# statefulset_has FILTER
+# These take a jq filter.
 statefulset_has() { kube get statefulset cache -o json | jq -e "$1"; }
+release_has() { helm get values cache -n shop -o json | jq -e "$1"; }
 
-# Runs the failback CronJob's job now. Its quiet time is 20 s instead of 30 minutes.
+# expect_lasting_setting DIRECTIVE VALUE: every server has the value, including one that restarts now.
+expect_lasting_setting() {
+    local pod
+    pod=$(first_replica)
+    kube delete pod "cache-$pod"
+    wait_until "the cluster is healthy again" is_healthy 6
+    for pod in {0..5}; do check "cache-$pod has $1 $2" replies "$pod" "^$1.$2\$" CONFIG GET "$1"; done
+}
+
+# run_failback_job [SECONDS]: runs the CronJob's job now, with a quiet time of 4 node timeouts instead of 30 minutes.
 run_failback_job() {
-    local job=failback-$SECONDS
+    local job=failback-$SECONDS quiet=${1:-20}
     step "run the failback job"
-    sleep 21
+    sleep $((quiet + 1))
     kube create job "$job" --from cronjob/cache-failback --dry-run=client -o json |
-        jq '(.. | objects | select(.name == "FAILBACK_QUIET_SECONDS") | .value) = "20"' | kube create -f -
+        jq --arg quiet "$quiet" '(.. | objects | select(.name == "FAILBACK_QUIET_SECONDS") | .value) = $quiet' |
+        kube create -f -
     wait_until "the failback job ends" job_has "$job" '.succeeded or .failed'
     kube logs "job/$job" --all-containers
     check "the failback job succeeds" job_has "$job" .succeeded

@@ -77,6 +77,13 @@ configure() {
     echo "    $1 $2" >>manifests/config.yaml
 }
 
+# request_share_of_worker PERCENT: sets the pods' CPU request in the manifests. Workers have the machine's CPUs.
+request_share_of_worker() {
+    local cpus
+    cpus=$(kubectl get node node1 -o 'jsonpath={.status.allocatable.cpu}')
+    sed -i "/^          ports:/i\\          resources: {requests: {cpu: $((cpus * $1 * 10))m}}" manifests/statefulset.yaml
+}
+
 address_of() { kube get pod "cache-$1" -o 'jsonpath={.status.podIP}'; }
 worker_of() { kube get pod "cache-$1" -o 'jsonpath={.spec.nodeName}'; }
 
@@ -102,12 +109,21 @@ list_masters() {
     done
 }
 first_master() { list_masters | awk 'NR == 1 { print $1 }'; }
+first_replica() { for pod in {0..5}; do is_master "$pod" || break; done; echo "$pod"; }
+pods_are_apart() { [ -z "$(list_pods | cut -d' ' -f2 | sort | uniq -d)" ]; }
 masters_are_spread() { [ "$(list_masters | cut -d' ' -f2 | sort -u | wc -l)" = 3 ]; }
 
-# is_healthy COUNT: each of COUNT servers knows all others and their roles, and all but three are replicas in sync.
+replicas_are_elsewhere() {
+    local worker address
+    list_pods | while read -r _ worker address; do
+        echo "$worker $(redis_at "$address" CLUSTER MYSHARDID)"
+    done | sort | uniq -d | not grep .
+}
+
+# is_healthy COUNT: each of the first COUNT servers knows all others and their roles, and all but three are replicas in sync.
 is_healthy() {
     local address
-    list_pods | while read -r _ _ address; do
+    list_pods | head -n "$1" | while read -r _ _ address; do
         redis_at "$address" <<<$'CLUSTER INFO\nINFO replication\nCLUSTER NODES'
     done | awk -v count="$1" '
         /^cluster_state:ok/ { ok++ }

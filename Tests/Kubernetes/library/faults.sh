@@ -41,6 +41,3 @@ lose_workers() {
 }
 
 pod_count() { kube get statefulset cache -o 'jsonpath={.spec.replicas}'; }
-
-# Prints the worker with the most masters, whose loss is the hardest to survive.
-busiest_worker() { list_masters | cut -d' ' -f2 | sort | uniq -c | sort -srn | awk 'NR == 1 { print $2 }'; }
