@@ -7,7 +7,7 @@ CHECKED  := --explicit-target-dependency-import-check error
 REPORTS  := failover advice availability placement timeout restart maintenance storage slow-storage capacity live
 
 .PHONY: run build test test-build quick answers soak reports $(REPORTS:%=%-report) bench bench-overview capacity-checks servers lint
-.PHONY: install uninstall package standalone package-test static-libraries
+.PHONY: install uninstall package standalone package-test kubernetes-test static-libraries
 .PHONY: dependencies test-dependencies report-dependencies bench-dependencies package-dependencies system-packages
 # Results are kept beside their pages.
 .PRECIOUS: reports/%.json
@@ -70,6 +70,11 @@ standalone: build
 ## Installs each of them on a Debian of its own, asks it the main question there, and removes it again. Needs root.
 package-test: package
 	packaging/test .build/packages
+
+## Follows the advice on a real Kubernetes of its own, and checks the promised results. Needs root and micromamba.
+## REHEARSE=PATH tests that program instead of building one, and CASES="hook meet" runs only these cases.
+kubernetes-test: $(if $(filter file,$(origin REHEARSE)),build)
+	REHEARSE="$(REHEARSE)" Tests/Kubernetes/run.sh
 
 ## BUILD_FLAGS go to swift build.
 test: test-build
@@ -183,6 +188,7 @@ lint:
 	swift format lint --strict --recursive Package.swift Sources Tests
 	@command -v shellcheck >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=shellcheck
 	shellcheck Sources/Analysis/Advice/Scripts/*.sh Sources/Domain/Runbook/Scripts/*.sh
+	shellcheck --external-sources Tests/Kubernetes/*.sh Tests/Kubernetes/*/*.sh
 
 dependencies:
 	@pkg-config --exists gsl openssl yaml-0.1 libevent_openssl 2>/dev/null || \
