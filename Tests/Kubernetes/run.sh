@@ -13,7 +13,7 @@ refuse() {
 }
 
 [ "$(id -u)" = 0 ] || refuse "it needs root, to create namespaces and cgroups for its own Kubernetes"
-command -v micromamba >/dev/null || refuse "it needs micromamba, to download Kubernetes, Helm and Redis from conda-forge"
+command -v micromamba >/dev/null || refuse "it needs micromamba, to download Kubernetes, Helm and Redis"
 for program in apt-get curl dpkg ip jq nsenter openssl python3 unshare; do
     PATH=/usr/sbin:/usr/bin command -v $program >/dev/null ||
         refuse "it needs $program: use Debian, with the packages curl, iproute2, jq, openssl and python3"

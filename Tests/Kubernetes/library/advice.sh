@@ -22,8 +22,12 @@ save_state() {
     redis 0 CLUSTER NODES >nodes.txt
 }
 
-# on_manual_step TEXT: a case that expects manual steps redefines this.
-on_manual_step() { fail "unexpected manual step: $1"; }
+# confirm_manual_steps PATTERN: these steps need no action in this case.
+confirmed='^$'
+confirm_manual_steps() { confirmed=$1; }
+
+# on_manual_step TEXT: a case in which the operator has to act redefines this.
+on_manual_step() { [[ $1 =~ $confirmed ]] || fail "unexpected manual step: $1"; }
 
 # Runs fix/commands.sh as written, and acts as the operator at each manual step.
 run_commands() {

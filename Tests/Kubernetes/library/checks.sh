@@ -72,7 +72,8 @@ expect_writes_kept() {
         for address in $(list_pods | cut -d' ' -f3); do
             if redis_at "$address" -c SMEMBERS "$key" >stored.log 2>/dev/null; then break; fi
         done
-        lost=$(comm -23 <(awk -v key="$key" '$2 == key { print $3 }' acknowledged.log | sort) <(sort stored.log) | wc -l)
+        lost=$(awk -v key="$key" '$2 == key { print $3 }' acknowledged.log | sort |
+            comm -23 - <(sort stored.log) | wc -l)
         check "at most ${1:-0} acknowledged writes to key $key are lost (found $lost)" [ "$lost" -le "${1:-0}" ]
     done
 }

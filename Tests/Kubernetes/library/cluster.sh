@@ -79,9 +79,10 @@ configure() {
 
 # request_share_of_worker PERCENT: sets the pods' CPU request in the manifests. Workers have the machine's CPUs.
 request_share_of_worker() {
-    local cpus
+    local cpus request
     cpus=$(kubectl get node node1 -o 'jsonpath={.status.allocatable.cpu}')
-    sed -i "/^          ports:/i\\          resources: {requests: {cpu: $((cpus * $1 * 10))m}}" manifests/statefulset.yaml
+    request=$((cpus * $1 * 10))m
+    sed -i "/^          ports:/i\\          resources: {requests: {cpu: $request}}" manifests/statefulset.yaml
 }
 
 address_of() { kube get pod "cache-$1" -o 'jsonpath={.status.podIP}'; }
@@ -97,8 +98,9 @@ is_master() { replies "$1" ^master ROLE; }
 
 # Prints "POD WORKER ADDRESS" for each pod that has an address and is not being deleted.
 list_pods() {
-    kube get pods --selector app=cache -o json | jq -r '.items[] | select(.status.podIP and
-        (.metadata.deletionTimestamp | not)) | "\(.metadata.name | ltrimstr("cache-")) \(.spec.nodeName) \(.status.podIP)"'
+    kube get pods --selector app=cache -o json | jq -r '.items[]
+        | select(.status.podIP and .metadata.deletionTimestamp == null)
+        | "\(.metadata.name | ltrimstr("cache-")) \(.spec.nodeName) \(.status.podIP)"'
 }
 
 # Prints "POD WORKER" for each master.
@@ -109,7 +111,7 @@ list_masters() {
     done
 }
 first_master() { list_masters | awk 'NR == 1 { print $1 }'; }
-first_replica() { for pod in {0..5}; do is_master "$pod" || break; done; echo "$pod"; }
+first_replica() { list_masters | awk '{ master[$1] } END { for (pod = 0; pod in master; pod++); print pod }'; }
 pods_are_apart() { [ -z "$(list_pods | cut -d' ' -f2 | sort | uniq -d)" ]; }
 masters_are_spread() { [ "$(list_masters | cut -d' ' -f2 | sort -u | wc -l)" = 3 ]; }
 
@@ -120,7 +122,7 @@ replicas_are_elsewhere() {
     done | sort | uniq -d | not grep .
 }
 
-# is_healthy COUNT: each of the first COUNT servers knows all others and their roles, and all but three are replicas in sync.
+# is_healthy COUNT: each of the first COUNT servers knows the others and their roles, and all replicas are in sync.
 is_healthy() {
     local address
     list_pods | head -n "$1" | while read -r _ _ address; do
@@ -130,5 +132,8 @@ is_healthy() {
         /^master_link_status:up/ { synced++ }
         $8 == "connected" && $3 !~ /fail|handshake|noaddr/ { links++; if ($3 ~ /slave/) replicas++ }
         $8 == "disconnected" { broken++ }
-        END { exit !(ok == count && synced == count - 3 && links == count * count && replicas == count * synced && !broken) }'
+        END {
+            agreed = links == count * count && replicas == count * synced && !broken
+            exit !(agreed && ok == count && synced == count - 3)
+        }'
 }

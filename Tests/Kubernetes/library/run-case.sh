@@ -31,8 +31,15 @@ save_final_state() {
         kube logs --request-timeout 3s --tail 40 "cache-$pod" || true
     done
 }
+
+on_exit() {
+    [ "$1" != 0 ] || return 0
+    trap - ERR
+    grep -q ^FAILED summary || cat last-error >>summary || true
+    save_final_state >final-state.log 2>&1
+}
 trap 'echo "FAILED: ${BASH_SOURCE[0]##*/}:$LINENO: $BASH_COMMAND" >last-error' ERR
-trap '[ $? = 0 ] || { grep -q ^FAILED summary || cat last-error >>summary; save_final_state >final-state.log 2>&1; }' EXIT
+trap 'on_exit $?' EXIT
 
 # shellcheck source=/dev/null
 . "$tests/cases/$1.sh"
