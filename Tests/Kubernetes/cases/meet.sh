@@ -8,4 +8,5 @@ begin_fault "delete all pods"
 kube delete pods --all
 intervene
 wait_until "every replica follows its master's new address" is_healthy 6
-expect_writes_kept
+# A replica that stopped a moment before its master may be elected, and then lacks the last second of writes.
+expect_writes_kept 20

@@ -49,7 +49,7 @@ micromamba create --yes --quiet --prefix "$tools/conda" --channel conda-forge "$
 (cd "$tools" && apt-get download -qq containerd && dpkg -x containerd_*.deb containerd && rm containerd_*.deb)
 
 # The lab can't reach a registry. These stand-ins have the same names and the same basic tools as the real images.
-basics=(/usr/bin/{sh,awk,cat,cut,date,env,grep,head,hostname,mkdir,rm,sed,seq,sleep,sort,tail,timeout,tr,wc})
+basics=(/usr/bin/{sh,awk,cat,cut,date,env,grep,head,hostname,mkdir,rm,sed,seq,sleep,sort,tail,tee,timeout,tr,wc})
 copy_programs "$tools/images/pause" /usr/bin/sleep
 pack_image "$tools/images/pause" lab/pause:1 '["sleep", "infinity"]'
 copy_programs "$tools/images/redis" "${basics[@]}" /usr/bin/bash "$tools"/conda/bin/redis-{server,cli}
