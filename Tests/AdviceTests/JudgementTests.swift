@@ -90,13 +90,13 @@ struct JudgementTests {
         #expect(try !asks(Self.kubernetes { $0.objects.persistentVolumes = [] }))
     }
 
-    @Test("A setting goes where the server gets it from, which may be its command")
+    @Test("A setting goes into the configuration too")
     func nextStart() throws {
         let model = try Self.kubernetes { _ in }
         let timeout = Proposals(ClusterState(model)).nodeTimeout(2000)
         #expect(timeout.title == "cluster-node-timeout 2000 instead of 5000")
         #expect(timeout.files == FileChange([.directive(name: "cluster-node-timeout", value: "2000")]))
-        #expect(timeout.apply.last?.contains("(redis.conf or the container's command): cluster-node-timeout") == true)
+        #expect(timeout.apply.contains { $0.hasPrefix("# in redis.conf: cluster-node-timeout") })
     }
 
     @Test("Of several StatefulSets each grows, and rules hold for the pods of all")
@@ -108,7 +108,7 @@ struct JudgementTests {
         let grown = try #require(proposals.first { $0.kind == .anotherReplica })
         let scaled = grown.apply.filter { $0.hasPrefix("kubectl scale") }
         #expect(scaled == (0..<3).map { "kubectl scale statefulset/redis-shard-\($0) --replicas=3" })
-        #expect(grown.apply.last?.contains("ADDRESS-OF-redis-shard-2-2:") == true)
+        #expect(grown.apply.contains { $0.contains("add-node") && $0.contains("redis-shard-2-2 ") })
         guard case .kubernetes(let deployment) = grown.model.deployment else { return }
         #expect(deployment.objects.statefulSets.map(\.replicas) == [3, 3, 3])
         let budget = try #require(proposals.first { $0.kind == .disruptionBudget })
@@ -185,7 +185,7 @@ struct JudgementTests {
         let worker = try #require(proposals.first { $0.kind == .anotherWorker })
         #expect(!worker.apply.contains { $0.contains("rollout restart") })
         #expect(worker.apply.filter { $0.hasPrefix("kubectl delete pod redis-app-") }.count == 2)
-        #expect(worker.apply.contains { $0.hasPrefix("kubectl cordon node1 node2 ") })
+        #expect(worker.apply.contains("kubectl cordon node1 node2"))
         let pairs = try #require(proposals.first { $0.kind == .replicasElsewhere })
         let commands = pairs.apply.filter { $0.contains("CLUSTER REPLICATE") && !$0.hasPrefix("#") }
         #expect(commands.count == 2 && commands.allSatisfy { $0.hasSuffix("CLUSTER MYID)\"") })
@@ -258,7 +258,7 @@ struct JudgementTests {
         let model = try ThreeZones().load("min-replicas-to-write=1").model
         let proposal = try #require(Advisor(model).proposals.first { $0.kind == .anotherReplica })
         #expect(proposal.title == "2 replicas for each master, on 3 more workers")
-        #expect(proposal.apply.count { $0.hasPrefix("kubeadm token create") } == 3)
+        #expect(proposal.apply.count { $0.hasPrefix("# add worker") } == 3)
         let machines = Situations(proposal.model).likeliest.machines.compactMap(\.self)
         #expect(Set(machines).count == 9, "\(machines)")
         func measure(_ mustNotRegress: Bool, _ before: Double, _ after: Double) -> Measure {

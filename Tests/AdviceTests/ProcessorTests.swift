@@ -19,7 +19,7 @@ struct ProcessorTests {
         let proposal = try #require(
             Advisor(model, processor: processor).proposals.first { $0.kind == .moreProcessor })
         #expect(proposal.title == "limits.cpu 1 instead of 200m, and requests.cpu 500m instead of none")
-        #expect(proposal.apply.suffix(3) == ["  - name: redis", "    resources:", "      requests: {cpu: 100m}"])
+        #expect(proposal.apply.contains("  requests: {cpu: \"100m\"}") && proposal.files.restartsPods)
         let advisor = Advisor(model, runs: 8)
         return try advisor.judge(proposal)
     }

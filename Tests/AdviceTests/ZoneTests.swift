@@ -135,7 +135,7 @@ struct ZoneTests {
         let homes = [ServerHome(directory: "/data", volume: nil)]
         let proposal = try #require(Advisor(model, homes: homes).proposals.first)
         #expect(proposal.kind == .ownClaims)
-        #expect(proposal.apply.contains("            - {name: data, mountPath: /data}"))
+        #expect(proposal.apply.contains("  - {name: data, mountPath: \"/data\"}"))
         #expect(proposal.apply.contains { $0.hasPrefix("kubectl delete statefulset redis-app") })
         let advisor = Advisor(model, runs: 4)
         let judged = try advisor.judge(proposal)
@@ -152,7 +152,7 @@ struct ZoneTests {
             deployment.files = [ServerFiles(identity: .pod, dataset: .pod)]
         }
         let proposal = try #require(Advisor(lost, homes: homes).proposals.first { $0.kind == .ownClaims })
-        #expect(proposal.apply.contains("    - metadata: {name: files}"))
+        #expect(proposal.apply.contains("  - metadata: {name: files}"))
         #expect(!proposal.apply.contains { $0.contains("mountPath") })
         let lasting = Advisor(try Self.model(nil), homes: homes)
         #expect(!lasting.proposals.contains { $0.kind == .ownClaims })

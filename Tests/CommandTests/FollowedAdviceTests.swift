@@ -41,11 +41,11 @@ struct FollowedAdviceTests {
         let result = try Tool.shell(
             """
             "$REHEARSE" run - delete-master --replications 12 --patch better <input >/dev/null
-            ls better better/patches; "$REHEARSE" check - better -o json <input | grep -c '"source": "observed"'
+            ls better; ls better/patches/stateful*; "$REHEARSE" check - better -o json <input | grep -c '"source": "observed"'
             """, in: scratch.url)
         #expect(
             result.output
-                == "better:\ncommands.sh\npatches\nrehearse.patch\n\nbetter/patches:\nstatefulset-redis.yaml\n1\n",
+                == "better:\ncommands.sh\npatches\nrehearse.patch\nbetter/patches/statefulset-redis.yaml\n1\n",
             "\(result)")
     }
 

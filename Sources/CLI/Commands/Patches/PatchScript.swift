@@ -179,9 +179,11 @@ struct PatchScript {
             let placement = after.placement, let workers = deployment?.objects.nodes.map(\.name)
         else { return [] }
         let shell = ServerShell(model)
-        // New workers have made-up names.
-        let places = placement.enumerated().compactMap { server, worker in
-            worker.flatMap { workers.contains($0) ? (server, $0) : nil }
+        // New workers have made-up names. New replicas have got their masters according to where they landed.
+        let existing = Set(deployment?.roster.names ?? [])
+        let places = placement.enumerated().compactMap { server, worker -> (Int, String)? in
+            let matters = server < model.shape.masters || existing.contains(after.roster.name(of: server))
+            return worker.flatMap { matters && workers.contains($0) ? (server, $0) : nil }
         }
         return shell.ifPlaced(
             places, (0..<model.shape.masters).map(shell.promote), areEssential: proposals.contains { $0.names != nil })
