@@ -62,7 +62,9 @@ struct DriftAdviceTests {
         let files = try ring.files()
         let loaded = try files.read()
         let change = try #require(FailbackProposal(ClusterState(loaded.model))).proposal.files
-        let text = try #require(loaded.files(with: change).texts.values.first)
+        // The ring is a dump, so the job comes as new objects.
+        let dump = try #require(loaded.fileTexts.first { $0.path.hasSuffix("all.yaml") }).text
+        let text = dump + "\n---\n" + Fragment.file(of: loaded.files(with: change).objects)
         try files.write(text, to: "kubernetes/all.yaml")
         return (files, text)
     }

@@ -41,7 +41,8 @@ struct FollowedAdviceTests {
         let result = try Tool.shell(
             """
             "$REHEARSE" run - delete-master --replications 12 --patch better <input >/dev/null
-            ls better; ls better/patches/stateful*; "$REHEARSE" check - better -o json <input | grep -c '"source": "observed"'
+            ls better; ls better/patches/stateful*
+            "$REHEARSE" check - better -o json <input | grep -c '"source": "observed"'
             """, in: scratch.url)
         #expect(
             result.output

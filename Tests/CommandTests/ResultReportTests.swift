@@ -104,7 +104,8 @@ struct ResultReportTests {
         #expect(measures.contains { $0["effect"] as? String == "none" })
         #expect(!reported.page.contains("| none |") && !reported.page.contains("| no difference shown |"))
         let advised = try reported.list("proposals").filter { ($0["verdict"] as? String)?.hasPrefix("helps") == true }
-        let applied = advised.compactMap { $0["apply"] as? [String] }.filter { !$0.isEmpty }
+        let shown = advised.map { $0["afterEarlierSteps"] as? [String: Any] ?? $0 }
+        let applied = shown.compactMap { $0["apply"] as? [String] }.filter { !$0.isEmpty }
         #expect(!applied.isEmpty)
         for lines in applied {
             #expect(reported.page.contains(MarkdownText.block(lines).joined(separator: "\n")), "\(lines)")
