@@ -46,7 +46,7 @@ struct FollowedAdviceTests {
             """, in: scratch.url)
         #expect(
             result.output
-                == "better:\ncommands.sh\npatches\nrehearse.patch\nbetter/patches/statefulset-redis.yaml\n1\n",
+                == "commands.sh\npatches\nrehearse.patch\nbetter/patches/statefulset-redis.yaml\n1\n",
             "\(result)")
     }
 
