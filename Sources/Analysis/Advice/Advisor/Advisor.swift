@@ -120,6 +120,8 @@ package final class Advisor {
         guard !files.isEmpty else { return }
         let reading = reader(files)
         judged.proposal.fileLines = reading.lines
+        // The original files lack the new workers, so their pods would seem to have no room.
+        guard !followsOtherSteps || judged.proposal.kind != .workerPerPod else { return }
         judged.problems += reading.problems()
     }
 
