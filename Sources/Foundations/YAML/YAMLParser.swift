@@ -13,7 +13,7 @@ package struct YAMLParser {
     /// Whether the document at an index is read by the specification, and not as kubectl reads it.
     private let isStandard: (Int) -> Bool
     private var followsKubectl = false
-    /// Those of the current document.
+    /// The overridden keys of the current document.
     private var ignoredKeys: [YAMLValue.IgnoredKey] = []
     /// The documents in which kubectl's rules were applied to a merge key or a repeated key.
     private var irregularDocuments: Set<Int> = []

@@ -18,9 +18,9 @@ package struct Proposal: Sendable {
     package internal(set) var model: SystemModel
     /// The part that changes the user's files.
     package let files: FileChange
-    /// What the files must say once the steps have run, or applying them would undo the steps.
+    /// File changes that record the result of the steps. Without them, the next apply would undo the steps.
     package var filesAfterSteps = FileChange()
-    /// What to do besides, in order.
+    /// The commands and manual steps, in order.
     package let steps: [Step]
     /// `--set` options that tell Rehearse of a change which no file or server shows.
     package var settings: [String] = []
@@ -58,7 +58,7 @@ package struct Proposal: Sendable {
         return [caution.map(Step.comment)].compactMap(\.self) + ServerShell(model).passwordHint(for: lines) + lines
     }
 
-    /// What applying its files does to a running cluster; nil if that restarts no pod.
+    /// A warning about the restart that applying its files causes; nil if no pod restarts.
     package var caution: String? {
         guard files.restartsPods, kind != .ownClaims, let deployment = StandardFaults(model).deployment else {
             return nil

@@ -55,7 +55,7 @@ enum SARIF {
         ])
     }
 
-    /// GitHub refuses a file in which a result has no location. A rendered chart is no file, so its values stand in.
+    /// GitHub refuses a file in which a result has no location. For a chart, the location is its values file.
     private static func locations(_ place: Place, _ places: FindingPlaces) -> Document {
         var position = place.position ?? places.model.position ?? (".", 1, 1)
         if let text = GeneratedText.at(path: position.file) { position = (text.editedFile, 1, 1) }

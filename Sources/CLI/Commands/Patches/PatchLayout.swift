@@ -83,7 +83,7 @@ struct PatchLayout {
 
     /// Below the folder, as it was below the model's; by its name alone if it was named alone.
     private func place(of file: String) -> String {
-        // What CLUSTER NODES printed is read again under this name.
+        // Piped input gets a file name that the folder reader recognises.
         if file == "<stdin>" { return loaded.isListing(file) ? "nodes.txt" : "cluster.yaml" }
         if let root = loaded.folder, file.hasPrefix(root + "/") { return String(file.dropFirst(root.count + 1)) }
         let name = file.split(separator: "/").last.map(String.init) ?? "cluster.yaml"

@@ -31,7 +31,7 @@ package struct ChangedFiles: Sendable {
     /// StatefulSets that must be deleted and created again, because their volumeClaimTemplates change.
     package private(set) var recreated: [String] = []
 
-    /// The part that is made in the objects themselves, and the part that values or a resource stand for.
+    /// Edits made in the objects themselves, and edits made through chart values or a custom resource.
     private var direct: ObjectEditor
     private var indirect: ObjectEditor
     private var resourceSpec: Fragment?
@@ -206,7 +206,7 @@ package struct ChangedFiles: Sendable {
 
     private var place: Place { loaded.editable.workloads.first?.node.place ?? .start(of: loaded.directoryPath) }
 
-    /// What the values, or the patch of a resource that the input lacks, do to the objects.
+    /// The object changes caused by the values, or by patching a resource that the input lacks.
     private var equivalents: (patches: [Fragment], objects: [Fragment]) {
         if case .resource(let resource) = owner, resource.node != nil { return ([], []) }
         return (indirect.changed.map(\.patch), indirect.added)

@@ -15,7 +15,7 @@ struct EditableObjects: Sendable {
 
     /// Empty if a workload is only inferred from its pods.
     private(set) var workloads: [Workload] = []
-    /// Those that the servers' pods mount.
+    /// The ConfigMaps that the servers' pods mount.
     private(set) var configMaps: [YAMLNode] = []
     /// The path of a redis.conf beside the manifests.
     let configuration: String?

@@ -6,7 +6,7 @@ import SystemModel
 struct ComposeService {
     let name: String
     let node: YAMLNode
-    /// What it runs: the entry point, and its command.
+    /// The entry point, followed by the command.
     let words: [String]
     let image: String
     let count: Int

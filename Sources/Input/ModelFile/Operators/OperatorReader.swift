@@ -83,7 +83,7 @@ struct OperatorReader {
         return settings
     }
 
-    /// What the operator does besides the simulated actions.
+    /// The operator's actions that are not simulated.
     private static func gaps(_ settings: ClusterOperator) -> String {
         switch settings.kind {
         case .valkeyOperator: "scaling, and its giving the slots of a shard that has lost all pods to an empty server"

@@ -13,7 +13,7 @@ struct RedisClusterPod {
     /// The claim templates; nil without that volume.
     private var dataClaim: YAMLDraft?
     private var nodeConfClaim: YAMLDraft?
-    /// Those that leaders and followers have in common.
+    /// Shared by leaders and followers.
     private var variables: [YAMLDraft] = []
     private var mounts: [YAMLDraft] = []
     private var volumes: [YAMLDraft] = []

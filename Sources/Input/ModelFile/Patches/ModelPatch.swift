@@ -8,7 +8,7 @@ package struct ModelPatch: Sendable {
     /// Each replaces the object of its name, or is new.
     var objects: [YAMLNode] = []
     var patches: [YAMLNode] = []
-    /// What values, or a patch of a resource that the input lacks, do to the objects.
+    /// The object changes caused by values, or by patching a resource that the input lacks.
     var equivalentObjects: [YAMLNode] = []
     var equivalentPatches: [YAMLNode] = []
     /// The equivalents are left out if Helm renders the values.

@@ -2,7 +2,7 @@ import SavedText
 
 /// Compares two versions of an object as the API server stores them: with its defaults, and in any order of keys.
 enum AppliedForm {
-    /// Values that the API server fills in. Nil stands for any value.
+    /// Values that the API server fills in. Nil matches any value.
     private static let defaults: [String: String?] = [
         "dnsPolicy": "ClusterFirst", "restartPolicy": "Always", "schedulerName": "default-scheduler",
         "terminationGracePeriodSeconds": "30", "terminationMessagePath": "/dev/termination-log",
