@@ -54,10 +54,10 @@ import Testing
         #expect(before.anySlot.p50.value > 1e9)
         let changes = MaintenanceChanges([before], Advisor(model, runs: brief.replications), nil)
         let best = try #require(try changes.ofRestart())
-        #expect(best.title.hasPrefix("minReadySeconds 130"))
+        #expect(best.title.hasPrefix("A readiness probe that waits"))
         #expect(best.measure.before.value == before.anySlot.p50.value)
         #expect(best.measure.after.value < 0.2e9 && best.measure.effect == .better)
-        #expect(best.apply.contains("minReadySeconds: 130"))
+        #expect(best.apply.contains("readinessProbe:"))
     }
 
     @Test func aDrainSaysWhatItLeavesBehind() throws {
@@ -68,7 +68,7 @@ import Testing
         let sentence = try #require(row.remains?.sentence)
         #expect(sentence.hasPrefix("Slots 10923-16383 have no replica at the end: redis-2 stays Pending until w3"))
         #expect(sentence.contains("its volume can't leave c") && sentence.contains("anti-affinity keeps it from w6"))
-        let best = try #require(try MaintenanceChanges([row], Advisor(model), nil).ofDrains())
+        let best = try #require(try MaintenanceChanges([row], Advisor(model), nil).ofPendingPods())
         #expect(best.title == "A spare worker in c")
         #expect(best.measure.before.value == 1 && best.measure.after.value == 0)
     }

@@ -41,7 +41,7 @@ struct PodsLifeTests {
 
     /// A pod is Ready after as many answers as its probe asks for, and the next one's turn comes when it has been for
     /// as long as the set wants; v1.17 doesn't know the latter.
-    @Test(arguments: [("current", 20.0), ("1.17", 0.0)])
+    @Test(arguments: [("1.36", 20.0), ("1.17", 0.0)])
     func aRollingRestartWaitsForReadiness(version: String, minimum: Double) throws {
         let probe = "          readinessProbe: {periodSeconds: 5, initialDelaySeconds: 10, successThreshold: 3}\n"
         let image = "          image: redis\n"

@@ -82,7 +82,6 @@ struct FollowedAdviceTests {
         let paths = try files(ClusterDump(kubelet: kubelet), in: scratch)
         let answer = try Tool.run(["advise"] + paths + ["--replications", "1", "-o", "json"]).object()
         let lines = try #require(answer["proposals"] as? [[String: Any]]).flatMap { $0["apply"] as? [String] ?? [] }
-        #expect(lines.contains { $0.hasPrefix("minReadySeconds") } == isNew)
         #expect(lines.contains("apiVersion: policy/\(isNew ? "v1" : "v1beta1")"), "\(lines)")
     }
 

@@ -59,12 +59,16 @@ struct NodeLifecycleTests {
 
     @Test("silence is noticed 40 s after the last renewal, at the next pass")
     func unknown() {
-        let before = NodeLifecycle(version: .v117)
+        let before = NodeLifecycle(release: KubernetesVersion.v117.release)
         #expect(before.unknownAt(lastRenewal: 0, monitorPhase: 1 * second) == 41 * second)
         #expect(before.unknownAt(lastRenewal: 1 * second, monitorPhase: 1 * second) == 46 * second)
         #expect(before.unknownAt(lastRenewal: 2 * second, monitorPhase: 4 * second) == 44 * second)
         #expect(before.taintQueuedAt(unknownAt: 41 * second) == 46 * second)
-        #expect(NodeLifecycle(version: .current).unknownAt(lastRenewal: 0, monitorPhase: 1 * second) == 51 * second)
+        let current = NodeLifecycle(release: KubernetesVersion.current.release)
+        #expect(current.unknownAt(lastRenewal: 0, monitorPhase: 1 * second) == 51 * second)
+        #expect(current.taintQueuedAt(unknownAt: 51 * second) == 51 * second)
+        let earlier = NodeLifecycle(release: KubernetesRelease(major: 1, minor: 33))
+        #expect(earlier.taintQueuedAt(unknownAt: 51 * second) == 56 * second)
         for phase in Int64(0)..<50 {
             let at = before.unknownAt(lastRenewal: 0, monitorPhase: phase * second / 10)
             #expect(at > 40 * second && at <= 45 * second, "phase \(phase)")
@@ -73,7 +77,7 @@ struct NodeLifecycleTests {
 
     @Test("tolerations decide how long a pod stays")
     func tolerations() {
-        let rules = NodeLifecycle(version: .v117)
+        let rules = NodeLifecycle(release: KubernetesVersion.v117.release)
         var pod = PodSpec()
         #expect(rules.toleration(of: pod, to: NodeLifecycle.unreachable) == 300 * second)
         #expect(rules.toleration(of: pod, to: Taint(key: "other", effect: .noExecute)) == 0)

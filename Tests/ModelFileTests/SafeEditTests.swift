@@ -9,6 +9,9 @@ import Testing
 @Suite("A patch keeps what was there")
 struct SafeEditTests {
     private static let hook = FileChange([.preStop(HookScript(definition: ["first() { true; }"], function: "first"))])
+    private static let probe = FileChange([
+        .readiness(HookScript(definition: ["synced() { grep master_link_status; }"], function: "synced"))
+    ])
     private static let timeout = FileChange([.directive(name: "cluster-node-timeout", value: "7000")])
     private static let options = "args: [--cluster-enabled, \"yes\"]"
 
@@ -111,12 +114,33 @@ struct SafeEditTests {
     @Test func aKnownChartGetsValues() throws {
         let server = "\(Self.options)\ncommand: [redis-server]\nenv: [{name: REDIS_NODES, value: a b c d e f}]"
         let text = Self.manifest(server, metadata: ", labels: {helm.sh/chart: redis-cluster-13.0.5}")
-        let (files, model) = try apply(Self.hook + FileChange([.workload([.init("minReadySeconds", 10)])]), to: text)
+        let (files, model) = try apply(Self.hook + Self.probe, to: text)
         #expect(files.texts.isEmpty && files.values?["redis"]?["lifecycleHooks"]?["preStop"] != nil)
-        #expect(
-            files.beyondChart == ["minReadySeconds"] && files.patches.map { $0["spec"] } == [["minReadySeconds": 10]])
+        #expect(files.patches.isEmpty && files.values?["redis"]?["customReadinessProbe"]?["exec"] != nil)
         guard case .kubernetes(let deployment) = model.deployment else { return }
-        #expect(deployment.roster.sets[0].minReadySeconds == 10 && deployment.containers[0].preStop != nil)
+        #expect(
+            deployment.containers[0].readinessProbe?.waitsForLink == true && deployment.containers[0].preStop != nil)
+    }
+
+    @Test func aChartWithoutTheKeyGetsAPatch() throws {
+        let text = Self.manifest(Self.options, metadata: ", labels: {helm.sh/chart: own-1.0.0}")
+        let (files, model) = try apply(Self.probe, to: text)
+        #expect(files.beyondChart == ["readinessProbe"] && files.patches.count == 1)
+        guard case .kubernetes(let deployment) = model.deployment else { return }
+        #expect(deployment.containers[0].readinessProbe?.waitsForLink == true)
+    }
+
+    @Test func anExistingProbeKeepsItsTimingsAndCommand() throws {
+        func manifest(_ handler: String) -> String {
+            Self.manifest("\(Self.options)\nreadinessProbe:\n  periodSeconds: 7\n  \(handler)")
+        }
+        let command = try edited(Self.probe, manifest("exec: {command: [/bin/own-check, --quick]}"))
+        #expect(
+            ["periodSeconds: 7", "synced()", "/bin/own-check", "--quick"].allSatisfy(command.contains), "\(command)")
+        let socket = try edited(Self.probe, manifest("tcpSocket: {port: 6379}"))
+        #expect(socket.contains("synced()") && !socket.contains("tcpSocket"), "\(socket)")
+        let refused = try apply(Self.probe, to: manifest("httpGet: {port: 9121}")).files
+        #expect(refused.texts.isEmpty && refused.omissions.first?.why.contains("httpGet") == true)
     }
 
     @Test func anOperatorGetsAPatchOfItsResource() throws {

@@ -37,13 +37,15 @@ package struct BestChange: Sendable {
         self.command = command
     }
 
-    /// The change with the best figure among the significant improvements; the first one on a tie.
+    /// The change with the best figure among the significant improvements; the first one on a tie. Durations that
+    /// differ negligibly are a tie, so that a larger change does not win by chance.
     package static func best(of changes: [BestChange]) -> BestChange? {
         let helpful = changes.filter { $0.measure.effect == .better }
         return helpful.dropFirst().reduce(helpful.first) { best, change in
             guard let best else { return change }
             let gain = best.measure.after.value - change.measure.after.value
-            return (change.measure.isBetterWhenSmaller ? gain > 0 : gain < 0) ? change : best
+            let margin = change.measure.unit == .duration ? Measure.negligible : 0
+            return (change.measure.isBetterWhenSmaller ? gain : -gain) > margin ? change : best
         }
     }
 }

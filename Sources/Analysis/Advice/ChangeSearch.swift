@@ -135,7 +135,7 @@ package struct ChangeSearch {
         // Its many steps are left to `advise`.
         if proposal.kind == .ownClaims {
             change = BestChange(title: proposal.title, measure: measure)
-        } else if [.handOver, .dataBeforeNext, .spareWorker].contains(proposal.kind) {
+        } else if [.handOver, .dataBeforeNext, .safeDrain, .spareWorker].contains(proposal.kind) {
             change = BestChange(title: proposal.title, measure: measure, apply: proposal.apply, command: nil)
         }
         change.trial = trial(proposal.model, proposal.names, scenario, after)
@@ -166,17 +166,19 @@ package struct ChangeSearch {
         let runsHooks = actions.contains { $0.impact == .gracefulStop }
         let isRollout = actions.contains { if case .rollingRestart = $0 { true } else { false } }
         let drained = actions.flatMap(\.drainedMachines)
+        let isAboutEvictions = !drained.isEmpty && goal != .whole
         let usual = StandardFaults(model).deployment?.files.map { ServerHome(directory: $0.directory, volume: nil) }
         let all = Proposals(ClusterState(model), homes: homes ?? usual ?? [], reader: reader)
         let first: [Proposal.Kind] = [
-            .connection, .lazyFlush, .handOver, .dataBeforeNext, .ownClaims, .spareWorker,
+            .connection, .lazyFlush, .handOver, .dataBeforeNext, .safeDrain, .ownClaims, .spareWorker,
         ]
         let fitting = all.all.filter { proposal in
             guard proposal.insteadOf == nil else { return false }
             switch proposal.kind {
             case .connection, .ownClaims, .lazyFlush: return true
             case .handOver: return runsHooks
-            case .dataBeforeNext: return isRollout
+            case .dataBeforeNext: return isRollout || isAboutEvictions && all.faults.deployment?.isBudgeted == true
+            case .safeDrain: return isAboutEvictions
             // Pods of a dead worker stay with it, however many others there are.
             case .spareWorker: return false
             case .disruptionBudget, .nodeTimeout, .moreProcessor: return false

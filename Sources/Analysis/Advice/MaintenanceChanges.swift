@@ -48,8 +48,29 @@ struct MaintenanceChanges {
         return (proposal, BestChange(title: proposal.title, measure: measure, apply: proposal.apply, command: nil))
     }
 
+    /// For the downtime of the worst drain. The order of evictions decides it, so the median may show nothing.
+    func ofWorstDrain() throws(Interrupted) -> BestChange? {
+        let drains = rows.filter { row in
+            guard case .drain = row.work.work else { return false }
+            return row.end == .done && !row.work.failoverFirst && !row.work.hasBudget
+        }
+        guard let worst = drains.max(by: { $0.anySlot.p90.value < $1.anySlot.p90.value }), worst.anySlot.p90.value > 1e9
+        else { return nil }
+        var changes: [(Proposal, BestChange)] = []
+        let candidates = [proposals.dataBeforeNext, proposals.safeDrain ?? proposals.disruptionBudget]
+        for proposal in candidates.compactMap(\.self) {
+            guard let row = MaintenanceStudy.row(proposal.model, worst.work, effort), row.end == .done else { continue }
+            let measure = Measure(
+                name: "some slot takes no writes during the \(worst.work.work.name), p90", unit: .duration,
+                isBetterWhenSmaller: true, before: worst.anySlot.p90, after: row.anySlot.p90)
+            let change = BestChange(title: proposal.title, measure: measure, apply: proposal.apply, command: nil)
+            changes.append((proposal, change))
+        }
+        return try advisor.bestHarmless(of: changes, needsGain: true)
+    }
+
     /// For pods that have nowhere to go while their worker is drained.
-    func ofDrains() throws(Interrupted) -> BestChange? {
+    func ofPendingPods() throws(Interrupted) -> BestChange? {
         let stranding = rows.first { row in
             guard case .drain = row.work.work, row.end == .done else { return false }
             return !row.work.failoverFirst && !row.work.hasBudget && row.aftermath.withoutPod.value > 0.5

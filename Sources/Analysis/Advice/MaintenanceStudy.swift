@@ -92,7 +92,7 @@ package struct MaintenanceStudy: Sendable {
         pods = (0..<model.shape.nodes).map(faults.name(of:))
         isComplete = rows.count == cases.count
         let changes = MaintenanceChanges(rows, Advisor(Assessment(ClusterState(model), effort), reader: reader), reader)
-        bestChange = isComplete ? try? changes.ofRestart() ?? changes.ofDrains() : nil
+        bestChange = isComplete ? try? changes.ofRestart() ?? changes.ofWorstDrain() ?? changes.ofPendingPods() : nil
     }
 
     package static func row(_ model: SystemModel, _ work: Case, _ effort: Effort) -> Row? {

@@ -16,6 +16,8 @@ package struct PodTurn: Sendable {
     private static let retry: Int64 = 60_000_000_000
     /// What is not counted by itself: signals, sandboxes, the controller's passes.
     private static let rest = 5 * second
+    /// A replica reconnects within a second, and its master then waits for the default repl-diskless-sync-delay.
+    private static let syncDelay = 6 * second
 
     package init(_ model: SystemModel, _ deployment: KubernetesDeployment) {
         let usual = deployment.roster.seats.indices.map { PodTurn.time($0, model, deployment, quantile: 0.9) }
@@ -46,8 +48,9 @@ package struct PodTurn: Sendable {
         if let probe = deployment.container(of: pod).readinessProbe {
             let tries = Double(probe.successThreshold) * Double(probe.periodSeconds)
             time += (Double(probe.initialDelaySeconds) + tries) * second
+            if probe.waitsForLink { time += syncDelay + process.fullCopy.quantile(quantile) }
         }
-        if deployment.knowsMinReadySeconds { time += Double(set.minReadySeconds) * second }
+        time += Double(deployment.availabilityRule(of: set).longestWait)
         return bounded(time)
     }
 }

@@ -37,7 +37,7 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// node timeout after its end, within 0.2 s of each other. Up to 5.0 (clusterCron; since 6.0
     /// clusterLinkConnectHandler).
     var connectingAsks = false
-    /// Any data from a peer postpone its PFAIL; up to 5.0.9 only its answer to a ping does (clusterCron).
+    /// Any data from a peer postpone its PFAIL; before 5.0.10 and 6.0.2 only a PONG does (clusterCron).
     var anyDataReassures = true
     /// MEET is sent again at every reconnect until the node is heard (Valkey 8, #461); before, once.
     var meetsUntilAnswered = false

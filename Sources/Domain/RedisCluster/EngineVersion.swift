@@ -41,17 +41,24 @@ package struct EngineVersion: Sendable {
             $0.rules.knowsModulesDirectives = false
             $0.rules.protectsBoundServers = false
         },
-        Entry(ServerVersion(.redis, 5, 0, upTo: 9), after: ServerVersion(.redis, 4, 0), read: "5.0.9") {
+        Entry(ServerVersion(.redis, 5, 0, upTo: 3), after: ServerVersion(.redis, 4, 0), read: "5.0.3") {
             $0.oldestRead = ServerVersion(.redis, 6, 0, upTo: 5)
             $0.allocator = "jemalloc-5.1.0"
+        },
+        Entry(ServerVersion(.redis, 5, 0, upTo: 9), after: ServerVersion(.redis, 5, 0, upTo: 3), read: "5.0.9") {
+            $0.oldestRead = ServerVersion(.redis, 6, 0, upTo: 5)
             $0.rules.restoresReplicasHistory = true
         },
         Entry(ServerVersion(.redis, 5, 0), after: ServerVersion(.redis, 5, 0, upTo: 9), read: "5.0.14") {
             $0.oldestRead = ServerVersion(.redis, 6, 0, upTo: 5)
             $0.rules.anyDataReassures = true
         },
-        Entry(ServerVersion(.redis, 6, 0, upTo: 5), after: ServerVersion(.redis, 5, 0), read: "6.0.5") {
+        Entry(ServerVersion(.redis, 6, 0, upTo: 1), after: ServerVersion(.redis, 5, 0, upTo: 9), read: "6.0.1") {
+            $0.oldestRead = ServerVersion(.redis, 6, 0, upTo: 5)
             $0.rules.connectingAsks = false
+        },
+        Entry(ServerVersion(.redis, 6, 0, upTo: 5), after: ServerVersion(.redis, 6, 0, upTo: 1), read: "6.0.5") {
+            $0.rules.anyDataReassures = true
         },
         Entry(ServerVersion(.redis, 6, 0), after: ServerVersion(.redis, 6, 0, upTo: 5), read: "6.0.16") {
             $0.rules.replicasTellFail = true

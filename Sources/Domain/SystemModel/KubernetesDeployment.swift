@@ -57,8 +57,12 @@ package struct KubernetesDeployment: Sendable {
         listSets()
     }
 
-    /// Whether StatefulSets wait for `minReadySeconds`.
-    package var knowsMinReadySeconds: Bool { release?.hasMinReadySecondsInSets ?? (version != .v117) }
+    package var simulatedRelease: KubernetesRelease { release ?? version.release }
+
+    /// How a workload's controller waits for `minReadySeconds`.
+    package func availabilityRule(of set: StatefulSet) -> AvailabilityRule {
+        AvailabilityRule(set, release: simulatedRelease)
+    }
 
     package func container(of pod: Int) -> Container { containers[roster.seats[pod].set] }
 

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# A chart with a password file. The hook goes into its values, and minReadySeconds into a kustomize patch.
+# A chart with a password file. The hook goes into its values, and a readiness probe into a kustomize patch.
 echo "existingSecret: cache" >values.yaml
 add_workers node1 node2 node3
 start_pods "node1 node2 node3 node2 node3 node1" helm install cache ./chart -n shop -f values.yaml
@@ -9,5 +9,5 @@ apply_patch 6
 
 check "the release has the hook, and still has the user's values" \
     release_has '.lifecycleHooks.preStop and .existingSecret == "cache"'
-check "minReadySeconds is set" statefulset_has '.spec.minReadySeconds >= 10'
+check "the pods have the readiness probe" statefulset_has '.spec.template.spec.containers[0].readinessProbe.exec'
 restart_pods "$(answer .bestChange.after.value)"

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Manifests alone, with a preStop hook of the user's. The advice: a hook that hands over, and minReadySeconds.
+# Manifests alone, with a preStop hook of the user's. The advice: a hook that hands over, and a readiness probe.
 sed -i '/^          ports:/i\
           lifecycle:\
             preStop:\
@@ -11,7 +11,7 @@ kubectl get nodes -o yaml >workers.yaml
 ask rehearse maintenance manifests workers.yaml --patch fix
 check "the patch keeps comments" grep -rq "Keep this comment" fix
 apply_patch 6
-check "minReadySeconds is set" statefulset_has '.spec.minReadySeconds >= 10'
+check "the pods have the readiness probe" statefulset_has '.spec.template.spec.containers[0].readinessProbe.exec'
 
 rm /run/lab/volumes/*/own-hook
 restart_pods "$(answer .bestChange.after.value)"

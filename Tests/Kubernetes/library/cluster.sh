@@ -115,12 +115,15 @@ first_replica() { list_masters | awk '{ master[$1] } END { for (pod = 0; pod in 
 pods_are_apart() { [ -z "$(list_pods | cut -d' ' -f2 | sort | uniq -d)" ]; }
 masters_are_spread() { [ "$(list_masters | cut -d' ' -f2 | sort -u | wc -l)" = 3 ]; }
 
-replicas_are_elsewhere() {
+# Prints "WORKER SHARD" for each worker that has several servers of one shard.
+list_shared_workers() {
     local worker address
     list_pods | while read -r _ worker address; do
         echo "$worker $(redis_at "$address" CLUSTER MYSHARDID)"
-    done | sort | uniq -d | not grep .
+    done | sort | uniq -d
 }
+replicas_are_elsewhere() { [ -z "$(list_shared_workers)" ]; }
+whole_shards_on() { list_shared_workers | awk -v worker="$1" '$1 == worker { count++ } END { print count + 0 }'; }
 
 # is_healthy COUNT: each of the first COUNT servers knows the others and their roles, and all replicas are in sync.
 is_healthy() {

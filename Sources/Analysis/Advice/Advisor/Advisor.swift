@@ -199,13 +199,17 @@ extension Proposal.Kind {
         case .nodeTimeout: [.freeze]
         case .moreProcessor: [.deletePod]
         case .handOver: [.deletePod, .rollingRestart, .drain]
-        case .dataBeforeNext: [.rollingRestart]
+        case .dataBeforeNext: [.rollingRestart, .drain]
         case .lazyFlush: [.deletePod, .rollingRestart]
         case .disruptionBudget: [.drain, .upgradeWorkers]
+        case .safeDrain: [.drain, .upgradeWorkers]
         case .spareWorker: [.loseWorker, .loseZone, .drain]
         case .failback, .hostnameSpread, .workerPerPod, .failoverFirst, .moreMemory: []
         }
     }
+
+    /// The kinds that remain of it if earlier steps have made a part of the change.
+    var remainders: [Proposal.Kind] { self == .safeDrain ? [.disruptionBudget, .dataBeforeNext] : [] }
 
     /// These come first: no other fix lasts while servers can't connect or lose their identity.
     var isFundamental: Bool { self == .connection || self == .ownClaims }

@@ -113,13 +113,12 @@ struct Comparison {
         else { return [] }
         let served = recovery("a rolling restart is done, every slot served", now, then, mustNotRegress: true)
         // A restart that hangs before it reaches a master has no downtime, but finishing it is no cost.
-        return now.hangs == then.hangs ? [served, downtime("outage of a rolling restart, p50", now, then)] : [served]
+        return now.hangs == then.hangs ? [served] + downtimes("a rolling restart", now, then) : [served]
     }
 
     private func ofUpgrade(_ now: FaultResult, _ then: FaultResult) -> [Measure] {
         let served = recovery("an upgrade of all workers is done, every slot served", now, then)
-        return now.hangs == then.hangs
-            ? [served, downtime("outage of an upgrade of all workers, p50", now, then)] : [served]
+        return now.hangs == then.hangs ? [served] + downtimes("an upgrade of all workers", now, then) : [served]
     }
 
     /// Downtime is compared for the worst drain, because masters that move take theirs along.
@@ -151,11 +150,11 @@ struct Comparison {
         guard isComparable, let worst = done.worst, let worstThen = doneThen.worst, let slowest = done.slowest,
             let slowestThen = doneThen.slowest, let pending = mostPending(done), let pendingThen = mostPending(doneThen)
         else { return blocked }
-        let overall = [
-            recovery("every slot is served after the worst drain", worst, worstThen),
-            downtime("outage of the worst drain, p50", slowest, slowestThen),
-            pendingPod("some pod has no node after the worst drain", pending, pendingThen),
-        ]
+        let tails = (done.withLongestTail ?? slowest, doneThen.withLongestTail ?? slowestThen)
+        let overall =
+            [recovery("every slot is served after the worst drain", worst, worstThen)]
+            + downtimes("the worst drain", slowest, slowestThen, tails: tails)
+            + [pendingPod("some pod has no node after the worst drain", pending, pendingThen)]
         // A change may fix one drain and leave the worst one as it is.
         return blocked + (overall.contains { $0.unit == .share && $0.effect == .better } ? [] : changed) + overall
     }
@@ -191,11 +190,23 @@ struct Comparison {
         return measure
     }
 
-    private func downtime(_ name: String, _ now: FaultResult, _ then: FaultResult) -> Measure {
-        var measure = Measure(
-            name: name, unit: .duration, isBetterWhenSmaller: true, before: now.downtime.p50, after: then.downtime.p50)
-        // One run that is far longer than the others would hide a shift of the median, so long runs are capped.
-        let cap = 2 * max(min(now.downtime.p50.value, 3600e9), min(then.downtime.p50.value, 3600e9))
+    /// Maintenance may be free in most runs and cost seconds in the others, which only the 99th percentile shows.
+    private func downtimes(
+        _ subject: String, _ now: FaultResult, _ then: FaultResult, tails: (FaultResult, FaultResult)? = nil
+    ) -> [Measure] {
+        let median = downtime("outage of \(subject), p50", now, then)
+        guard median.effect == .none, min(median.before.value, median.after.value) < 1e9 else { return [median] }
+        let (now, then) = tails ?? (now, then)
+        return [median, downtime("outage of \(subject), p99", now, then, at: \.p99)]
+    }
+
+    private func downtime(
+        _ name: String, _ now: FaultResult, _ then: FaultResult, at quantile: KeyPath<Durations, Estimate> = \.p50
+    ) -> Measure {
+        let (old, new) = (now.downtime[keyPath: quantile], then.downtime[keyPath: quantile])
+        var measure = Measure(name: name, unit: .duration, isBetterWhenSmaller: true, before: old, after: new)
+        // One run that is far longer than the others would hide a shift of the quantile, so long runs are capped.
+        let cap = 2 * max(min(old.value, 3600e9), min(new.value, 3600e9))
         let pairs = zip(now.trials, then.trials).map { (min($0.downtime, cap), min($1.downtime, cap)) }
         guard pairs.count > 1 else { return measure }
         measure.pairedDifference =
@@ -225,6 +236,8 @@ extension FaultResult {
 
 extension [FaultResult] {
     fileprivate var slowest: FaultResult? { self.max { $0.downtime.p50.value < $1.downtime.p50.value } }
+
+    fileprivate var withLongestTail: FaultResult? { self.max { $0.downtime.p99.value < $1.downtime.p99.value } }
 
     /// The probability of recovery if each fault is equally likely. It is exact if each always or never recovers.
     fileprivate var recovery: Estimate {

@@ -74,8 +74,9 @@ extension Advisor {
             return try advisor.complete(measured)
         }
         // The commands must match the roles after the earlier steps.
-        guard let again = advisor.proposals.first(where: { $0.kind == wanted.proposal.kind }), again.insteadOf == nil
-        else { return nil }
+        let (proposals, kinds) = (advisor.proposals, [wanted.proposal.kind] + wanted.proposal.kind.remainders)
+        let matches = kinds.compactMap { kind in proposals.first { $0.kind == kind } }
+        guard let again = matches.first, again.insteadOf == nil else { return nil }
         return try advisor.judge(again)
     }
 

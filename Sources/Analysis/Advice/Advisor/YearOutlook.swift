@@ -47,15 +47,17 @@ extension YearForecast {
 }
 
 extension Proposal.Kind {
+    private var mayAddHook: Bool { self == .dataBeforeNext || self == .safeDrain }
+
     fileprivate func affects(_ event: CostedEvent) -> Bool {
         if isFundamental || self == .anotherReplica { return true }
         if self == .failoverFirst { return event == .rollingRestart }
         if onlyMovesServers || isForTheYear || self == .spareWorker { return false }
         return switch event {
         case .failover, .zoneFailover, .masterCrash: targets.contains(.freeze)
-        case .podDeletion: targets.contains(.deletePod)
-        case .rollingRestart: targets.contains(.rollingRestart)
-        case .evacuation, .upgrade: targets.contains(.drain) || self == .dataBeforeNext || self == .minReplicas
+        case .podDeletion: targets.contains(.deletePod) || mayAddHook
+        case .rollingRestart: targets.contains(.rollingRestart) || mayAddHook
+        case .evacuation, .upgrade: targets.contains(.drain) || self == .minReplicas
         case .manualFailover: false
         }
     }

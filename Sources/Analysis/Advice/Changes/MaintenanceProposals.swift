@@ -1,8 +1,8 @@
 import Assessment
-import DiscreteEvent
 import Kubernetes
 import Runbook
 import SystemModel
+import Wording
 
 /// Changes that reduce the downtime of a rolling restart, a drain or a pod deletion.
 extension Proposals {
@@ -32,39 +32,59 @@ extension Proposals {
         return proposal
     }
 
-    /// The next pod of a rolling update waits until the last one has its data again; nil if it does so.
+    /// The next pod stops only when the last one has its data again; nil if that is so already.
     var dataBeforeNext: Proposal? {
-        guard let deployment = faults.deployment, deployment.knowsMinReadySeconds, model.shape.isReplicated else {
-            return nil
-        }
+        guard let deployment = faults.deployment, !deployment.waitsForSync, model.shape.isReplicated else { return nil }
         // Simulating this restart of a huge cluster takes minutes, so the hook alone is tried first.
         guard deployment.handsOver || !SampleSize(model).isHuge else { return nil }
-        // A copy begins after repl-diskless-sync-delay and a second's reconnect; ten cover both.
-        let copy = model.environment.process.fullCopy.quantile(0.99) / 1e9
-        let seconds = Int((min(copy + 10, 86_400) / 10).rounded(.up)) * 10
-        guard deployment.roster.sets.contains(where: { $0.minReadySeconds < seconds }) else { return nil }
-        let hook = deployment.handsOver ? FileChange() : HandOverHook.change(for: model)
-        let files = FileChange([.workload([.init("minReadySeconds", .plain("\(seconds)"))])]) + hook
-        let changed = model.changingSets { $0.minReadySeconds = max($0.minReadySeconds, seconds) }
-        let title = "minReadySeconds \(seconds), so that each replica has its data before the next pod stops"
-        return Proposal(
-            kind: .dataBeforeNext, title: hook.isEmpty ? title : "\(title), and a \(HandOverHook.inWords)",
-            model: model(with: files, or: hook.isEmpty ? changed : changed.handingOver), files: files)
+        return proposal(.dataBeforeNext, missingHandOverParts(deployment))
     }
 
     var disruptionBudget: Proposal? {
         guard let deployment = faults.deployment, !deployment.isBudgeted else { return nil }
+        return proposal(.disruptionBudget, [budget(deployment)])
+    }
+
+    /// Everything that a drain without downtime needs. A PodDisruptionBudget alone may not help at all.
+    var safeDrain: Proposal? {
+        guard let deployment = faults.deployment, !deployment.isBudgeted, model.shape.isReplicated,
+            !SampleSize(model).isLarge
+        else { return nil }
+        let missing = missingHandOverParts(deployment)
+        return missing.isEmpty ? nil : proposal(.safeDrain, [budget(deployment)] + missing)
+    }
+
+    /// A change that may be advised together with others.
+    private struct Part {
+        let name: String
+        let files: FileChange
+        let apply: (SystemModel) -> SystemModel
+    }
+
+    private func proposal(_ kind: Proposal.Kind, _ parts: [Part]) -> Proposal {
+        let files = parts.reduce(FileChange()) { $0 + $1.files }
+        let title = "A" + Phrase.list(parts.map { "a \($0.name)" }).dropFirst()
+        return Proposal(
+            kind: kind, title: title, model: model(with: files, or: parts.reduce(model) { $1.apply($0) }), files: files)
+    }
+
+    /// A master can hand over only with a hook, and to a replica that is in sync.
+    private func missingHandOverParts(_ deployment: KubernetesDeployment) -> [Part] {
+        let probe = Part(name: SyncProbe.inWords, files: SyncProbe.change(for: model), apply: \.waitingForSync)
+        let hook = Part(name: HandOverHook.inWords, files: HandOverHook.change(for: model), apply: \.handingOver)
+        return (deployment.waitsForSync ? [] : [probe]) + (deployment.handsOver ? [] : [hook])
+    }
+
+    private func budget(_ deployment: KubernetesDeployment) -> Part {
         let budget = deployment.oneAtATime
         let object: Fragment = [
             "apiVersion": .string(deployment.budgetVersion), "kind": "PodDisruptionBudget",
             "metadata": ["name": .string(budget.name), "namespace": .string(budget.namespace)],
             "spec": ["maxUnavailable": 1, "selector": (budget.selector ?? LabelSelector()).fragment],
         ]
-        let files = FileChange([.object(object)])
-        return Proposal(
-            kind: .disruptionBudget, title: "A PodDisruptionBudget with maxUnavailable 1",
-            model: model(with: files, or: model.budgeted(deployment.objects.podDisruptionBudgets + [budget])),
-            files: files)
+        return Part(name: "PodDisruptionBudget with maxUnavailable 1", files: FileChange([.object(object)])) {
+            $0.budgeted(deployment.objects.podDisruptionBudgets + [budget])
+        }
     }
 }
 

@@ -9,7 +9,7 @@ package struct Proposal: Sendable {
         case replicasElsewhere, mastersElsewhere, anotherWorker, anotherWorkerThenReplicas, requiredAntiAffinity
         case setPerShard, anotherReplica, zoneSpread, connection, ownClaims, nodeTimeout, minReplicas, disruptionBudget
         case moreProcessor, handOver, dataBeforeNext, spareWorker, lazyFlush, failback, hostnameSpread, workerPerPod
-        case failoverFirst, moreMemory
+        case failoverFirst, moreMemory, safeDrain
     }
 
     package let kind: Kind

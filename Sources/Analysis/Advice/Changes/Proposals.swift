@@ -41,7 +41,7 @@ struct Proposals {
                 + [lacksPods ? nil : anotherReplica].compactMap(\.self)
             : repairs + (finishedMigrations == nil ? ofRoles.filter { $0.kind == .mastersElsewhere } : [])
         return [repair, failoverAllowed, OwnClaims(model, homes)?.proposal(reader)].compactMap(\.self) + placing
-            + [handOver, dataBeforeNext, disruptionBudget, spareWorker].compactMap(\.self)
+            + [handOver, dataBeforeNext, disruptionBudget, safeDrain, spareWorker].compactMap(\.self)
             + [lazyFlush, minReplicas, processor?.proposal].compactMap(\.self)
     }
 

@@ -8,9 +8,7 @@ extension ServerSet {
             note(
                 "no readiness probe: a pod counts as Ready as soon as it runs, so a rolling update stops the next one "
                     + "before this one has its data again",
-                advice:
-                    "set minReadySeconds (Kubernetes 1.23 or later), so that a replica has its data before the next "
-                    + "pod stops: rehearse maintenance tries it")
+                advice: "add a readiness probe that waits for a replica's sync: rehearse maintenance writes one")
         ]
     }
 }

@@ -1,6 +1,6 @@
 /// What the control plane does about a node that falls silent. All times in ns.
 ///
-/// v1.17 pkg/controller/nodelifecycle and kubelet defaults; the grace period is 50 s since 1.32.
+/// From pkg/controller/nodelifecycle and the kubelet's defaults.
 package struct NodeLifecycle: Sendable, Equatable {
     package static let second: Int64 = 1_000_000_000
 
@@ -10,9 +10,11 @@ package struct NodeLifecycle: Sendable, Equatable {
     package var monitorGrace: Int64
     /// Admission gives every pod without its own tolerations of this length for not-ready and unreachable.
     package var defaultToleration = 300 * second
+    private let taintsInSamePass: Bool
 
-    package init(version: KubernetesVersion) {
-        monitorGrace = (version == .v117 ? 40 : 50) * Self.second
+    package init(release: KubernetesRelease) {
+        monitorGrace = release.nodeMonitorGraceSeconds * Self.second
+        taintsInSamePass = release.taintsInSamePass
     }
 
     /// When the pass of the monitor happens that finds the node silent; passes are at `monitorPhase` + k × the period.
@@ -26,9 +28,8 @@ package struct NodeLifecycle: Sendable, Equatable {
         return monitorPhase &+ passes &* monitorPeriod
     }
 
-    /// When the NoExecute taint is queued: one pass after the node became Unknown, since the pass that flips the
-    /// condition still sees the old one. It is applied as soon as the zone's rate limiter has a token.
-    package func taintQueuedAt(unknownAt: Int64) -> Int64 { unknownAt &+ monitorPeriod }
+    /// When the NoExecute taint is queued. It is applied as soon as the zone's rate limiter has a token.
+    package func taintQueuedAt(unknownAt: Int64) -> Int64 { taintsInSamePass ? unknownAt : unknownAt &+ monitorPeriod }
 
     /// How long after the taint the pod is deleted: the shortest toleration that matches; nil if it is never deleted.
     package func toleration(of pod: PodSpec, to taint: Taint) -> Int64? {

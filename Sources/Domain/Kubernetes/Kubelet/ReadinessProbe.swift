@@ -6,6 +6,8 @@ package struct ReadinessProbe: Sendable, Equatable {
     package var successThreshold: Int
     /// The probe also requires that a replica's link to its master is up.
     package var waitsForLink = false
+    /// It stops waiting for that link while the replica's master is flagged PFAIL or FAIL.
+    package var passesWithoutMaster = false
     /// The probe also requires that the server's cluster_state is ok.
     package var waitsForState = false
 

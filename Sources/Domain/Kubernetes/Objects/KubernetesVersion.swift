@@ -5,6 +5,9 @@ package enum KubernetesVersion: String, Sendable, CaseIterable {
     case v117 = "1.17"
     case current
 
+    /// The release whose source the rules were read from. It stands in if the input names no release.
+    package var release: KubernetesRelease { KubernetesRelease(major: 1, minor: self == .v117 ? 17 : 34) }
+
     /// Maps any release to the nearer of the two.
     package init?(rawValue: String) {
         if rawValue == "current" {
@@ -67,6 +70,18 @@ package struct KubernetesRelease: Sendable, Hashable, Comparable, CustomStringCo
 
     /// StatefulSets have `minReadySeconds` by default since 1.23 (KEP-2599); older API servers drop the field.
     package var hasMinReadySecondsInSets: Bool { self >= Self(major: 1, minor: 23) }
+
+    /// Before 1.34, a rolling update under `podManagementPolicy: Parallel` ignores `minReadySeconds`
+    /// (kubernetes/kubernetes#130909).
+    package var honorsMinReadySecondsInParallel: Bool { self >= Self(major: 1, minor: 34) }
+
+    /// Before 1.36, the StatefulSet controller only polls for the end of `minReadySeconds`
+    /// (kubernetes/kubernetes#119352, #135428).
+    package var pollsForAvailability: Bool { self < Self(major: 1, minor: 36) }
+
+    /// Since 1.34, the pass that marks a node Unknown also queues its NoExecute taint. Before, the next pass did
+    /// (kubernetes/kubernetes#120816).
+    package var taintsInSamePass: Bool { self >= Self(major: 1, minor: 34) }
 
     /// A StatefulSet's `maxUnavailable` counts by default: it did from 1.35.0 to 1.35.3, broke the updates of sets
     /// under Parallel, and does again from 1.37 on (kubernetes/kubernetes#137926, #139466).

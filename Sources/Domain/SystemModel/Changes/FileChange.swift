@@ -9,6 +9,8 @@ package struct FileChange: Sendable, Equatable {
         case container([Fragment.Entry])
         /// A shell function for the server's preStop hook, which runs before the hook that the container has.
         case preStop(HookScript)
+        /// A shell function for the server's readiness probe, which must pass in addition to the container's own check.
+        case readiness(HookScript)
         /// One more item of a list in the pods' spec.
         case podItem(String, Fragment)
         /// One more object, beside the first of these workloads.
@@ -27,6 +29,12 @@ package struct FileChange: Sendable, Equatable {
         indirect case only(String, Edit)
     }
 
+    /// For a container that has no readiness probe yet.
+    package static let probePeriod = 5
+    package static let probeTimings: [Fragment.Entry] = [
+        .init("periodSeconds", .plain("\(probePeriod)")), .init("timeoutSeconds", 3),
+    ]
+
     package var edits: [Edit]
 
     package init(_ edits: [Edit] = []) { self.edits = edits }
@@ -37,7 +45,7 @@ package struct FileChange: Sendable, Equatable {
     package var restartsPods: Bool {
         edits.contains { edit in
             switch edit {
-            case .pod, .container, .preStop, .podItem, .containerItem, .withoutVolume: true
+            case .pod, .container, .preStop, .readiness, .podItem, .containerItem, .withoutVolume: true
             case .workload, .workloadItem, .object, .directive, .file: false
             case .only(_, let edit): FileChange([edit]).restartsPods
             }
@@ -71,6 +79,9 @@ extension FileChange {
             case .preStop(let hook):
                 let lifecycle: Fragment = ["preStop": ["exec": ["command": hook.command()]]]
                 lines += FileChange([.container([.init("lifecycle", lifecycle)])]).lines(template: template)
+            case .readiness(let script):
+                let probe = Fragment.map([.init("exec", ["command": script.command()])] + Self.probeTimings)
+                lines += FileChange([.container([.init("readinessProbe", probe)])]).lines(template: template)
             case .podItem(let key, let item):
                 lines += ["# in \(template).spec"] + Fragment.map([.init(key, .list([item]))]).yaml()
             case .object(let object): lines += (lines.isEmpty ? [] : ["---"]) + object.yaml()

@@ -1,4 +1,5 @@
-/// The script of a preStop hook. A container has only one such hook, so the script can run an existing one afterwards.
+/// The script of a preStop hook or a probe. A container has only one of each, so the script can run the existing
+/// command afterwards.
 package struct HookScript: Sendable, Equatable {
     /// Shell lines that define `function`.
     package var definition: [String]
@@ -8,7 +9,7 @@ package struct HookScript: Sendable, Equatable {
         (self.definition, self.function) = (definition, function)
     }
 
-    /// The hook's `exec.command`.
+    /// The handler's `exec.command`.
     ///
     /// - Parameter existing: a command that runs afterwards, even if the function fails.
     package func command(then existing: [Fragment] = []) -> Fragment {

@@ -5,7 +5,7 @@ import SystemModel
 struct KeyTable: Sendable {
     /// A kind of change.
     enum Setting: CaseIterable {
-        case hook, affinity, spread, resources, minReadySeconds, replicas, claims, directives, budget, objects
+        case hook, readiness, affinity, spread, resources, replicas, claims, directives, budget, objects
     }
 
     /// The value of a key.
@@ -59,12 +59,13 @@ struct KeyTable: Sendable {
         return preparesRedis && chart.hasPrefix("redis-0.") ? cloudPirates : nil
     }
 
-    /// Tried with redis-cluster 13.0.5 and valkey-cluster 3.0.25. They have no key for minReadySeconds.
+    /// Tried with redis-cluster 13.0.5 and valkey-cluster 3.0.25.
     private static func bitnami(_ product: String) -> KeyTable {
         let lines = Source.configurationLines(
             after: "# ignore-warnings ARM64-COW-BUG", until: nil, isMarkerOptional: false)
         return KeyTable(ways: [
             .hook: [[Key("\(product).lifecycleHooks")]], .affinity: [[Key("\(product).affinity")]],
+            .readiness: [[Key("\(product).customReadinessProbe")]],
             .spread: [[Key("\(product).topologySpreadConstraints")]], .resources: [[Key("\(product).resources")]],
             .replicas: [[Key("cluster.nodes", .podCount), Key("cluster.replicas", .replicasPerMaster)]],
             .claims: [[Key("persistence.enabled", on)]], .directives: [[Key("\(product).configmap", lines)]],
@@ -75,7 +76,7 @@ struct KeyTable: Sendable {
         ])
     }
 
-    /// Tried with redis 0.34.18. It has no key for minReadySeconds.
+    /// Tried with redis 0.34.18. It has no key for the readiness probe's command.
     private static let cloudPirates = KeyTable(ways: [
         .hook: [[Key("customScripts.preStop.enabled", on), Key("customScripts.preStop.command", .hookCommand)]],
         .affinity: [[Key("affinity")]], .spread: [[Key("topologySpreadConstraints")]], .resources: [[Key("resources")]],
@@ -100,7 +101,7 @@ struct KeyTable: Sendable {
     static let conventional = KeyTable(ways: [
         .hook: [[Key("lifecycleHooks")], [Key("lifecycle")]], .affinity: [[Key("affinity")]],
         .spread: [[Key("topologySpreadConstraints")]], .resources: [[Key("resources")]],
-        .minReadySeconds: [[Key("minReadySeconds")]],
+        .readiness: [[Key("customReadinessProbe")], [Key("readinessProbe")]],
         .replicas: [[Key("replicaCount", .podCount)], [Key("replicas", .podCount)]],
         .claims: [[Key("persistence.enabled", on)]],
         .budget: ["pdb.create", "pdb.enabled", "podDisruptionBudget.enabled"].map { key in
@@ -126,7 +127,7 @@ struct KeyTable: Sendable {
             return KeyTable(ways: [
                 .affinity: both("affinity", .difference), .spread: both("topologySpreadConstraints", .extendedList),
                 .resources: [[Key("kubernetesConfig.resources", .difference)], both("resources", .whole)[0]],
-                .minReadySeconds: [[Key("kubernetesConfig.minReadySeconds")]],
+                .readiness: both("readinessProbe", .whole),
                 .replicas: [[Key("redisFollower.replicas", of: "-follower")]],
                 .directives: [[Key("redisConfig.dynamicConfig", .extendedList)]],
             ])
@@ -148,6 +149,7 @@ extension KeyTable.Setting {
         case .file: return nil
         case .only(_, let edit): self.init(edit)
         case .preStop: self = .hook
+        case .readiness: self = .readiness
         case .directive: self = .directives
         case .object(let object):
             let kind = object["kind"]?.text
@@ -166,7 +168,7 @@ extension KeyTable.Setting {
         case .resources: ["resources"]
         case .affinity: ObjectEditor.podPath + ["affinity"]
         case .spread: ObjectEditor.podPath + ["topologySpreadConstraints"]
-        case .minReadySeconds: ["spec", "minReadySeconds"]
+        case .readiness: ["readinessProbe"]
         case .replicas: ["spec", "replicas"]
         case .claims, .directives, .budget, .objects: nil
         }

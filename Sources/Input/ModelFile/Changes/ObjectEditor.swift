@@ -92,6 +92,9 @@ struct ObjectEditor {
             }
             let path = ["lifecycle", "preStop"]
             containers[index][at: path] = try Self.handler(hook, before: containers[index][at: path])
+        case .readiness(let script):
+            containers[index][at: ["readinessProbe"]] = try Self.probe(
+                script, before: containers[index]["readinessProbe"])
         default: return
         }
         object[at: Self.podPath + ["containers"]] = .list(containers)
@@ -99,9 +102,7 @@ struct ObjectEditor {
 
     /// A hook has one handler, so the existing one becomes the last command of the new one.
     private static func handler(_ hook: HookScript, before existing: Fragment?) throws(UnsafeEdit) -> Fragment {
-        if let existing, existing.texts.contains(where: { $0.hasPrefix(hook.definition.joined(separator: "\n")) }) {
-            return existing
-        }
+        if let existing, existing.runs(hook) { return existing }
         var command: [Fragment] = []
         for entry in existing?.entries ?? [] where entry.value != .null {
             switch entry.key {
@@ -111,6 +112,22 @@ struct ObjectEditor {
             }
         }
         return ["exec": ["command": hook.command(then: command.map { .string($0.text ?? "") })]]
+    }
+
+    /// The existing probe keeps its timings, and its command runs after the script. The script makes a connection, so
+    /// it replaces a tcpSocket.
+    private static func probe(_ script: HookScript, before existing: Fragment?) throws(UnsafeEdit) -> Fragment {
+        guard var probe = existing, probe.entries?.isEmpty == false else {
+            return .map([.init("exec", ["command": script.command()])] + FileChange.probeTimings)
+        }
+        if probe.runs(script) { return probe }
+        for handler in ["httpGet", "grpc"] where probe[handler] ?? .null != .null {
+            throw UnsafeEdit("the container has a readinessProbe of type \(handler), and can have only one")
+        }
+        let command = probe[at: ["exec", "command"]]?.items ?? []
+        probe[at: ["tcpSocket"]] = nil
+        probe[at: ["exec"]] = ["command": script.command(then: command.map { .string($0.text ?? "") })]
+        return probe
     }
 
     private static func set(_ entries: [Fragment.Entry], at path: [String], in object: inout Fragment) {
@@ -193,6 +210,10 @@ struct ObjectEditor {
 }
 
 extension Fragment {
+    fileprivate func runs(_ script: HookScript) -> Bool {
+        texts.contains { $0.hasPrefix(script.definition.joined(separator: "\n")) }
+    }
+
     /// Whether it has all values of another, and possibly more keys.
     fileprivate func contains(_ other: Fragment) -> Bool {
         if let entries = other.entries { return entries.allSatisfy { self[$0.key]?.contains($0.value) ?? false } }

@@ -8,6 +8,8 @@ struct ProbeCommand {
     private(set) var waitsForAnswer = true
     /// The first program whose behaviour is unknown.
     private(set) var unseen: String?
+    /// The command and the scripts that it runs, without comments.
+    private let text: String
 
     private static let clients = ["redis-cli", "valkey-cli"]
     /// Words that show that a probe checks the reply. Without them redis-cli's exit status counts, which is 0 for any
@@ -16,9 +18,13 @@ struct ProbeCommand {
         "PONG", "grep", "[", "test ", "case ", "awk", "==", " -e ", "link_status", "cluster_state",
     ]
 
-    static func asksServer(_ text: String) -> Bool { clients.contains(where: text.contains) }
+    private static func asksServer(_ text: String) -> Bool { clients.contains(where: text.contains) }
 
-    static func looksAtAnswer(_ text: String) -> Bool { judges.contains(where: text.contains) }
+    private static func looksAtAnswer(_ text: String) -> Bool { judges.contains(where: text.contains) }
+
+    private static func checksLink(_ text: String) -> Bool {
+        text.contains("master_link_status") || text.contains("master_link_down_since_seconds")
+    }
 
     /// A script without the lines that are comments; any other word as it is.
     static func withoutComments(_ text: String) -> String {
@@ -35,12 +41,12 @@ struct ProbeCommand {
             return found
         }
         run.run(container: command.map(variables.substituted))
-        let text = texts.map(Self.withoutComments).joined(separator: "\n")
+        text = texts.map(Self.withoutComments).joined(separator: "\n")
         let names = run.commands.map(\.name)
         waitsForAnswer = !text.contains("timeout ")
         if text.contains("cluster_state") {
             demand = .state
-        } else if text.contains("master_link_status") {
+        } else if Self.checksLink(text) {
             demand = .link
         } else if Self.asksServer(text) || names.contains(where: PreStopHook.wires.contains) && text.contains("PING") {
             // A probe that mentions LOADING is assumed to accept it.
@@ -52,6 +58,15 @@ struct ProbeCommand {
         } else {
             demand = .nothing
         }
+    }
+
+    /// Records what the command waits for as a readiness probe. A running server is assumed to pass any other check.
+    func describe(_ probe: inout ReadinessProbe) {
+        probe.waitsForLink = Self.checksLink(text)
+        probe.passesWithoutMaster = probe.waitsForLink && text.contains("myself") && text.contains("fail")
+        probe.waitsForState = text.contains("cluster_state")
+        let ignoresAnswer = Self.asksServer(text) && !Self.looksAtAnswer(text)
+        probe.passesWhileLoading = ignoresAnswer || demand == .connection
     }
 
     /// Programs that look at processes and files, and not at what the server says.

@@ -2,7 +2,7 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// Reads what the probes that can stop a container check, and reports what the manifests don't show.
+/// Reads what a container's probes check, and reports what the manifests don't show.
 struct ProbeReader {
     private(set) var container: Container
 
@@ -10,6 +10,20 @@ struct ProbeReader {
         container = pods.container
         container.livenessProbe = read("livenessProbe", container.livenessProbe, pods, &notes)
         container.startupProbe = read("startupProbe", container.startupProbe, pods, &notes)
+        if var probe = container.readinessProbe, let command = Self.command(of: "readinessProbe", pods) {
+            command.describe(&probe)
+            container.readinessProbe = probe
+        }
+    }
+
+    /// Nil if the probe has another handler than exec.
+    private static func command(of name: String, _ pods: PodConfigurationReader) -> ProbeCommand? {
+        let (set, choice) = (pods.set, pods.choice)
+        let words = choice.node(of: pods.container, in: set)?[name]?["exec"]?["command"]?.elements
+        guard let command = words?.compactMap(\.text) else { return nil }
+        return ProbeCommand(
+            command, image: pods.container.image, variables: choice.variables(of: pods.container, set.namespace)
+        ) { choice.script(at: $0, in: pods.container, of: set) }
     }
 
     private func read(
@@ -18,7 +32,7 @@ struct ProbeReader {
         let (set, choice) = (pods.set, pods.choice)
         let object = "\(set.controller.rawValue.lowercased())/\(set.name)"
         guard var probe, let node = choice.node(of: pods.container, in: set)?[name] else { return probe }
-        guard let command = node["exec"]?["command"]?.elements?.compactMap(\.text) else {
+        guard let asked = Self.command(of: name, pods) else {
             if probe.demand == .nothing {
                 notes.assume(
                     object,
@@ -27,9 +41,6 @@ struct ProbeReader {
             }
             return probe
         }
-        let asked = ProbeCommand(
-            command, image: pods.container.image, variables: choice.variables(of: pods.container, set.namespace)
-        ) { choice.script(at: $0, in: pods.container, of: set) }
         probe.demand = asked.demand
         probe.waitsForAnswer = asked.waitsForAnswer
         if let unseen = asked.unseen {

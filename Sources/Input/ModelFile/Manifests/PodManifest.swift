@@ -123,26 +123,18 @@ enum PodManifest {
         return container
     }
 
+    /// `ProbeCommand` works out what the command checks, once its scripts are known.
     private static func readinessProbe(_ fields: ManifestFields) -> ReadinessProbe {
         var probe = ReadinessProbe(
             initialDelaySeconds: fields.integer("initialDelaySeconds") ?? 0,
             periodSeconds: fields.integer("periodSeconds") ?? 10,
             successThreshold: fields.integer("successThreshold") ?? 1)
-        // A running server is assumed to pass any other check in time.
-        let asked =
-            fields.node["exec"]?["command"]?.elements?.compactMap(\.text).map(ProbeCommand.withoutComments) ?? []
-        probe.waitsForLink = asked.contains { $0.contains("master_link_status") }
-        probe.waitsForState = asked.contains { $0.contains("cluster_state") }
-        let text = asked.joined(separator: " ")
-        probe.passesWhileLoading =
-            fields.node["tcpSocket"] != nil
-            || ProbeCommand.asksServer(text) && !ProbeCommand.looksAtAnswer(text)
+        probe.passesWhileLoading = fields.node["tcpSocket"] != nil
         fields.skip("exec", "httpGet", "tcpSocket", "grpc", "timeoutSeconds", "failureThreshold")
         fields.finish()
         return probe
     }
 
-    /// `ProbeCommand` works out what the command checks, once its scripts are known.
     private static func livenessProbe(_ fields: ManifestFields) -> LivenessProbe {
         let probe = LivenessProbe(
             initialDelaySeconds: fields.integer("initialDelaySeconds") ?? 0,
