@@ -6,9 +6,9 @@ CHECKED  := --explicit-target-dependency-import-check error
 
 REPORTS  := failover advice availability placement timeout restart maintenance storage slow-storage capacity live
 
-.PHONY: run build test test-build quick answers soak reports $(REPORTS:%=%-report) bench bench-overview capacity-checks servers lint
+.PHONY: run build test test-build quick answers soak reports $(REPORTS:%=%-report) bench bench-overview capacity-checks servers lint python-lint
 .PHONY: install uninstall package standalone package-test kubernetes-test static-libraries
-.PHONY: dependencies test-dependencies report-dependencies bench-dependencies package-dependencies system-packages
+.PHONY: dependencies test-dependencies report-dependencies venv-dependencies package-dependencies system-packages
 # Results are kept beside their pages.
 .PRECIOUS: reports/%.json
 
@@ -159,7 +159,7 @@ reports/README.md: $(INDEXED) $(REPORTS:%=reports/%.html)
 		"$$(grep -c '^\*\*Held against.*: agrees' reports/live.md)" "$$(grep -c '^\*\*Held against' reports/live.md)" >> $@
 
 ## The kernel beside its rivals, the model on top of it, and the overview.
-bench: bench-overview bench-dependencies
+bench: bench-overview venv-dependencies
 	.build/release/rehearse-bench
 
 ## The overview of 6 to 300 pods, and a year of 6 and 60. AGAINST names another build of rehearse to time beside this one.
@@ -184,11 +184,25 @@ servers:
 		micromamba create --yes --quiet --prefix .build/servers/$$server --channel conda-forge $$server || exit 1; \
 	done
 
-lint:
+lint: python-lint
 	swift format lint --strict --recursive Package.swift Sources Tests
 	@command -v shellcheck >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=shellcheck
 	shellcheck Sources/Analysis/Advice/Scripts/*.sh Sources/Domain/Runbook/Scripts/*.sh
 	shellcheck --external-sources Tests/Kubernetes/*.sh Tests/Kubernetes/*/*.sh
+
+## Python files, and Python in the here-documents of shell scripts. A missing ruff is installed from PyPI into .build.
+RUFF := $(or $(shell command -v ruff),.build/ruff/bin/ruff)
+python-lint: $(RUFF)
+	$(RUFF) check --quiet Sources Tests packaging
+	for script in $$(grep -rlE "python3 - .*<<'END'" .ci Tests packaging); do \
+		sed -n "/python3 - .*<<'END'/,/^END$$/{//!p}" $$script | \
+		$(RUFF) check --quiet --ignore E401,I --stdin-filename $$script.py || exit 1; \
+	done
+
+.build/ruff/bin/ruff:
+	$(MAKE) --no-print-directory venv-dependencies
+	python3 -m venv .build/ruff
+	.build/ruff/bin/pip install --quiet --disable-pip-version-check 'ruff==0.17.*'
 
 dependencies:
 	@pkg-config --exists gsl openssl yaml-0.1 libevent_openssl 2>/dev/null || \
@@ -204,7 +218,7 @@ test-dependencies:
 report-dependencies:
 	@command -v gnuplot >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=gnuplot-nox
 
-bench-dependencies:
+venv-dependencies:
 	@python3 -c 'import ensurepip, venv' 2>/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES="python3 python3-venv"
 
 package-dependencies:

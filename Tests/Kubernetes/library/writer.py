@@ -71,7 +71,7 @@ def downtime(path, start, end):
         for moment, key, _ in map(str.split, log):
             if start < float(moment) < end:
                 times[key].append(float(moment))
-    gaps = [gap for moments in times.values() for gap in zip(moments, moments[1:] + [end])]
+    gaps = [gap for moments in times.values() for gap in itertools.pairwise(moments + [end])]
     total, counted_until = 0.0, start
     for begin, finish in sorted(gaps):
         if finish - begin >= SHORTEST_OUTAGE and finish > counted_until:

@@ -6,6 +6,7 @@ costs SimPy nothing. What a model does with a word is done here as in the other 
 """
 
 import array
+import itertools
 import sys
 import time
 
@@ -24,7 +25,7 @@ def numbers(file, code):
 def main(draws, table, pending, events):
     words = numbers(draws, "Q")
     lows = numbers(table, "q")
-    widths = [high - low for low, high in zip(lows, lows[1:])]
+    widths = [high - low for low, high in itertools.pairwise(lows)]
     env = simpy.Environment()
     timeout = env.timeout
     last = [0] * PROCESSES
