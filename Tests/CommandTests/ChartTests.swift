@@ -71,6 +71,8 @@ struct ChartTests {
             ("echo 'Error: nodes is required' > chart/error", "--chart chart", 1, "failed: nodes is required"),
             ("echo 'Error: missing in charts/' > chart/error", "--chart chart", 1, "helm dependency build chart"),
             (":", "check v.yaml -f v.yaml", 64, "--values needs --chart"),
+            (":", "run --chart chart -f v.yaml lose-zone", 1, "<helm template chart>:1:1: no scenario"),
+            ("echo 'replicas: 6' > own.yaml", "check own.yaml", 1, "--chart PATH -f FILE"),
             (":", "chart", 1, "rehearse --chart chart -f"),
         ])
     func errors(before: String, arguments: String, status: Int, words: String) throws {

@@ -35,14 +35,20 @@ struct PullRequestTests {
 
     private static let live = "--on dump.yaml --on nodes.txt"
 
-    private func run(_ arguments: String, pr: String, workers: Int = 6, more: String = "") throws -> Tool.Result {
+    private static let scaled =
+        "cp main.yaml new; echo '{resources: [main.yaml], replicas: [{name: redis, count: 3}]}' >new/kustomization.yaml"
+
+    /// - Parameter before: shell lines that run first.
+    private func run(_ arguments: String, pr: String, workers: Int = 6, more: String = "", before: String = "") throws
+        -> Tool.Result
+    {
         let scratch = try Scratch()
         try scratch.write("dump.yaml", Self.dump(workers: workers) + more)
         try scratch.write("nodes.txt", ClusterDump.roles())
         try scratch.write("main.yaml", Self.main)
         try scratch.write("pr.yaml", pr)
         let few = arguments.hasPrefix("check") ? "" : " --replications 1 --quiet"
-        return try Tool.shell("\"$REHEARSE\" \(arguments)\(few)", in: scratch.url)
+        return try Tool.shell("\(before)\"$REHEARSE\" \(arguments)\(few)", in: scratch.url)
     }
 
     private func diff(_ pr: String, _ options: String = "") throws -> Tool.Result {
@@ -127,7 +133,45 @@ struct PullRequestTests {
     @Test("Deleting the StatefulSet fails the gate")
     func deleted() throws {
         let result = try diff(Self.budget)
-        #expect(result.status == 2 && result.output == "redis: only in the old files\n", "\(result)")
+        #expect(result.status == 2 && result.output.hasPrefix("<!-- rehearse redis -->\n**redis: WORSE"), "\(result)")
+    }
+
+    @Test("Deleting the custom resource that owns the StatefulSet fails the gate")
+    func deletedOwner() throws {
+        let files = """
+            owner='ownerReferences: [{apiVersion: example.com/v1, kind: Cache, name: carts, controller: true}]'
+            sed -i "s|{name: redis, resourceVersion: '7'|&, $owner|" dump.yaml
+            { echo '{apiVersion: example.com/v1, kind: Cache, metadata: {name: carts}}'; cat pr.yaml; } >main.yaml
+
+            """
+        let result = try run("diff main.yaml pr.yaml \(Self.live) --fail-on worse", pr: Self.budget, before: files)
+        #expect(result.status == 2 && result.output.contains("the change deletes it"), "\(result)")
+    }
+
+    @Test(
+        "A folder that yields no manifests never passes as the unchanged dump",
+        arguments: [
+            ("diff main.yaml new \(live) --fail-on worse", "", 2, "the change deletes it"),
+            ("diff main.yaml new \(live) --fail-on worse", scaled, 1, "a kustomization that is not rendered"),
+            ("diff new new \(live) --fail-on worse", scaled, 1, "a kustomization that is not rendered"),
+            ("check new dump.yaml nodes.txt --fail-on problem", scaled, 1, "a kustomization that is not rendered"),
+            ("diff new new \(live)", "echo 'name: redis' > new/Chart.yaml", 1, "a Helm chart that is not rendered"),
+            ("diff main.yaml new \(live)", "echo 'kind: [' > new/all.yaml", 1, "new/all.yaml:"),
+        ])
+    func folderWithoutManifests(arguments: String, files: String, status: Int, words: String) throws {
+        let result = try run(arguments, pr: "", before: "mkdir new\n\(files)\n")
+        #expect(Int(result.status) == status && (result.output + result.errors).contains(words), "\(result)")
+    }
+
+    @Test(
+        "A change that may alter an unknown configuration is undecided",
+        arguments: [("env: [{name: MODE, value: b}]", 3), ("workingDir: /tmp", 0)])
+    func unknownConfiguration(field: String, status: Int) throws {
+        let hide = "sed -i 's|command: .*|command: [/start.sh]|' main.yaml pr.yaml\n"
+        let pr = Self.main.replacing("image: redis:7.2", with: "image: redis:7.2\n          \(field)")
+        let result = try run("diff main.yaml pr.yaml \(Self.live) --fail-on worse", pr: pr, before: hide)
+        #expect(Int(result.status) == status, "\(result)")
+        #expect(result.output.contains("configuration is unknown") == (status == 3))
     }
 
     // MARK: Other gates
@@ -138,6 +182,25 @@ struct PullRequestTests {
         let result = try run("check dump.yaml nodes.txt pr.yaml --fail-on \(severity) -o junit", pr: pr)
         #expect(Int(result.status) == status, "\(result)")
         #expect(result.output.contains("name=\"loose-budget\" time=\"0\"><failure") == (status == 2))
+    }
+
+    @Test(
+        "check is undecided if the input may hide a problem",
+        arguments: [
+            ("dump.yaml nodes.txt pr.yaml", "sed -i 's|command: .*|command: [/start.sh]|' pr.yaml", "configuration"),
+            ("dump.yaml", "", "whether each master has a replica"),
+            (
+                "nodes.txt", "sed -i 's/@16379/&,redis.shop.svc.cluster.local/' nodes.txt",
+                "which servers share a worker"
+            ),
+            ("main.yaml --set cluster.replicas-per-master=1", "", nil),
+        ] as [(String, String, String?)])
+    func undecidedCheck(input: String, change: String, unknown: String?) throws {
+        let result = try run("check \(input) --fail-on problem -o junit", pr: Self.main, before: change + "\n")
+        #expect(result.status == (unknown == nil ? 0 : 3), "\(result)")
+        #expect(result.output.contains("<error") == (unknown != nil))
+        let reason = result.errors.split(separator: "\n").first { $0.hasPrefix("undecided: ") }
+        #expect(unknown.map { reason?.contains($0) == true } ?? (reason == nil), "\(result)")
     }
 
     @Test("The gates of the overview and of availability are test results", arguments: ["", "availability --years 10"])

@@ -111,6 +111,23 @@ struct SafeEditTests {
         #expect(refused.patches.isEmpty && refused.omissions.first?.why.contains("password") == true)
     }
 
+    @Test(arguments: [
+        ("redis-cli -a hunter2 ping", true), ("echo masterauth hunter2", true), ("echo redis://:hunter2@cache", true),
+        ("echo user app on >hunter2", true), ("export REDIS_PASSWORD=hunter2", true),
+        ("redis-cli -a $PASSWORD ping", false), ("echo requirepass $(cat /secret)", false), ("ls -a /data", false),
+    ])
+    func aPatchNeverRepeatsAPassword(command: String, isLiteral: Bool) throws {
+        let old = "lifecycle: {preStop: {exec: {command: [sh, -c, '\(command)']}}}"
+        let files = try apply(Self.hook, to: Self.manifest("\(Self.options)\n\(old)", metadata: ", uid: a1")).files
+        #expect(files.patches.isEmpty == isLiteral && files.omissions.count == (isLiteral ? 1 : 0))
+    }
+
+    @Test(arguments: [("redis:4.0.14", "min-slaves-to-write"), ("redis:5.0.14", "min-replicas-to-write")])
+    func directivesHaveTheNamesOfTheirVersion(image: String, name: String) throws {
+        let model = try apply(FileChange(), to: Self.manifest(Self.options, image: image)).model
+        #expect(RedisCLI(model).name(ofDirective: "min-replicas-to-write") == name)
+    }
+
     @Test func aKnownChartGetsValues() throws {
         let server = "\(Self.options)\ncommand: [redis-server]\nenv: [{name: REDIS_NODES, value: a b c d e f}]"
         let text = Self.manifest(server, metadata: ", labels: {helm.sh/chart: redis-cluster-13.0.5}")

@@ -41,7 +41,10 @@ package struct RedisCLI: Sendable {
 
     /// The name under which the servers know a directive.
     package func name(ofDirective name: String) -> String {
-        RedisDirective.named(name)?.names(knownTo: version).first ?? name
+        guard let directive = RedisDirective.named(name) else { return name }
+        // The names with "replica" came with Redis 5. Models accept them for any version, to compare versions.
+        if isRedis4, let former = directive.alias { return former }
+        return directive.names(knownTo: version).first ?? name
     }
 
     // MARK: Connection

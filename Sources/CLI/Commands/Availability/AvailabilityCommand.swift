@@ -73,7 +73,8 @@ struct AvailabilityCommand: ParsableCommand {
             Console.error("interrupted before the year was known")
             throw ExitCode(Interruption.exitStatus)
         }
-        let result = report.result
+        var result = report.result
+        result.patch = patch.folder
         try options.output.give(result) { _, stream in stream.write(JUnit.text(of: result.gate?.conditions ?? [])) }
         try patch.write(report.plan.steps.map(\.proposal), of: loaded, from: options.system)
         try Gate.check(result.gate?.conditions ?? [])

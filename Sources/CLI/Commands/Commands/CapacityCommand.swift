@@ -160,7 +160,7 @@ struct CapacityCommand: ParsableCommand {
     }
 
     private func tellWarnings(of loaded: LoadedModel) {
-        let waiting = PodsThatWait.warnings(of: loaded.model, path: system.model)
+        let waiting = PodsThatWait.warnings(of: loaded.model, path: ModelReader.location(of: system.paths))
         for warning in loaded.warnings + waiting { Console.error("warning: \(warning)") }
     }
 

@@ -5,6 +5,7 @@ import ModelFile
 import Results
 import Runbook
 import SavedText
+import Survival
 import SystemModel
 
 /// How a model was understood, and what a careful engineer would remark.
@@ -26,7 +27,9 @@ struct CheckCommand: ParsableCommand {
 
     @Option(
         name: .customLong("fail-on"),
-        help: ArgumentHelp("Exit with 2 if a finding has this severity, or a higher one.", valueName: "severity"))
+        help: ArgumentHelp(
+            "Exit with 2 if a finding has this severity or a higher one, and with 3 if the input may hide one.",
+            valueName: "severity"))
     var failOn: FindingGate?
 
     @Flag(help: "List every assumption, guess and ignored field, and explain every finding, as -o wide does.")
@@ -60,7 +63,8 @@ struct CheckCommand: ParsableCommand {
         let report = loaded.checkReport()
         let roles = RoleNotice("check", loaded, arguments: system.paths, settings: system.overrides)
         var result = CheckResult(report, roles: roles, command: system.command("check"))
-        let conditions = (failOn ?? .problem).conditions(of: report)
+        let evidence = EvidenceWords(state: ClusterState(loaded.model), rolesCommand: roles.source.command)
+        let conditions = (failOn ?? .problem).conditions(of: report, evidence)
         if failOn != nil {
             result.gate = .init(passed: conditions.allSatisfy { $0.verdict == .passed }, conditions: conditions)
         }
@@ -69,6 +73,11 @@ struct CheckCommand: ParsableCommand {
             JSONWriter(output: stream).write(SARIF.document(of: report.findings, loaded.places, roles: roles))
         }
         guard report.scenarioErrors.isEmpty else { throw ModelError(report.scenarioErrors) }
+        // The page may have gone to a file, so the reason for status 3 goes to standard error.
+        for condition in result.gate?.conditions ?? [] where condition.verdict == .undecided {
+            Console.error("undecided: \(condition.found)")
+            for command in (condition.needs ?? []).compactMap(\.command) { Console.error("  to decide: \(command)") }
+        }
         try Gate.check(result.gate?.conditions ?? [])
     }
 

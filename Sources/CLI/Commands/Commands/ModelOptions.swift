@@ -146,7 +146,7 @@ struct WarningTeller {
     ) throws -> LoadedModel {
         let loaded = try read(paths, overrides).standing(toAsk: scenario)
         tell(loaded.warnings)
-        tell(PodsThatWait.warnings(of: loaded.model, path: paths.joined(separator: " ")))
+        tell(PodsThatWait.warnings(of: loaded.model, path: ModelReader.location(of: paths)))
         if !overrides.isEmpty { tellProblems(of: loaded, in: paths) }
         return loaded
     }

@@ -4,6 +4,7 @@ import ModelFile
 import Reports
 import Results
 import Survival
+import SystemModel
 
 /// One version of one cluster.
 struct DiffSide {
@@ -41,6 +42,12 @@ struct ClusterDiff {
             return
         }
         findings = FindingChanges(from: before, to: after, more: (old.findings, new.findings))
+        if ClusterState(after.model).hasUnknownConfiguration, !after.startsServers(like: before) {
+            let reason = after.model.evidence.unreadConfiguration.first.map { " (\($0))" } ?? ""
+            unknown.append(
+                "The servers' configuration is unknown\(reason), and the change may alter it: their image, command, "
+                    + "variables or files differ.")
+        }
         if findings?.losesBudget == true { discountDrains() }
     }
 

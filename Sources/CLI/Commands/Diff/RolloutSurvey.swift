@@ -29,7 +29,7 @@ struct RolloutSurvey {
             let query = RoleNotice("diff", today, arguments: [], settings: []).source.query
             comparison.roles = comparison.roles ?? DiffSurvey.roles(query: query, use: "and add --on nodes.txt")
             let workloads = ClusterState(today.model).kubernetes?.roster.sets ?? []
-            if !workloads.isEmpty, workloads.allSatisfy(change.deletes) {
+            if try change.deletes(workloads, of: today.owner) {
                 comparison.gone.append(workloads.map(\.name).joined(separator: "+"))
                 continue
             }

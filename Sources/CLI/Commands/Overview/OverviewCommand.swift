@@ -78,7 +78,9 @@ struct OverviewCommand: ParsableCommand {
             survey.options.replications = 2 * (reports.map(\.study.assessment.effort.replications).max() ?? 1)
             reports = try survey.reports()
         }
-        try show(survey.result(of: reports))
+        var result = survey.result(of: reports)
+        result.patch = patch.folder
+        try show(result)
         if let only = reports.first, reports.count == 1 {
             try patch.write(only.study.plan.steps.map(\.proposal), of: only.loaded, from: options.system)
         }

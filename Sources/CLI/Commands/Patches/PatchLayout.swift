@@ -122,7 +122,11 @@ struct PatchLayout {
             .init("apiVersion", "kustomize.config.k8s.io/v1alpha1"), .init("kind", "Component"),
         ]
         if !changed.objects.isEmpty { entries.append(.init("resources", ["new-objects.yaml"])) }
-        if !names.isEmpty { entries.append(.init("patches", .list(names.map { ["path": .string($0)] }))) }
+        // Without a target kustomize matches the namespace too, which many charts leave out of their objects.
+        let targeted = zip(names, patches).map { file, patch -> Fragment in
+            ["path": .string(file), "target": ["kind": .string(patch.kind), "name": .string(patch.name)]]
+        }
+        if !targeted.isEmpty { entries.append(.init("patches", .list(targeted))) }
         let comment = "List this folder under components in the kustomization of your Helm post-renderer."
         add(Fragment.file(of: [.map(entries)], comments: [comment]), at: "kustomize/kustomization.yaml")
     }

@@ -47,7 +47,7 @@ struct PatchOptions: ParsableArguments {
             for case .directive(let name, let value) in proposal.files.edits { settings.append("\(name)=\(value)") }
         }
         let after = proposals.last.flatMap { $0.insteadOf == nil ? $0.model : nil }
-        return PatchOutcome(from: loaded.model, to: after, settings: settings)
+        return PatchOutcome(from: loaded, to: after, settings: settings)
     }
 
     private func summary(_ files: ChangedFiles, _ layout: PatchLayout, _ proposals: [Proposal], _ system: ModelOptions)
@@ -68,7 +68,9 @@ struct PatchOptions: ParsableArguments {
                     + (system.chartOptions.chart == nil ? " With --chart, Rehearse tries the usual keys." : ""))
         }
         lines += files.omissions.map { "Left to you: \($0.what), because \($0.why)." }
-        lines += [proposals.lazy.compactMap(\.caution).first.map { "Note: \($0)." }].compactMap(\.self)
+        lines += [proposals.lazy.compactMap(\.caution).first].compactMap(\.self).map { caution in
+            caution.hasPrefix("WARNING") ? "\(caution)." : "Note: \(caution)."
+        }
         let forecast =
             system.paths.contains("-")
             ? "name \(Phrase.shellQuoted(folder)) after the same input"

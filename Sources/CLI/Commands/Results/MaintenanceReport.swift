@@ -195,13 +195,29 @@ struct MaintenanceReport {
         return estimates.map(Phrase.estimate(ofDuration:))
     }
 
+    /// The hook, unless an operator would undo it. The user of a chart is told where it goes.
+    private var hook: [String] {
+        guard loaded.model.shape.isReplicated else { return [] }
+        let (lines, owner) = (HandOverHook.lines(for: loaded.model), loaded.owner)
+        switch owner {
+        case .user: return lines
+        case .chart:
+            return [
+                "# \(owner.displayName) writes the pod template, and the next helm upgrade would undo a direct edit",
+                "# rehearse advise --patch FOLDER writes the advised changes as values, or as a kustomize patch",
+            ] + lines
+        case .resource:
+            return ["# the operator of \(owner.displayName) writes the pod template, and would undo an added hook"]
+        }
+    }
+
     var result: MaintenanceResult {
         let envelope = options.envelope("maintenance", loaded)
         return MaintenanceResult(
             header: envelope.header,
             study: options.summary(loaded, answer: answer, notes: notes, isComplete: study.isComplete),
             works: study.rows.map(operation),
-            hook: loaded.model.shape.isReplicated ? HandOverHook.lines(for: loaded.model) : [],
+            hook: hook,
             advice: envelope.advice(ending.change), provenance: envelope.provenance)
     }
 

@@ -52,5 +52,8 @@ struct EditableObjects: Sendable {
         configMaps = names.sorted().compactMap { manifests.source("ConfigMap", deployment.roster.namespace, $0)?.node }
     }
 
+    /// The servers' namespace; nil if the manifests leave it to `kubectl -n`.
+    var namespace: String? { workloads.first?.node["metadata"]?["namespace"]?.text }
+
     func objects(inFile path: String) -> [ListedObject] { listed.filter { $0.node.place.file == path } }
 }

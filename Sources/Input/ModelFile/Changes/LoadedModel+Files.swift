@@ -41,7 +41,7 @@ extension LoadedModel {
     }
 
     /// Whether the input states the servers' namespace. If not, the user chooses it with `kubectl -n`.
-    package var statesNamespace: Bool { editable.workloads.first?.node["metadata"]?["namespace"] != nil }
+    package var statesNamespace: Bool { editable.namespace != nil }
 
     /// The directory that they lie in; nil if they were named one by one.
     package var folder: String? { isDirectory ? directoryPath : nil }

@@ -43,5 +43,5 @@ extension LoadedModel {
     }
 
     /// The place to name where a demand is missing.
-    package var demandPlace: Place { .start(of: isDirectory ? "\(directoryPath)/demand.yaml" : directoryPath) }
+    package var demandPlace: Place { isDirectory ? .start(of: "\(directoryPath)/demand.yaml") : place }
 }

@@ -100,3 +100,17 @@ struct UnrenderedManifests {
         return tree.path((candidates.first { !SourceFile.exists(tree.path($0 + ".yaml")) } ?? name) + ".yaml")
     }
 }
+
+extension ModelDirectory {
+    /// Refuses unrendered manifests that are named beside a dump. The answer would be about the dump alone.
+    func refuseUnrendered(beside objects: EditableObjects, _ log: DiagnosticLog) {
+        guard let source = unrendered.first, !objects.workloads.isEmpty else { return }
+        let isOfDump = objects.workloads.allSatisfy { workload in
+            let isInFolder = isFolder && workload.node.place.file?.hasPrefix(path + "/") == true
+            let isLive = objects.listed.contains { $0.isLive && $0.node.place == workload.node.place }
+            let isReplaced = overlay.replacements.contains { $0.key.isWorkload && $0.key.name == workload.name }
+            return isLive && !isInFolder && !isReplaced
+        }
+        if isOfDump { log.add(source.refusal) }
+    }
+}

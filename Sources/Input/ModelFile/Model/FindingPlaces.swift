@@ -20,7 +20,7 @@ package struct FindingPlaces: Sendable {
         self.objects = objects
         directives = conf.given.filter { $0.place.file != nil }.map { ($0.name, $0.editablePlace ?? $0.place) }
         redisConf = directory.redisConf.map { .start(of: $0.path) }
-        model = directory.files.keys.sorted().first.map { .start(of: $0) } ?? .start(of: directory.path)
+        model = directory.files.keys.sorted().first.map { .start(of: $0) } ?? directory.place
     }
 
     /// The location of its first object; else of the directive that it mentions; else the model's first file.

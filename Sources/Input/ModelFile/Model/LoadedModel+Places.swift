@@ -12,7 +12,7 @@ extension LoadedModel {
         let layout = HostLayout.usual(model.shape)
         loaded.warnings.append(
             Diagnostic(
-                at: .start(of: directoryPath), "the files don't say where the servers run",
+                at: place, "the files don't say where the servers run",
                 "each is assumed to run on its own host, in \(layout.spoken)",
                 instead: "write --set cluster.zones=\(layout.zones) "
                     + "--set cluster.racks-per-zone=\(layout.racksPerZone ?? 1), or the real numbers"))
@@ -27,7 +27,7 @@ extension LoadedModel {
         if name == BuiltInScenarios.nameOfMassFailure {
             let isOfProcesses = if case .processes = model.deployment { true } else { false }
             return Diagnostic(
-                at: .start(of: directoryPath), "no scenario \"\(name)\"",
+                at: place, "no scenario \"\(name)\"",
                 "there is one master",
                 instead: isOfProcesses
                     ? "add --set cluster.masters=\(BuiltInScenarios.manyMasters), or run kill-master"
@@ -37,27 +37,27 @@ extension LoadedModel {
             ["lose-worker", "cut-worker"].contains(name)
         {
             return Diagnostic(
-                at: .start(of: directoryPath), "no scenario \"\(name)\"",
+                at: place, "no scenario \"\(name)\"",
                 "without manifests, machines are called hosts",
                 instead: "run \(name.replacing("worker", with: "host"))")
         }
         guard BuiltInScenarios.namesOfPlaces.contains(name) else { return nil }
-        let place = name == "lose-rack" ? "racks" : "zones"
+        let kinds = name == "lose-rack" ? "racks" : "zones"
         guard case .processes(let deployment) = model.deployment else {
             return Diagnostic(
-                at: .start(of: directoryPath), "no scenario \"\(name)\"",
-                "the scheduler places the pods, and no label tells its nodes' \(place) apart",
-                instead: "label the Nodes in kubernetes/ with topology.kubernetes.io/\(place.dropLast())")
+                at: place, "no scenario \"\(name)\"",
+                "the scheduler places the pods, and no label tells its nodes' \(kinds) apart",
+                instead: "label the Nodes in kubernetes/ with topology.kubernetes.io/\(kinds.dropLast())")
         }
         let why =
-            switch deployment.places.count(where: { $0.kind == place.dropLast() }) {
-            case 0: "the files don't say in which \(place) the servers run"
+            switch deployment.places.count(where: { $0.kind == kinds.dropLast() }) {
+            case 0: "the files don't say in which \(kinds) the servers run"
             case 1: "there is one, with all servers"
-            default: "each of the \(place) has one server"
+            default: "each of the \(kinds) has one server"
             }
         return Diagnostic(
-            at: .start(of: directoryPath), "no scenario \"\(name)\"", why,
-            instead: HostPlaces.advice(String(place.dropLast())))
+            at: place, "no scenario \"\(name)\"", why,
+            instead: HostPlaces.advice(String(kinds.dropLast())))
     }
 
     private func needsPlaces(_ scenario: String) -> Bool {

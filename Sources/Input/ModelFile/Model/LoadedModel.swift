@@ -29,6 +29,8 @@ package struct LoadedModel: Sendable {
     let spread: SystemModel?
     /// Where the model was read from.
     let directoryPath: String
+    /// For messages about the model as a whole.
+    let place: Place
     /// False if the files were named one by one.
     let isDirectory: Bool
     /// The files that were read, scenarios not among them.
@@ -69,7 +71,7 @@ package struct LoadedModel: Sendable {
         modelFiles = directory.files.values.sorted { $0.path < $1.path }
         demandFile = directory.demand
         replacedObjects = directory.overlay.replacements.map(\.key.reference)
-        directoryPath = directory.path
+        (directoryPath, place) = (directory.path, directory.place)
         isDirectory = directory.isFolder
         let savePoints = conf.given.filter { $0.name == "save" }.map {
             (name: $0.name, arguments: [$0.value], place: $0.place)
@@ -104,7 +106,7 @@ package struct LoadedModel: Sendable {
             throw ModelError([
                 unsuited(name)
                     ?? Diagnostic(
-                        at: .start(of: directoryPath), "no scenario, and no file, \"\(YAMLNode.shortened(name))\"",
+                        at: place, "no scenario, and no file, \"\(YAMLNode.shortened(name))\"",
                         "there are \(scenarioNames.joined(separator: ", "))",
                         instead: Suggestion.nearest(to: name, among: scenarioNames).map { "did you mean \"\($0)\"?" }
                             ?? "write one of these")

@@ -10,6 +10,8 @@ struct ModelDirectory {
 
     /// Where it is, as the user says it; of several files all their names.
     let path: String
+    /// For messages about the model as a whole.
+    let place: Place
     /// What the model is called, unless it says so itself.
     let name: String
     /// Texts by path, for places inside of block scalars.
@@ -81,8 +83,8 @@ struct ModelDirectory {
     init(of files: [String]) {
         firstFile = files.first.map { GeneratedText.named($0) == nil ? $0 : "" }
         path = files.map { $0 == "-" ? SourceFile.standardInput : $0 }.joined(separator: " ")
-        manifestRoot = files.map { $0 == "-" ? SourceFile.standardInput : GeneratedText.named($0)?.file.path ?? $0 }
-            .joined(separator: " ")
+        manifestRoot = ModelReader.location(of: files)
+        place = .start(of: manifestRoot)
         let first = files.first { !SourceFile.isPiped($0) }
         name = first.map { GeneratedText.named($0)?.title ?? Self.stem(of: $0) } ?? "cluster"
     }
@@ -90,6 +92,7 @@ struct ModelDirectory {
     init(_ directory: String, log: DiagnosticLog) {
         path = directory.count > 1 && directory.hasSuffix("/") ? String(directory.dropLast()) : directory
         manifestRoot = path + "/kubernetes"
+        place = .start(of: path)
         firstFile = nil
         name = Self.folderName(path)
         let isEmpty = readEnvironment(log)

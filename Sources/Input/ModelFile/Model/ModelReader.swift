@@ -34,6 +34,12 @@ package enum ModelReader {
         try read(paths, observed: observed, texts, isForSizing: true)
     }
 
+    /// The paths as messages name them: standard input and a rendered chart by their own names.
+    package static func location(of paths: [String]) -> String {
+        paths.map { $0 == "-" ? SourceFile.standardInput : GeneratedText.named($0)?.file.path ?? $0 }
+            .joined(separator: " ")
+    }
+
     private static func read(
         _ paths: [String], observed: [String], _ texts: [String], isForSizing: Bool, _ context: ReadingContext = .none
     ) throws(ModelError) -> LoadedModel {
@@ -48,7 +54,7 @@ package enum ModelReader {
         guard let environment else {
             throw ModelError([
                 Diagnostic(
-                    at: .start(of: directory.path), "no model",
+                    at: directory.place, "no model",
                     "there are neither manifests nor environment.yaml nor CLUSTER NODES",
                     instead: "put there what kubectl get -o yaml prints, or redis-cli cluster nodes")
             ])
@@ -64,7 +70,7 @@ package enum ModelReader {
         guard var loaded else {
             throw ModelError([
                 Diagnostic(
-                    at: .start(of: directory.path), "no model", "its files don't describe a Redis Cluster",
+                    at: directory.place, "no model", "its files don't describe a Redis Cluster",
                     instead: "compare it with one of the shipped models")
             ])
         }
@@ -103,7 +109,7 @@ package enum ModelReader {
 
     private static func implied(_ directory: ModelDirectory) -> YAMLNode? {
         guard directory.hasManifests || directory.listing != nil else { return nil }
-        let place = Place.start(of: directory.path + "/environment.yaml")
+        let place = directory.isFolder ? .start(of: directory.path + "/environment.yaml") : directory.place
         func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), place: place) }
         func entry(_ key: String, _ value: YAMLNode) -> YAMLNode.Entry {
             YAMLNode.Entry(key: key, keyPlace: place, value: value)
@@ -152,7 +158,9 @@ package enum ModelReader {
         }
         notes += facts.notes
         model = facts.model
-        for outcome in directory.outcomes { outcome.apply(to: &model, log) }
+        let editable = EditableObjects(directory, reader.manifests, deployment)
+        directory.refuseUnrendered(beside: editable, log)
+        for outcome in directory.outcomes { outcome.apply(to: &model, in: editable.namespace, log) }
         if model.evidence.hasStaleAddresses, let stale = reader.staleAddresses { notes += stale.notes(RedisCLI(model)) }
         notes +=
             UnhealthyServers(
@@ -162,8 +170,7 @@ package enum ModelReader {
         notes.warnings += LooseConfiguration.warnings(directory, reader.conf, reader.file.engine)
         return LoadedModel(
             model: model, directory: directory, conf: reader.conf, notes: notes,
-            misfits: reader.misfits(of: deployment.roster),
-            editable: EditableObjects(directory, reader.manifests, deployment))
+            misfits: reader.misfits(of: deployment.roster), editable: editable)
     }
 
     private static func readProcesses(
@@ -188,7 +195,7 @@ package enum ModelReader {
         let facts = ServerFactsReader(model, directory, reader.structure, conf: reader.conf) { _ in reader.conf }
         notes += facts.notes
         model = facts.model
-        for outcome in directory.outcomes { outcome.apply(to: &model, log) }
+        for outcome in directory.outcomes { outcome.apply(to: &model, in: nil, log) }
         notes += UnhealthyServers(of: model, at: reader.listing?.place ?? file.place, isExplained: false).notes
         return LoadedModel(model: model, directory: directory, conf: reader.conf, notes: notes)
     }

@@ -147,7 +147,8 @@ extension ModelDirectory {
                 + "Rehearse's own",
             instead:
                 "pipe one in: redis-cli cluster nodes | rehearse run -, or "
-                + "kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb -o yaml | rehearse run -")
+                + "kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb -o yaml | rehearse run -"
+                + (documents.first?.entries == nil ? "" : "; for Helm values, write --chart PATH -f FILE"))
     }
 
     /// Chart.yaml, or the values beside it.

@@ -28,6 +28,7 @@ package struct PatchIndex {
             ("equivalentObjects", equivalents.objects), ("equivalentPatches", equivalents.patches),
         ]
         var index: Fragment = ["apiVersion": .string(FileHeader.apiVersion), "kind": "Patch"]
+        index[at: ["madeFor"]] = outcome.madeFor
         if isWholeModel { index[at: ["wholeModel"]] = .plain("true") }
         if hasValues { index[at: ["values"]] = .string(Self.valuesName) }
         for (key, items) in lists + outcome.lists where !items.isEmpty { index[at: [key]] = .list(items) }
@@ -58,6 +59,15 @@ package struct PatchIndex {
         ])
     }
 
+    /// The items of a field. Anything but a list is an error, or that part of the patch would be left out silently.
+    static func list(_ key: String, in fields: Fields, _ log: DiagnosticLog) -> [YAMLNode] {
+        guard let node = fields.take(key) else { return [] }
+        if node.elements == nil {
+            log.error(at: node.place, "\(node.spoken) as \(key)", "a list is needed", instead: "make a new patch")
+        }
+        return node.elements ?? []
+    }
+
     /// The values files of the patches among some paths.
     package static func valuesFiles(among paths: [String]) -> [String] {
         folders(among: paths).map { "\($0)/\(valuesName)" }.filter(SourceFile.exists)
@@ -72,7 +82,7 @@ extension ModelDirectory {
         guard let fields = Fields(root, PatchIndex.fileName, log) else { return }
         FileHeader.check(fields, kind: "Patch")
         func objects(in key: String) -> [YAMLNode] {
-            let names = (fields.take(key)?.elements ?? []).compactMap { Scalars.text($0, key, log) }
+            let names = PatchIndex.list(key, in: fields, log).compactMap { Scalars.text($0, key, log) }
             return ListedObject.all(in: Self.apart(names.flatMap { documents(at: "\(folder)/\($0)", log) })).map(\.node)
                 .filter { $0["apiVersion"]?.text != FileHeader.apiVersion }
         }
@@ -80,9 +90,14 @@ extension ModelDirectory {
         _ = fields.take("wholeModel")
         (patch.objects, patch.patches) = (objects(in: "objects"), objects(in: "patches"))
         patch.areEquivalentsOfValues = fields.take("values") != nil
-        patch.equivalentObjects = fields.take("equivalentObjects")?.elements ?? []
-        patch.equivalentPatches = fields.take("equivalentPatches")?.elements ?? []
-        patch.outcome = PatchOutcome(fields)
+        patch.equivalentObjects = PatchIndex.list("equivalentObjects", in: fields, log)
+        patch.equivalentPatches = PatchIndex.list("equivalentPatches", in: fields, log)
+        patch.outcome = PatchOutcome(fields, log)
+        if patch.areEquivalentsOfValues, !SourceFile.exists("\(folder)/\(PatchIndex.valuesName)") {
+            log.error(
+                at: .start(of: path), "a patch without its \(PatchIndex.valuesName)", "the folder lacks that file",
+                instead: "if its values are among your own now, leave the folder out; otherwise make a new patch")
+        }
         fields.finish()
         guard log.errors.isEmpty else { return }
         lay(patch, log)

@@ -21,6 +21,8 @@ package struct PatchOutcome: Sendable {
         var isRepaired: Bool
     }
 
+    /// The cluster that the patch was made for. The namespace is nil if the input did not state it.
+    private var original: (servers: [String], namespace: String?) = ([], nil)
     private var workers: [Worker] = []
     private var uncordoned: [String] = []
     /// Masters first, in the order of their slots. Empty if nothing changes, or if the placement is not known.
@@ -30,8 +32,10 @@ package struct PatchOutcome: Sendable {
     private var place = Place.option("--patch")
 
     /// - Parameter after: nil if its placement is only an example.
-    package init(from before: SystemModel, to after: SystemModel?, settings: [String]) {
-        self.settings = settings
+    package init(from loaded: LoadedModel, to after: SystemModel?, settings: [String]) {
+        let before = loaded.model
+        let names = (0..<before.shape.nodes).map(before.name(ofProcess:))
+        (original, self.settings) = ((names, loaded.editable.namespace), settings)
         guard let after else { return }
         let old = before.nodes
         for node in after.nodes {
@@ -47,7 +51,6 @@ package struct PatchOutcome: Sendable {
             workers += [copies.min { $0.labels.count < $1.labels.count }].compactMap(\.self)
         }
         guard before.machines != nil, let machines = after.machines else { return }
-        let names = (0..<before.shape.nodes).map(before.name(ofProcess:))
         servers = (0..<after.shape.nodes).map { server in
             let name = after.name(ofProcess: server)
             let isRepaired =
@@ -64,6 +67,12 @@ package struct PatchOutcome: Sendable {
     var repairedServers: [String] { servers.filter(\.isRepaired).map(\.name) }
 
     // MARK: As YAML
+
+    var madeFor: Fragment {
+        var cluster: Fragment = ["servers": .list(original.servers.map(Fragment.string))]
+        cluster[at: ["namespace"]] = original.namespace.map(Fragment.string)
+        return cluster
+    }
 
     var lists: [(String, [Fragment])] {
         let newWorkers = workers.map { worker -> Fragment in
@@ -82,9 +91,11 @@ package struct PatchOutcome: Sendable {
         ]
     }
 
-    init(_ fields: Fields) {
-        func list(_ key: String) -> [YAMLNode] { fields.take(key)?.elements ?? [] }
-        place = fields.node["servers"]?.place ?? fields.node.place
+    init(_ fields: Fields, _ log: DiagnosticLog) {
+        func list(_ key: String) -> [YAMLNode] { PatchIndex.list(key, in: fields, log) }
+        let cluster = fields.take("madeFor")
+        original = ((cluster?["servers"]?.elements ?? []).compactMap(\.text), cluster?["namespace"]?.text)
+        place = cluster?.place ?? fields.node.place
         settings = list("settings").compactMap(\.text)
         uncordoned = list("uncordoned").compactMap(\.text)
         workers = list("newWorkers").map { node in
@@ -100,7 +111,11 @@ package struct PatchOutcome: Sendable {
 
     // MARK: In a model
 
-    func apply(to model: inout SystemModel, _ log: DiagnosticLog) {
+    /// - Parameter namespace: of the servers, if the input states it.
+    func apply(to model: inout SystemModel, in namespace: String?, _ log: DiagnosticLog) {
+        if let difference = difference(from: model, in: namespace) {
+            return log.error(at: place, "a patch for another cluster", difference, instead: Self.remedy)
+        }
         if case .kubernetes(var deployment) = model.deployment {
             addWorkers(to: &deployment)
             model.deployment = .kubernetes(deployment)
@@ -118,7 +133,7 @@ package struct PatchOutcome: Sendable {
         else {
             return log.error(
                 at: place, "a patch for other servers or workers", "the input does not have those that it lists",
-                instead: "name the files that the patch was made for, or make a new patch")
+                instead: Self.remedy)
         }
         let byName = Dictionary(servers.map { ($0.name, $0) }) { first, _ in first }
         let machines = names.map { byName[$0]?.worker }
@@ -131,6 +146,19 @@ package struct PatchOutcome: Sendable {
         model = model.placed(Situation(machines: machines, shards: shards))
         if model.evidence.roles.source != .assumed { model.evidence.roles = RoleKnowledge(.stated) }
         if model.servers.down.isEmpty { model.evidence.hasStaleAddresses = false }
+    }
+
+    private static let remedy = "name the files that the patch was made for, or make a new patch"
+
+    /// Nil if the model is the cluster that the patch was made for.
+    private func difference(from model: SystemModel, in namespace: String?) -> String? {
+        if let namespace, let own = original.namespace, own != namespace {
+            return PrintableText.line(of: "it was made for namespace \(own), and the servers are in \(namespace)")
+        }
+        let names = Set((0..<model.shape.nodes).map(model.name(ofProcess:)))
+        return original.servers.first { !names.contains($0) }.map {
+            "the input has no server \(PrintableText.line(of: $0))"
+        }
     }
 
     private func addWorkers(to deployment: inout KubernetesDeployment) {

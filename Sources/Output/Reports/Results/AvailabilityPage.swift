@@ -80,7 +80,7 @@ struct AvailabilityPage {
                 .paragraph(
                     "With the fixes, a \(place) is fatal for \(YearWords.percent(after.workerExposure)) of the "
                         + "year\(zone), and the downtime is \(YearWords.time(minutes: after.downtimeMinutes))."
-                        + "\(slo) To get the files: --patch fix"))
+                        + "\(slo) \(OverviewScreen.whereFilesAre(result.patch))"))
         }
         blocks += [safeLayout].compactMap(\.self).map(Report.Block.paragraph)
         return Report.Section("What to do", blocks)

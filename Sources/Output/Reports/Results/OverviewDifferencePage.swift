@@ -54,7 +54,7 @@ extension DiffResult: Reportable {
     package var markdown: [String] {
         clusters.flatMap { cluster -> [String] in
             let headline = "**\(MarkdownText.escaped(cluster.headline))** \(cluster.rest)"
-            let head = ["<!-- rehearse \(cluster.name.filter { !"<>".contains($0) }) -->"] + notice + [headline, ""]
+            let head = [Self.marker(cluster.name)] + notice + [headline, ""]
             let list = items(cluster).map { "- **\($0.label)**: \(MarkdownText.escaped($0.text))" }
             let note = "\\* Facts that the files don't show, such as the roles, could change this line."
             let parts = [
@@ -63,8 +63,11 @@ extension DiffResult: Reportable {
                 Self.table(Self.yearColumns, yearRows(cluster)), (cluster.notes ?? []).map(MarkdownText.escaped),
             ]
             return head + parts.filter { !$0.isEmpty }.flatMap { $0 + [""] }
-        } + single(gone, "only in the old files") + single(added, "only in the new files")
+        } + single(gone) { "**\($0): WORSE: it is only in the old files, so the change deletes it.**" }
+            + single(added) { "\($0): only in the new files." }
     }
+
+    private static func marker(_ name: String) -> String { "<!-- rehearse \(name.filter { !"<>".contains($0) }) -->" }
 
     /// The first cell of each row is a label.
     private static func table(_ columns: [String], _ rows: [[String]]) -> [String] {
@@ -80,7 +83,8 @@ extension DiffResult: Reportable {
         return [MarkdownText.escaped(notice), "", "    \(command.filter { !$0.isNewline })", ""]
     }
 
-    private func single(_ names: [String], _ words: String) -> [String] {
-        names.isEmpty ? [] : ["\(names.map(MarkdownText.escaped).joined(separator: ", ")): \(words)"]
+    /// The comments for clusters that only one side has.
+    private func single(_ names: [String], _ sentence: (String) -> String) -> [String] {
+        names.flatMap { [Self.marker($0), sentence(MarkdownText.escaped($0)), ""] }
     }
 }

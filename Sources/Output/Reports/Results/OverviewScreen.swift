@@ -8,10 +8,13 @@ package struct OverviewScreen {
 
     private let cluster: ClusterOverview
     private let width: Int
+    private let patch: String?
 
-    /// - Parameter width: characters per line; below 98, an event's consequence has a line of its own.
-    package init(_ cluster: ClusterOverview, width: Int) {
-        self.cluster = cluster
+    /// - Parameters:
+    ///   - width: characters per line; below 98, an event's consequence has a line of its own.
+    ///   - patch: the folder to which the fixes are written.
+    package init(_ cluster: ClusterOverview, width: Int, patch: String? = nil) {
+        (self.cluster, self.patch) = (cluster, patch)
         self.width = min(max(width, 60), 110)
     }
 
@@ -135,7 +138,11 @@ package struct OverviewScreen {
         }
         guard !helped.isEmpty else { return [] }
         let lead = [1: "After it", 2: "After both"][cluster.fixes.count] ?? "After all"
-        return wrapped("\(lead), \(helped.joined(separator: "; ")). To get the files: --patch fix")
+        return wrapped("\(lead), \(helped.joined(separator: "; ")). \(Self.whereFilesAre(patch))")
+    }
+
+    static func whereFilesAre(_ patch: String?) -> String {
+        patch.map { "The files are in \(Phrase.shellQuoted($0))." } ?? "To get the files: --patch fix"
     }
 
     private var assumptions: [String] {

@@ -12,7 +12,8 @@ package struct OverviewText {
     }
 
     package var lines: [String] {
-        (result.clusters.count == 1 ? OverviewScreen(result.clusters[0], width: width).lines : several) + gate
+        guard result.clusters.count == 1 else { return several + gate }
+        return OverviewScreen(result.clusters[0], width: width, patch: result.patch).lines + gate
     }
 
     private var several: [String] {

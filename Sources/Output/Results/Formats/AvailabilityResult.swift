@@ -109,6 +109,8 @@ package struct AvailabilityResult: CommandResult {
     package var withFixes: Improvement?
     package var typicalYear: YearTimeline
     package var gate: OverviewResult.Gate?
+    /// The folder of `--patch`.
+    @OmittedIfNil package var patch: String?
     @Inline package var provenance: ResultProvenance
 
     package init(

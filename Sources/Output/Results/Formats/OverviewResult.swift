@@ -51,6 +51,8 @@ package struct OverviewResult: CommandResult {
     package var answer: String
     package var clusters: [ClusterOverview]
     package var gate: Gate?
+    /// The folder of `--patch`.
+    @OmittedIfNil package var patch: String?
     @Inline package var basis: ResultBasis
 
     package init(

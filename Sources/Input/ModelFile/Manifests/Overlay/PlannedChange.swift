@@ -14,13 +14,15 @@ package struct PlannedChange {
     private let changes: [ManifestOverlay.Replacement]
     private let added: [ObjectKey]
     private let written: [ObjectKey]
+    private let obstacles: [Diagnostic]
 
     /// Nil if the two sides are to be read one by one: the new one is a dump or a whole model, or there is no dump.
     ///
     /// - Parameter old: manifests, or a dump.
     package init?(live: [String], old: [String], new: [String]) throws(ModelError) {
         let (before, after) = (try Side(old), try Side(new))
-        guard after.isManifests, before.isManifests || before.isDump || old.isEmpty else { return nil }
+        let isEmptied = before.isManifests && after.isFolder && after.objects.isEmpty
+        guard after.isManifests || isEmptied, before.isManifests || before.isDump || old.isEmpty else { return nil }
         guard before.isDump ? !(before.isFolder && after.isFolder) : !live.isEmpty else { return nil }
         (self.live, self.old, self.new) = before.isDump ? (old + live, [], new) : (live, old, new)
         let keys = after.objects.map(\.key)
@@ -29,6 +31,7 @@ package struct PlannedChange {
             let policy = object.node["metadata"]?["annotations"]?["helm.sh/resource-policy"]?.text
             return !object.key.isState && policy != "keep" && !keys.contains(where: object.key.matches)
         }.map(\.key)
+        obstacles = after.obstacles
         let known = before.objects + (try Side(live).objects)
         let pairs = after.objects.filter { !$0.key.isState }.map { object in
             (new: object, old: known.first { $0.key.matches(object.key) })
@@ -62,7 +65,20 @@ package struct PlannedChange {
 
     package func changesTemplate(of set: StatefulSet) -> Bool { change(of: set)?.changesTemplate ?? false }
 
-    package func deletes(_ set: StatefulSet) -> Bool {
+    /// Whether the new manifests lack all these workloads, or the custom resource that owns them.
+    ///
+    /// - Throws: if they may only be missing because a part of the new manifests could not be read.
+    package func deletes(_ sets: [StatefulSet], of owner: ManifestOwner) throws(ModelError) -> Bool {
+        var isDeleted = !sets.isEmpty && sets.allSatisfy(deletes)
+        if case .resource(let resource) = owner {
+            let key = ObjectKey(resource.kind, sets.first?.namespace, resource.name)
+            isDeleted = isDeleted || removed.contains(where: key.matches)
+        }
+        if isDeleted, !obstacles.isEmpty { throw ModelError(obstacles) }
+        return isDeleted
+    }
+
+    private func deletes(_ set: StatefulSet) -> Bool {
         removed.contains { $0.isWorkload && $0.name == set.name && $0.namespace ?? set.namespace == set.namespace }
     }
 
@@ -91,11 +107,15 @@ package struct PlannedChange {
         var isDump = false
         /// It has Kubernetes objects, and nothing that only a running cluster or a whole model has.
         var isManifests = false
+        /// Why some objects could not be read.
+        var obstacles: [Diagnostic] = []
 
         init(_ paths: [String]) throws(ModelError) {
             guard !paths.isEmpty else { return }
             // Errors in the files are reported when the model is read.
-            let directory = try ModelDirectory.read(paths, DiagnosticLog())
+            let log = DiagnosticLog()
+            let directory = try ModelDirectory.read(paths, log)
+            obstacles = log.errors + directory.unrendered.prefix(1).map(\.refusal)
             objects = ListedObject.all(in: directory.manifests)
             isFolder = directory.isFolder
             isDump = objects.contains { $0.key.kind == "Pod" && $0.node["spec"]?["nodeName"] != nil }
