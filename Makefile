@@ -6,7 +6,8 @@ CHECKED  := --explicit-target-dependency-import-check error
 
 REPORTS  := failover advice availability placement timeout restart maintenance storage slow-storage capacity live
 
-.PHONY: run build test test-build quick answers soak reports $(REPORTS:%=%-report) bench bench-overview capacity-checks servers lint python-lint
+.PHONY: run build test test-build quick answers soak reports $(REPORTS:%=%-report) capacity-checks servers lint python-lint
+.PHONY: bench bench-overview bench-watch
 .PHONY: install uninstall package standalone package-test kubernetes-test static-libraries
 .PHONY: dependencies test-dependencies report-dependencies venv-dependencies package-dependencies system-packages
 # Results are kept beside their pages.
@@ -159,13 +160,19 @@ reports/README.md: $(INDEXED) $(REPORTS:%=reports/%.html)
 		"$$(grep -c '^\*\*Held against.*: agrees' reports/live.md)" "$$(grep -c '^\*\*Held against' reports/live.md)" >> $@
 
 ## The kernel beside its rivals, the model on top of it, and the overview.
-bench: bench-overview venv-dependencies
+bench: bench-overview bench-watch venv-dependencies
 	.build/release/rehearse-bench
 
 ## The overview of 6 to 300 pods, and a year of 6 and 60. AGAINST names another build of rehearse to time beside this one.
 bench-overview: build
 	$(RELEASED) rehearse-bench
 	.build/release/rehearse-bench --overview $(REHEARSE) $(AGAINST:%=--overview %)
+
+## CPU and memory of `watch` beside 60 idle servers, in five minutes.
+bench-watch: build
+	@command -v redis-server >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=redis-server
+	$(RELEASED) rehearse-bench
+	.build/release/rehearse-bench --watch $(REHEARSE)
 
 ## What the formulas of sizing predict, measured on this machine's redis-server in five minutes, and their memory on each
 ## server of SERVERS in one: those that `make servers` has fetched, unless others are named.
@@ -210,7 +217,8 @@ dependencies:
 
 # Without one of these its tests are skipped, and say so.
 test-dependencies:
-	@for need in redis-server:redis-server kubectl:kubernetes-client gnuplot:gnuplot-nox chromium:chromium mandoc:mandoc; do \
+	@for need in redis-server:redis-server kubectl:kubernetes-client gnuplot:gnuplot-nox chromium:chromium mandoc:mandoc \
+		promtool:prometheus; do \
 		command -v $${need%:*} >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=$${need#*:} || \
 		echo "tests that need $${need%:*} are skipped" >&2; \
 	done

@@ -193,7 +193,7 @@ let package = Package(
         // What was seen of a live cluster, as a value and as a file of JSON lines.
         busy("Recording", ["RedisCluster", "JSON"]),
         // What of a cluster's life is kept, and how it stands in numbers: values without I/O.
-        busy("FlightRecorder", ["Recording", "RedisCluster"]),
+        busy("FlightRecorder", ["Recording", "RedisCluster", "Survival", "SystemModel", "Kubernetes", "ModelFile"]),
         // Pages and metrics over HTTP, on one thread.
         seldom("StatusServer", ["CEvent", "COpenSSL"]),
         // Finds, follows and polls a live cluster's nodes. Only reads.

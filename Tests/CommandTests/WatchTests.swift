@@ -38,15 +38,15 @@ struct WatchTests {
         }
     }
 
-    /// Six servers, three of them masters, with a node timeout of a second. `$NET.1` to `$NET.6` are theirs, `$WEB` is
+    /// Six servers, three of them masters, with this node timeout in ms. `$NET.1` to `$NET.6` are theirs, `$WEB` is
     /// for the recorder; `start N` and `kill -9 ${SERVER[N]}` are for single ones.
-    private static func shell(_ lines: String) throws -> Tool.Result {
+    private static func shell(timeout: Int = 3000, _ lines: String) throws -> Tool.Result {
         try Tool.shell(
             """
             DIR=$(mktemp -d); cd $DIR; NET=127.$((RANDOM % 254 + 1)).$((RANDOM % 254 + 1)); WEB=$NET.9:9720
             start() {
                 mkdir -p $1; redis-server --bind $NET.$1 --bind-source-addr $NET.$1 --port 6379 --save '' \\
-                    --cluster-enabled yes --cluster-node-timeout 1000 --dir $DIR/$1 --repl-diskless-sync-delay 0 \\
+                    --cluster-enabled yes --cluster-node-timeout \(timeout) --dir $DIR/$1 --repl-diskless-sync-delay 0 \\
                     --protected-mode no >>$1/log 2>&1 &
                 SERVER[$1]=$!
             }
@@ -58,9 +58,15 @@ struct WatchTests {
                 kill -0 ${SERVER[$N]} || exit 9
             done
             redis-cli --cluster create $NET.{1..6}:6379 --cluster-replicas 1 --cluster-yes >create
-            until [ $(redis-cli -h $NET.6 info replication | grep -c link_status:up) = 1 ]; do sleep 0.1; done
-            # patiently FILE-OR-COMMAND: until it succeeds, for two minutes at most.
-            patiently() { for T in $(seq 600); do eval "$1" && return; sleep 0.2; done; echo "in vain: $1"; }
+            # patiently COMMAND: until it succeeds, for about four minutes at most. A replay is slow on a busy machine.
+            patiently() { for T in $(seq 1100); do eval "$1" && return; sleep 0.2; done; echo "in vain: $1"; exit 8; }
+            for N in 4 5 6; do patiently "redis-cli -h $NET.$N info replication | grep -q link_status:up"; done
+            watch() {
+                "$REHEARSE" watch $NET.${1:-2} -o kept --calm 8s --nice 0 --web.listen-address $WEB 2>>errors &
+                TOOL=$!
+            }
+            get() { (exec 3<>/dev/tcp/${WEB%:*}/9720 && printf "GET $1 HTTP/1.0\\r\\n\\r\\n" >&3 && cat <&3) 2>/dev/null; }
+            has() { patiently "get /metrics | grep -qxF 'rehearse_$1'"; }
             \(lines)
             """)
     }
@@ -71,12 +77,7 @@ struct WatchTests {
     func incident() throws {
         let result = try Self.shell(
             """
-            watch() {
-                "$REHEARSE" watch $NET.2 -o kept --calm 8s --nice 0 --web.listen-address $WEB 2>>errors &
-                TOOL=$!
-            }
-            get() { exec 3<>/dev/tcp/${WEB%:*}/9720; printf "GET $1 HTTP/1.0\\r\\n\\r\\n" >&3; cat <&3; }
-            watch; patiently 'get /readyz 2>/dev/null | grep -q ^ok'; sleep 8
+            watch; has 'cluster_observed 1'; patiently 'grep -q recording.incidents errors'
             get /metrics | grep -E '^rehearse_(shard_writable|failovers)'
             kill -9 ${SERVER[1]}; patiently 'ls kept/*.jsonl >/dev/null 2>&1'; sleep 0.5
             kill -9 $TOOL; wait $TOOL; LINES_BEFORE=$(cat kept/*.jsonl | wc -l); watch
@@ -94,6 +95,38 @@ struct WatchTests {
         // One recording in two parts, and for how long shard 1 was without writes.
         #expect(end.first == "1" && end.last == "2", "\(result.output) \(result.errors)")
         #expect(end.contains { $0.contains("s without writes") }, "\(result.output)")
+    }
+
+    @Test(
+        "NOREPLICAS, OOM and MISCONF are outages, which a recorder finds again although its seed is dead",
+        .enabled(if: LoneServer.canRun, LoneServer.advice))
+    func refusals() throws {
+        let result = try Self.shell(
+            timeout: 60_000,
+            """
+            writable() { has "shard_writable{shard=\\"$1\\"} $2"; }
+            conf() { redis-cli -h $NET.$1 config set "${@:2}" >/dev/null; }
+            put() { redis-cli -h $NET.$1 set $2 1 | head -n1 | cut -d' ' -f1; }
+            watch 1; has 'recorder_ready 1'; has 'survival_known 1'; writable 1 1; writable 2 1; writable 3 1
+            conf 1 min-replicas-to-write 2; conf 2 maxmemory 1
+            conf 3 save '3600 1'; rm -f 3/dump.rdb; mkdir -p 3/dump.rdb/x; redis-cli -h $NET.3 bgsave >/dev/null
+            writable 1 0; writable 2 0; writable 3 0; put 1 b; put 2 c; put 3 a
+            conf 1 min-replicas-to-write 1; writable 1 1; put 1 b
+            kill -9 $TOOL ${SERVER[1]}; wait $TOOL ${SERVER[1]}; watch 1; writable 2 0; get /-/ready | tail -n1
+            kill -STOP ${SERVER[@]:2}; has 'servers_answering 0'; get /-/ready | sed -n '1p;$p' | cut -c1-17
+            """)
+        let expected = "NOREPLICAS\nOOM\nMISCONF\nOK\nok\nHTTP/1.0 503 Serv\nno server answers\n"
+        #expect(result.output == expected, "\(result.output) \(result.errors)")
+    }
+
+    @Test("--once replaces the textfile of an earlier run if no server answers")
+    func onceWithoutServers() throws {
+        let scratch = try Scratch()
+        let file = try scratch.write("redis.prom", "rehearse_shard_writable{shard=\"1\"} 1\n")
+        let kept = scratch.url.appending(path: "kept").path
+        let result = try Tool.run("watch", "127.0.0.1:1", "-o", kept, "--once", "--textfile", file)
+        let text = try String(contentsOfFile: file, encoding: .utf8)
+        #expect(result.status != 0 && text.contains("rehearse_servers_answering 0") && !text.contains("writable"))
     }
 
     @Test(

@@ -10,42 +10,53 @@ struct AgendaTests {
     func forecasts() {
         var agenda = Agenda(share: 0.1)
         agenda.see("a", at: 0)
-        #expect(agenda.next(at: 10 * Self.second, isCalm: true) == nil)
-        #expect(agenda.next(at: 20 * Self.second, isCalm: true) == .forecast)
-        #expect(agenda.next(at: 21 * Self.second, isCalm: true) == nil)
+        #expect(agenda.next(at: 10 * Self.second) == nil)
+        #expect(agenda.next(at: 20 * Self.second) == .forecast)
+        #expect(agenda.next(at: 21 * Self.second) == nil)
         agenda.end(at: 30 * Self.second, cost: 10 * Self.second, hasFailed: false)
         agenda.see("b", at: 40 * Self.second)
-        #expect(agenda.next(at: 119 * Self.second, isCalm: true) == nil)
-        #expect(agenda.next(at: 120 * Self.second, isCalm: true) == .forecast)
+        #expect(agenda.next(at: 119 * Self.second) == nil)
+        #expect(agenda.next(at: 120 * Self.second) == .forecast)
         agenda.end(at: 121 * Self.second, cost: 0, hasFailed: false)
-        #expect(agenda.next(at: 5000 * Self.second, isCalm: true) == nil)
+        #expect(agenda.next(at: 5000 * Self.second) == nil)
         // Demand grows while nothing else changes.
-        #expect(agenda.next(at: 90_000 * Self.second, isCalm: true) == .forecast)
+        #expect(agenda.next(at: 90_000 * Self.second) == .forecast)
     }
 
     @Test("What an earlier forecast was about is not asked again, and what failed is, later")
     func known() {
         var agenda = Agenda(known: "a")
         agenda.see("a", at: 0)
-        #expect(agenda.next(at: 100 * Self.second, isCalm: true) == nil)
+        #expect(agenda.next(at: 100 * Self.second) == nil)
         agenda.see("b", at: 100 * Self.second)
-        #expect(agenda.next(at: 200 * Self.second, isCalm: true) == .forecast)
+        #expect(agenda.next(at: 200 * Self.second) == .forecast)
         agenda.end(at: 201 * Self.second, cost: Self.second, hasFailed: true)
-        #expect(agenda.next(at: 700 * Self.second, isCalm: true) == nil)
-        #expect(agenda.next(at: 801 * Self.second, isCalm: true) == .forecast)
+        #expect(agenda.next(at: 230 * Self.second) == nil)
+        #expect(agenda.next(at: 231 * Self.second) == .forecast)
+        agenda.end(at: 232 * Self.second, cost: Self.second, hasFailed: true)
+        #expect(agenda.next(at: 291 * Self.second) == nil)
+        #expect(agenda.next(at: 292 * Self.second) == .forecast)
     }
 
-    @Test("Verdicts come first, and forecasts not in the middle of an incident")
+    @Test("A forecast comes before waiting verdicts, and the cost of a verdict does not delay it")
     func verdicts() {
         var agenda = Agenda()
         agenda.see("a", at: 0)
-        #expect(agenda.next(at: 100 * Self.second, isCalm: false) == nil)
-        agenda.add(recording: "one")
-        agenda.add(recording: "two")
-        #expect(agenda.next(at: 101 * Self.second, isCalm: true) == .verdict("one"))
-        agenda.end(at: 102 * Self.second, cost: Self.second, hasFailed: false)
-        #expect(agenda.next(at: 103 * Self.second, isCalm: true) == .verdict("two"))
-        agenda.end(at: 104 * Self.second, cost: Self.second, hasFailed: false)
-        #expect(agenda.next(at: 120 * Self.second, isCalm: true) == .forecast)
+        for name in ["one", "two"] { agenda.add(recording: name) }
+        #expect(agenda.next(at: 10 * Self.second) == .verdict("one"))
+        agenda.end(at: 190 * Self.second, cost: 180 * Self.second, hasFailed: false)
+        #expect(agenda.next(at: 191 * Self.second) == .forecast)
+        agenda.end(at: 192 * Self.second, cost: Self.second, hasFailed: false)
+        #expect(agenda.next(at: 369 * Self.second) == nil)
+        #expect(agenda.next(at: 370 * Self.second) == .verdict("two"))
+    }
+
+    @Test("No forecast is made while the cluster is down, and an old one is renewed after a restart")
+    func downAndOld() {
+        var agenda = Agenda(known: "a", age: 86_400 * Self.second)
+        agenda.see(nil, at: 0)
+        #expect(agenda.next(at: 100 * Self.second) == nil)
+        agenda.see("a", at: 100 * Self.second)
+        #expect(agenda.next(at: 120 * Self.second) == .forecast)
     }
 }

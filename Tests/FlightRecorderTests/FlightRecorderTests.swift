@@ -18,7 +18,7 @@ struct FlightRecorderTests {
         init() {
             cluster.now = 100_000
             take(cluster.whole())
-            recorder.takeWhole(cluster.whole())
+            perform(recorder.takeWhole(cluster.whole()))
         }
 
         mutating func take(_ entries: [Recording.Entry]) { perform(recorder.take(entries)) }
@@ -42,7 +42,7 @@ struct FlightRecorderTests {
             for _ in 0..<seconds {
                 cluster.now += 1_000_000
                 take([cluster.status(2, [:])])
-                if cluster.now / 1_000_000 % 30 == 0 { recorder.takeWhole(cluster.whole()) }
+                if cluster.now / 1_000_000 % 30 == 0 { perform(recorder.takeWhole(cluster.whole())) }
                 perform(recorder.look(at: cluster.now))
                 largestMemory = max(largestMemory, recorder.memory.weight)
             }
@@ -54,7 +54,7 @@ struct FlightRecorderTests {
         var flight = Flight()
         flight.pass(seconds: 600)
         #expect(flight.recordings.isEmpty && !flight.recorder.isRecording)
-        #expect(flight.recorder.history.standing.shards.map(\.isWritable) == [true, true, true])
+        #expect(flight.recorder.history.standing.shards.map(\.writes) == [.accepted, .accepted, .accepted])
         #expect(flight.recorder.history.standing.shards.map(\.replicasInSync) == [1, 1, 1])
     }
 
@@ -121,7 +121,7 @@ struct FlightRecorderTests {
         #expect(flight.recordings.count == 1)
     }
 
-    @Test("Servers that turn the recorder away, as after a change of passwords, still take writes")
+    @Test("A master that rejects the recorder, as after a change of passwords, is unknown and no outage")
     func barred() {
         var flight = Flight()
         flight.pass(seconds: 60)
@@ -130,7 +130,7 @@ struct FlightRecorderTests {
         flight.take([flight.cluster.silence(1, .timeout, isRefusal: true)])
         flight.pass(seconds: 60)
         #expect(flight.recordings.isEmpty)
-        #expect(flight.recorder.history.standing.shards.map(\.isWritable) == [true, true, true])
+        #expect(flight.recorder.history.standing.shards.map(\.writes) == [.unknown, .accepted, .accepted])
         #expect(flight.recorder.history.timeWithoutWrites(at: flight.cluster.now).allSatisfy { $0.microseconds == 0 })
     }
 
@@ -140,9 +140,9 @@ struct FlightRecorderTests {
         flight.pass(seconds: 60)
         for batch in flight.cluster.killFirst() { flight.take(batch) }
         let history = flight.recorder.history
-        // The others refuse writes while slots are without a master.
+        // The others refuse writes while slots have no master. Outages begin in the middle of a polling interval.
         #expect(
-            history.timeWithoutWrites(at: flight.cluster.now).map(\.microseconds) == [8_000_000, 2_000_000, 2_000_000])
+            history.timeWithoutWrites(at: flight.cluster.now).map(\.microseconds) == [8_025_000, 2_025_000, 2_025_000])
         #expect(history.elections == 1 && history.orders == 0)
         flight.pass(seconds: 300)
         for batch in flight.cluster.failBack() { flight.take(batch) }

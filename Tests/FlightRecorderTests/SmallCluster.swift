@@ -10,6 +10,11 @@ struct SmallCluster {
     /// The master of each shard.
     var masters = [1, 2, 3]
     var failed: Set<Int> = []
+    var noFailover: Set<Int> = []
+    var workers: [Int: String] = [:]
+    var settings = ["min-replicas-to-write": "0"]
+    var network = "10.0.0"
+    var run = "run"
 
     static let nodes = 1...6
     private static let slots = [0...5460, 5461...10_922, 10_923...16_383]
@@ -24,19 +29,23 @@ struct SmallCluster {
         var flags: NodeFlags = isMaster ? .master : .replica
         if node == observer { flags.insert(.myself) }
         if failed.contains(node) { flags.insert(.fail) }
+        if noFailover.contains(node) { flags.insert(.noFailover) }
         return ClusterView.Node(
-            id: Self.id(node), address: NodeAddress(ip: "10.0.0.\(node)", port: 6379, busPort: 16_379), flags: flags,
+            id: Self.id(node), address: NodeAddress(ip: "\(network).\(node)", port: 6379, busPort: 16_379),
+            flags: flags,
             master: isMaster ? nil : Self.id(masters[shard]), pingSent: 0, pongReceived: 0,
             configEpoch: UInt64(masters[shard]), isConnected: true, slots: isMaster ? [Self.slots[shard]] : [])
     }
 
     private var interval: ObservedInterval { ObservedInterval(after: now - 50_000, before: now) }
 
-    func server(_ node: Int) -> Recording.Entry {
+    func server(_ node: Int, reachedAt host: String? = nil) -> Recording.Entry {
         .server(
             ObservedServer(
-                at: now, id: Self.id(node), address: NodeAddress(ip: "10.0.0.\(node)", port: 6379, busPort: 16_379),
-                runID: "run \(node)", product: "redis", version: "7.0.15", configuration: []))
+                at: now, id: Self.id(node),
+                address: NodeAddress(ip: host ?? "\(network).\(node)", port: 6379, busPort: 16_379),
+                runID: "\(run) \(node)", product: "redis", version: "7.0.15",
+                configuration: settings.map { .init(name: $0.key, value: $0.value) }, worker: workers[node]))
     }
 
     func view(_ node: Int) -> Recording.Entry {
@@ -66,7 +75,12 @@ struct SmallCluster {
         Self.nodes.filter { !away.contains($0) }.flatMap { node in
             [
                 view(node), server(node),
-                status(node, ["cluster_state": "ok", "master_link_status": masters.contains(node) ? "" : "up"]),
+                status(
+                    node,
+                    [
+                        "cluster_state": "ok", "master_link_status": masters.contains(node) ? "" : "up",
+                        "write_error": "none",
+                    ]),
             ]
         }
     }

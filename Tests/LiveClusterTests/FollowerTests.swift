@@ -74,6 +74,32 @@ struct FollowerTests {
         return world
     }
 
+    @Test("With a dead seed, former members lead to the cluster, and a stranger at a former address is ignored")
+    func formerMembers() throws {
+        var world = World()
+        let former = Self.three.map { (Self.id($0.key), ServerAddress(host: $0.value, port: 6379)) }
+        let seed = ServerAddress(host: "10.0.0.1", port: 6379)
+        world.take(world.follower.begin(seeds: [seed], formerMembers: Dictionary(uniqueKeysWithValues: former)))
+        try world.fail("10.0.0.1", .refused, at: 1000)
+        try world.answer("10.0.0.2", as: 8, Self.view(of: 8, [8: "10.0.0.2", 9: "10.0.0.9"]), at: 2000)
+        #expect(world.entries.isEmpty && world.problems.count == 1)
+        try world.answer("10.0.0.3", as: 3, Self.view(of: 3, [1: "10.0.0.1", 2: "10.0.0.5", 3: "10.0.0.3"]), at: 3000)
+        #expect(world.entries.compactMap(\.view).map(\.observer) == [Self.id(3)])
+        #expect(world.hosts == ["10.0.0.1", "10.0.0.3", "10.0.0.5"])
+    }
+
+    @Test("The pod of a server behind a Service is found by the address that its peers list")
+    func podBehindService() throws {
+        var world = World()
+        world.take(world.follower.begin(seeds: [ServerAddress(host: "redis", port: 6379)]))
+        try world.answer("redis", as: 1, Self.view(of: 1, [1: "10.0.0.7", 2: "10.0.0.2"]), at: 1000)
+        try world.answer("10.0.0.2", as: 2, Self.view(of: 2, [1: "10.0.0.1", 2: "10.0.0.2"]), at: 2000)
+        let pods = [1, 2, 7].map {
+            PodObservation(name: "pod-\($0)", worker: "worker", phase: "Running", addresses: ["10.0.0.\($0)"])
+        }
+        #expect(world.follower.show(pods, at: 3000).entries.compactMap(\.server).map(\.pod) == ["pod-1", "pod-2"])
+    }
+
     @Test("From one seed everybody is found, and described once")
     func discovery() throws {
         let world = try started()

@@ -1,120 +1,256 @@
 # promtool test rules alerts-test.yaml
+# One sample and one evaluation a minute. `stale` marks a failed scrape, or a series that the recorder stops exporting.
 rule_files: [alerts.yaml]
-evaluation_interval: 30s
+evaluation_interval: 1m
 
 tests:
-  - name: Each alert fires when it should
-    interval: 30s
+  - name: A healthy cluster with two elections, a short outage and many manual failovers raises no alert
+    interval: 1m
     input_series:
-      - series: 'rehearse_build_info{job="orders", instance="a:9720", version="1"}'
-        values: 1x400
-      - series: 'rehearse_shard_writable{job="orders", instance="a:9720", shard="2"}'
-        values: 1x9 0x20 1x400
-      - series: 'rehearse_failover_forecast_high_seconds{job="orders", instance="a:9720"}'
-        values: 8.9x400
-      - series: 'rehearse_node_loss_survival_ratio{job="orders", instance="a:9720", node="worker-1"}'
-        values: 0.02x400
-      - series: 'rehearse_shard_replicas_in_sync{job="orders", instance="a:9720", shard="3"}'
-        values: 0x400
-      - series: 'rehearse_cluster_views{job="orders", instance="a:9720"}'
-        values: 2x400
-      - series: 'rehearse_failovers_total{job="orders", instance="a:9720", reason="election"}'
-        values: 0x10 1x10 2x10 3x10 4x300
-      - series: 'rehearse_failovers_total{job="orders", instance="a:9720", reason="ordered"}'
-        values: 0+1x400
-      - series: 'rehearse_exhaustion_timestamp_seconds{job="orders", instance="a:9720", resource="memory"}'
-        values: 172800x400
-      - series: 'rehearse_incidents_total{job="orders", instance="a:9720", verdict="disagrees"}'
-        values: 0x10 1x400
-      - series: 'rehearse_recording_errors_total{job="orders", instance="a:9720"}'
-        values: 0+1x400
+      - {series: 'rehearse_build_info{job="orders", instance="a"}', values: 1x120}
+      - {series: 'rehearse_recorder_ready{job="orders", instance="a"}', values: 1x120}
+      - {series: 'rehearse_servers_answering{job="orders", instance="a"}', values: 6x120}
+      - {series: 'rehearse_cluster_observed{job="orders", instance="a"}', values: 1x120}
+      - {series: 'rehearse_shard_writable{job="orders", instance="a", shard="2"}', values: 1x88 0 1x30}
+      - {series: 'rehearse_node_loss_survival_ratio{job="orders", instance="a", node="worker-1"}', values: 1x80 0x9 1x30}
+      - {series: 'rehearse_survival_known{job="orders", instance="a"}', values: 1x120}
+      - {series: 'rehearse_forecast_current{job="orders", instance="a"}', values: 1x70 0x19 1x30}
+      - {series: 'rehearse_forecast_timestamp_seconds{job="orders", instance="a"}', values: 0x120}
+      - {series: 'rehearse_shard_replicas_in_sync{job="orders", instance="a", shard="2"}', values: 1x85 0x4 1x30}
+      - {series: 'rehearse_cluster_unassigned_slots{job="orders", instance="a"}', values: 0x120}
+      - {series: 'rehearse_cluster_views{job="orders", instance="a"}', values: 1x88 2 1x30}
+      - {series: 'rehearse_failovers_total{job="orders", instance="a", reason="election"}', values: 0x50 1x20 2x50}
+      - {series: 'rehearse_failovers_total{job="orders", instance="a", reason="ordered"}', values: 0+1x120}
+      - {series: 'rehearse_exhaustion_timestamp_seconds{job="orders", instance="a", resource="memory"}', values: 9000000x120}
+      - {series: 'rehearse_incidents_total{job="orders", instance="a", verdict="disagrees"}', values: 0x120}
+      - {series: 'rehearse_incidents_total{job="orders", instance="a", verdict="agrees"}', values: 0+1x120}
+      - {series: 'rehearse_recording_errors_total{job="orders", instance="a"}', values: 0x120}
+      - {series: 'rehearse_textfile_timestamp_seconds{job="orders", instance="a"}', values: 0+60x120}
     alert_rule_test:
-      - eval_time: 7m
-        alertname: RedisShardTakesNoWrites
-        exp_alerts:
-          - exp_labels: {severity: critical, job: orders, instance: "a:9720", shard: "2"}
+      - {eval_time: 89m, alertname: RedisShardTakesNoWrites, exp_alerts: []}
+      - {eval_time: 89m, alertname: RedisClusterUnreachable, exp_alerts: []}
+      - {eval_time: 89m, alertname: RedisRecorderDown, exp_alerts: []}
+      - {eval_time: 89m, alertname: RedisRecorderBlind, exp_alerts: []}
+      - {eval_time: 89m, alertname: RedisNodeLossFatal, exp_alerts: []}
+      - {eval_time: 89m, alertname: RedisSurvivalUnknown, exp_alerts: []}
+      - {eval_time: 89m, alertname: RedisForecastStale, exp_alerts: []}
+      - {eval_time: 89m, alertname: RedisShardWithoutReplica, exp_alerts: []}
+      - {eval_time: 89m, alertname: RedisSlotsUnassigned, exp_alerts: []}
+      - {eval_time: 89m, alertname: RedisClusterViewsDiffer, exp_alerts: []}
+      - {eval_time: 89m, alertname: RedisFailsOverRepeatedly, exp_alerts: []}
+      - {eval_time: 89m, alertname: RedisFillsSoon, exp_alerts: []}
+      - {eval_time: 89m, alertname: RedisForecastMissed, exp_alerts: []}
+      - {eval_time: 89m, alertname: RedisNotRecorded, exp_alerts: []}
+
+  - name: The warnings fire
+    interval: 1m
+    input_series:
+      - {series: 'rehearse_build_info{job="orders", instance="a"}', values: 1x120}
+      - {series: 'rehearse_servers_answering{job="orders", instance="a"}', values: 6x120}
+      - {series: 'rehearse_recorder_ready{job="orders", instance="a"}', values: 0x120}
+      - {series: 'rehearse_node_loss_survival_ratio{job="orders", instance="a", node="worker-1"}', values: 0x120}
+      - {series: 'rehearse_survival_known{job="orders", instance="a"}', values: 0x120}
+      - {series: 'rehearse_forecast_current{job="orders", instance="a"}', values: 0x120}
+      - {series: 'rehearse_shard_replicas_in_sync{job="orders", instance="a", shard="2"}', values: 0x120}
+      - {series: 'rehearse_cluster_unassigned_slots{job="orders", instance="a"}', values: 100x120}
+      - {series: 'rehearse_cluster_views{job="orders", instance="a"}', values: 2x120}
+      - {series: 'rehearse_failovers_total{job="orders", instance="a", reason="election"}', values: 0x10 1x10 3x100}
+      - {series: 'rehearse_exhaustion_timestamp_seconds{job="orders", instance="a", resource="memory"}', values: 172800x120}
+      - {series: 'rehearse_incidents_total{job="orders", instance="a", verdict="disagrees"}', values: 0x5 1x115}
+      - {series: 'rehearse_recording_errors_total{job="orders", instance="a"}', values: 0+1x120}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: RedisRecorderBlind
+        exp_alerts: &RedisRecorderBlind
+          - exp_labels: {severity: warning, job: orders}
             exp_annotations:
-              summary: "orders: shard 2 takes no writes"
-              description: "For over a minute some of its slots have refused writes. A failover takes 8.9s at most here, so this one will hardly end by itself. The recorder's status page says what holds it up."
-      - eval_time: 20m
-        alertname: RedisShardTakesNoWrites
-        exp_alerts: []
-      - eval_time: 20m
+              summary: "orders: the recorder can't see the whole cluster"
+              description: "It can't ask some master, list the pods or import the cluster, or it is short of CPU. Its status page gives the reason."
+      - eval_time: 16m
         alertname: RedisNodeLossFatal
-        exp_alerts:
-          - exp_labels: {severity: warning, job: orders, instance: "a:9720", node: worker-1}
+        exp_alerts: &RedisNodeLossFatal
+          - exp_labels: {severity: warning, job: orders, instance: a, node: worker-1}
             exp_annotations:
               summary: "orders: losing worker-1 would stop writes until someone helps"
-              description: "Roles have moved: of simulated losses of worker-1 only 2% end without help. Do not drain or restart it. The recorder's status page names the change that cures it."
+              description: "With the current roles, the cluster would not recover from the loss of worker-1 by itself. Do not drain or restart it. The recorder's status page lists the fixes."
+      - eval_time: 16m
+        alertname: RedisSurvivalUnknown
+        exp_alerts: &RedisSurvivalUnknown
+          - exp_labels: {severity: warning, job: orders, instance: a}
+            exp_annotations:
+              summary: "orders: it is unknown which losses the cluster survives"
+              description: "Some worker or zone has no survival ratio, so RedisNodeLossFatal can't fire for it. The recorder's status page says what is missing."
+      - eval_time: 31m
+        alertname: RedisForecastStale
+        exp_alerts: &RedisForecastStale
+          - exp_labels: {severity: warning, job: orders, instance: a}
+            exp_annotations:
+              summary: "orders: the forecast is missing or out of date"
+              description: "Failover times, growth and fixes are not about the cluster as it is now. Look at the recorder's log. Survival ratios don't depend on the forecast."
       - eval_time: 11m
         alertname: RedisShardWithoutReplica
-        exp_alerts:
-          - exp_labels: {severity: warning, job: orders, instance: "a:9720", shard: "3"}
+        exp_alerts: &RedisShardWithoutReplica
+          - exp_labels: {severity: warning, job: orders, instance: a, shard: "2"}
             exp_annotations:
-              summary: "orders: shard 3 has no replica that could take over"
-              description: "If its master is lost now, its keys are gone until the master returns. Look for a replica that is down, loading or copying again and again."
+              summary: "orders: shard 2 has no replica that could take over"
+              description: "If its master is lost now, its keys are gone until the master returns. Look for a replica that is down, is loading, repeats a full resync, or has cluster-replica-no-failover set."
+      - eval_time: 6m
+        alertname: RedisSlotsUnassigned
+        exp_alerts: &RedisSlotsUnassigned
+          - exp_labels: {severity: warning, job: orders, instance: a}
+            exp_annotations:
+              summary: "orders: 100 slots have no master"
+              description: "Their keys can't be read or written. Run redis-cli --cluster check."
       - eval_time: 3m
         alertname: RedisClusterViewsDiffer
-        exp_alerts:
-          - exp_labels: {severity: warning, job: orders, instance: "a:9720"}
+        exp_alerts: &RedisClusterViewsDiffer
+          - exp_labels: {severity: warning, job: orders, instance: a}
             exp_annotations:
               summary: "orders: servers disagree on who owns the slots"
               description: "2 different views for over two minutes. Clients may write to a master that was replaced. Look for a cut network or a server that was not told to forget another."
-      - eval_time: 3m
+      - eval_time: 30m
         alertname: RedisFailsOverRepeatedly
-        exp_alerts: []
-      - eval_time: 50m
-        alertname: RedisFailsOverRepeatedly
-        exp_alerts:
-          - exp_labels: {severity: warning, job: orders, instance: "a:9720"}
+        exp_alerts: &RedisFailsOverRepeatedly
+          - exp_labels: {severity: warning, job: orders, instance: a}
             exp_annotations:
-              summary: "orders: 4 failovers within an hour"
-              description: "Nobody ordered them. Usually a machine or its storage stalls for longer than cluster-node-timeout. The recordings of these incidents say who fell silent first."
+              summary: "orders: 3 failovers within an hour"
+              description: "They were not manual failovers. Usually a worker or its storage stalls for longer than cluster-node-timeout. The recordings of these incidents show which server fell silent first."
       - eval_time: 70m
         alertname: RedisFillsSoon
-        exp_alerts:
-          - exp_labels: {severity: warning, job: orders, instance: "a:9720", resource: memory}
+        exp_alerts: &RedisFillsSoon
+          - exp_labels: {severity: warning, job: orders, instance: a, resource: memory}
             exp_annotations:
               summary: "orders: memory is full in 1d 22h 50m 0s"
               description: "At the growth of the last days. Then writes are refused or keys evicted, as maxmemory-policy says."
       - eval_time: 10m
         alertname: RedisForecastMissed
-        exp_alerts:
-          - exp_labels: {severity: info, job: orders, instance: "a:9720"}
+        exp_alerts: &RedisForecastMissed
+          - exp_labels: {severity: info, job: orders, instance: a}
             exp_annotations:
-              summary: "orders: an incident went otherwise than forecast"
-              description: "What is said about fatal machines may be wrong too until the model is corrected. The incident's story names the change that fits best."
+              summary: "orders: an incident did not go as forecast"
+              description: "The forecast failover times may be wrong too. The incident's page names the change to the model that fits best."
       - eval_time: 20m
         alertname: RedisNotRecorded
-        exp_alerts:
-          - exp_labels: {severity: warning, job: orders, instance: "a:9720"}
+        exp_alerts: &RedisNotRecorded
+          - exp_labels: {severity: warning, job: orders, instance: a}
             exp_annotations:
               summary: "orders: incidents are not being recorded"
-              description: "The recorder is gone, or cannot write: look at its log and at the free space of its volume. The cluster itself may be well."
+              description: "The recorder can't write. Look at its log and at the free space of its volume. The cluster itself may be healthy."
 
-  - name: A recorder that is gone is missed, a healthy cluster and an upgrade alarm nobody
-    interval: 30s
+  - name: An outage keeps firing while the recorder restarts under another address and is blind, until it sees writes
+    interval: 1m
     input_series:
-      - series: 'rehearse_build_info{job="orders", instance="a:9720", version="1"}'
-        values: 1x20 _x400
-      - series: 'rehearse_build_info{job="carts", instance="b:9720", version="1"}'
-        values: 1x20 _x400
-      - series: 'rehearse_build_info{job="carts", instance="b:9720", version="2"}'
-        values: _x22 1x400
-      - series: 'rehearse_shard_writable{job="carts", instance="b:9720", shard="1"}'
-        values: 1x400
-      - series: 'rehearse_node_loss_survival_ratio{job="carts", instance="b:9720", node="worker-1"}'
-        values: 1x400
-      - series: 'rehearse_failovers_total{job="carts", instance="b:9720", reason="election"}'
-        values: 0x400
+      - {series: 'rehearse_build_info{job="orders", instance="a"}', values: 1x9 stale}
+      - {series: 'rehearse_cluster_observed{job="orders", instance="a"}', values: 1x9 stale}
+      - {series: 'rehearse_shard_writable{job="orders", instance="a", shard="2"}', values: 1x4 0x4 stale}
+      - {series: 'rehearse_build_info{job="orders", instance="b"}', values: _x20 1x40}
+      - {series: 'rehearse_cluster_observed{job="orders", instance="b"}', values: _x20 0x9 1x30}
+      - {series: 'rehearse_shard_writable{job="orders", instance="b", shard="2"}', values: _x30 0x9 1x20}
     alert_rule_test:
-      - eval_time: 40m
-        alertname: RedisNotRecorded
-        exp_alerts:
-          - exp_labels: {severity: warning, job: orders}
+      - {eval_time: 5m, alertname: RedisShardTakesNoWrites, exp_alerts: []}
+      - eval_time: 6m
+        alertname: RedisShardTakesNoWrites
+        exp_alerts: &RedisShardTakesNoWrites
+          - exp_labels: {severity: critical, job: orders, shard: "2"}
             exp_annotations:
-              summary: "orders: incidents are not being recorded"
-              description: "The recorder is gone, or cannot write: look at its log and at the free space of its volume. The cluster itself may be well."
+              summary: "orders: shard 2 takes no writes"
+              description: "Some of its slots have refused writes for over a minute. The recorder's status page shows whether the master is unavailable or answers NOREPLICAS, OOM or MISCONF."
+      - {eval_time: 10m, alertname: RedisShardTakesNoWrites, exp_alerts: *RedisShardTakesNoWrites}
+      - {eval_time: 19m, alertname: RedisShardTakesNoWrites, exp_alerts: *RedisShardTakesNoWrites}
+      - {eval_time: 20m, alertname: RedisShardTakesNoWrites, exp_alerts: *RedisShardTakesNoWrites}
+      - {eval_time: 29m, alertname: RedisShardTakesNoWrites, exp_alerts: *RedisShardTakesNoWrites}
+      - {eval_time: 30m, alertname: RedisShardTakesNoWrites, exp_alerts: *RedisShardTakesNoWrites}
+      - {eval_time: 39m, alertname: RedisShardTakesNoWrites, exp_alerts: *RedisShardTakesNoWrites}
       - {eval_time: 40m, alertname: RedisShardTakesNoWrites, exp_alerts: []}
-      - {eval_time: 40m, alertname: RedisNodeLossFatal, exp_alerts: []}
-      - {eval_time: 40m, alertname: RedisFailsOverRepeatedly, exp_alerts: []}
+
+  - name: A shard that no longer exists stops firing
+    interval: 1m
+    input_series:
+      - {series: 'rehearse_build_info{job="orders", instance="a"}', values: 1x30}
+      - {series: 'rehearse_cluster_observed{job="orders", instance="a"}', values: 1x30}
+      - {series: 'rehearse_shard_writable{job="orders", instance="a", shard="2"}', values: 0x9 stale}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: RedisShardTakesNoWrites, exp_alerts: *RedisShardTakesNoWrites}
+      - {eval_time: 10m, alertname: RedisShardTakesNoWrites, exp_alerts: []}
+
+  - name: All servers are silent, the recorder restarts, and the servers come back but refuse writes for a while
+    interval: 1m
+    input_series:
+      - {series: 'rehearse_build_info{job="orders", instance="a"}', values: 1x9 stale _x2 1x40}
+      - {series: 'rehearse_servers_answering{job="orders", instance="a"}', values: 6x4 0x4 stale _x2 0x6 6x30}
+      - {series: 'rehearse_recorder_ready{job="orders", instance="a"}', values: 1x4 0x4 stale _x2 0x6 1x30}
+      - {series: 'rehearse_cluster_observed{job="orders", instance="a"}', values: 1x4 0x4 stale _x2 0x6 1x30}
+      - {series: 'rehearse_shard_writable{job="orders", instance="a", shard="2"}', values: 1x4 stale _x14 0x4 1x20}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: RedisClusterUnreachable, exp_alerts: []}
+      - eval_time: 6m
+        alertname: RedisClusterUnreachable
+        exp_alerts: &RedisClusterUnreachable
+          - exp_labels: {severity: critical, job: orders}
+            exp_annotations:
+              summary: "orders: no server answers"
+              description: "Every server is down or frozen, or the recorder is cut off or rejected. Its /-/ready page gives the reason. This alert resolves once servers answer and no shard refuses writes."
+      - {eval_time: 11m, alertname: RedisClusterUnreachable, exp_alerts: *RedisClusterUnreachable}
+      - {eval_time: 13m, alertname: RedisClusterUnreachable, exp_alerts: *RedisClusterUnreachable}
+      - {eval_time: 20m, alertname: RedisClusterUnreachable, exp_alerts: *RedisClusterUnreachable}
+      - {eval_time: 24m, alertname: RedisClusterUnreachable, exp_alerts: *RedisClusterUnreachable}
+      - {eval_time: 25m, alertname: RedisClusterUnreachable, exp_alerts: []}
+      - {eval_time: 19m, alertname: RedisRecorderBlind, exp_alerts: []}
+      - {eval_time: 14m, alertname: RedisRecorderDown, exp_alerts: []}
+
+  - name: A recorder that is gone
+    interval: 1m
+    input_series:
+      - {series: 'rehearse_build_info{job="orders", instance="a"}', values: 1x9 stale}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: RedisRecorderDown, exp_alerts: []}
+      - eval_time: 15m
+        alertname: RedisRecorderDown
+        exp_alerts: &RedisRecorderDown
+          - exp_labels: {severity: critical, job: orders}
+            exp_annotations:
+              summary: "orders: the recorder is down"
+              description: "It can't be scraped, or its textfile is more than 15 minutes old. No other alert about this cluster can begin until it is back."
+      - {eval_time: 60m, alertname: RedisRecorderDown, exp_alerts: *RedisRecorderDown}
+
+  - name: An upgrade of the recorder
+    interval: 1m
+    input_series:
+      - {series: 'rehearse_build_info{job="orders", instance="a", version="1"}', values: 1x9 stale}
+      - {series: 'rehearse_build_info{job="orders", instance="b", version="2"}', values: _x12 1x60}
+    alert_rule_test:
+      - {eval_time: 16m, alertname: RedisRecorderDown, exp_alerts: []}
+
+  - name: A textfile that is no longer written
+    interval: 1m
+    input_series:
+      - {series: 'rehearse_build_info{job="orders", instance="a"}', values: 1x60}
+      - {series: 'rehearse_textfile_timestamp_seconds{job="orders", instance="a"}', values: 0x60}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: RedisRecorderDown, exp_alerts: []}
+      - {eval_time: 25m, alertname: RedisRecorderDown, exp_alerts: *RedisRecorderDown}
+
+  - name: A master that the recorder may not ask
+    interval: 1m
+    input_series:
+      - {series: 'rehearse_servers_answering{job="orders", instance="a"}', values: 5x20}
+      - {series: 'rehearse_recorder_ready{job="orders", instance="a"}', values: 1x20}
+      - {series: 'rehearse_cluster_observed{job="orders", instance="a"}', values: 0x20}
+    alert_rule_test:
+      - {eval_time: 6m, alertname: RedisRecorderBlind, exp_alerts: *RedisRecorderBlind}
+
+  - name: A forecast of an unchanged cluster that is not renewed
+    interval: 1m
+    input_series:
+      - {series: 'rehearse_forecast_current{job="orders", instance="a"}', values: 1x40}
+      - {series: 'rehearse_forecast_timestamp_seconds{job="orders", instance="a"}', values: -200000x40}
+    alert_rule_test:
+      - {eval_time: 31m, alertname: RedisForecastStale, exp_alerts: *RedisForecastStale}
+
+  - name: Elections are counted across a restart of the recorder
+    interval: 1m
+    input_series:
+      - {series: 'rehearse_failovers_total{job="orders", instance="a", reason="election"}', values: 7x5 8x5 0x5 1x5 2x20}
+    alert_rule_test:
+      - {eval_time: 20m, alertname: RedisFailsOverRepeatedly, exp_alerts: []}
+      - {eval_time: 30m, alertname: RedisFailsOverRepeatedly, exp_alerts: *RedisFailsOverRepeatedly}

@@ -1,28 +1,91 @@
-# For Prometheus: rule_files, or the content of a PrometheusRule. Only the first one needs to wake somebody.
+# For Prometheus: rule_files, or the content of a PrometheusRule. Only the critical alerts need to wake somebody.
+#
+# A cluster is identified by job and namespace. A critical alert about the cluster keeps firing until the recorder has
+# seen the recovery, so it does not resolve when the recorder restarts or goes blind. It reads its own ALERTS series
+# for that: if you rename it, rename it in the expressions too. It gives up on a recorder that has been gone for a day.
 groups:
 - name: rehearse
   rules:
   - alert: RedisShardTakesNoWrites
-    expr: rehearse_shard_writable == 0
+    expr: |
+      min by (job, namespace, shard) (rehearse_shard_writable) == 0
+      or (
+        max by (job, namespace, shard) (ALERTS{alertname="RedisShardTakesNoWrites", alertstate="firing"})
+        unless on (job, namespace, shard) rehearse_shard_writable
+        unless on (job, namespace) rehearse_cluster_observed == 1
+        and on (job, namespace) last_over_time(rehearse_build_info[1d])
+      )
     for: 1m
     labels: {severity: critical}
     annotations:
       summary: "{{ $labels.job }}: shard {{ $labels.shard }} takes no writes"
-      description: "For over a minute some of its slots have refused writes. A failover takes {{ with printf \"rehearse_failover_forecast_high_seconds{instance='%s'}\" $labels.instance | query }}{{ . | first | value | humanizeDuration }}{{ end }} at most here, so this one will hardly end by itself. The recorder's status page says what holds it up."
+      description: "Some of its slots have refused writes for over a minute. The recorder's status page shows whether the master is unavailable or answers NOREPLICAS, OOM or MISCONF."
+  - alert: RedisClusterUnreachable
+    expr: |
+      max by (job, namespace) (rehearse_servers_answering) == 0
+      or (
+        max by (job, namespace) (ALERTS{alertname="RedisClusterUnreachable", alertstate="firing"})
+        unless on (job, namespace) (rehearse_servers_answering > 0 unless on (job, namespace) rehearse_shard_writable == 0)
+        and on (job, namespace) last_over_time(rehearse_build_info[1d])
+      )
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      summary: "{{ $labels.job }}: no server answers"
+      description: "Every server is down or frozen, or the recorder is cut off or rejected. Its /-/ready page gives the reason. This alert resolves once servers answer and no shard refuses writes."
+  - alert: RedisRecorderDown
+    expr: |
+      (max by (job, namespace) (last_over_time(rehearse_build_info[1d])) unless on (job, namespace) rehearse_build_info)
+      or max by (job, namespace) (time() - rehearse_textfile_timestamp_seconds > 15 * 60)
+    for: 5m
+    labels: {severity: critical}
+    annotations:
+      summary: "{{ $labels.job }}: the recorder is down"
+      description: "It can't be scraped, or its textfile is more than 15 minutes old. No other alert about this cluster can begin until it is back."
+  - alert: RedisRecorderBlind
+    expr: |
+      (min by (job, namespace) (rehearse_recorder_ready) == 0 or min by (job, namespace) (rehearse_cluster_observed) == 0)
+      unless on (job, namespace) rehearse_servers_answering == 0
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.job }}: the recorder can't see the whole cluster"
+      description: "It can't ask some master, list the pods or import the cluster, or it is short of CPU. Its status page gives the reason."
   - alert: RedisNodeLossFatal
     expr: rehearse_node_loss_survival_ratio < 0.5
     for: 15m
     labels: {severity: warning}
     annotations:
       summary: "{{ $labels.job }}: losing {{ $labels.node }} would stop writes until someone helps"
-      description: "Roles have moved: of simulated losses of {{ $labels.node }} only {{ $value | humanizePercentage }} end without help. Do not drain or restart it. The recorder's status page names the change that cures it."
+      description: "With the current roles, the cluster would not recover from the loss of {{ $labels.node }} by itself. Do not drain or restart it. The recorder's status page lists the fixes."
+  - alert: RedisSurvivalUnknown
+    expr: rehearse_survival_known == 0 unless on (job, namespace) rehearse_servers_answering == 0
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.job }}: it is unknown which losses the cluster survives"
+      description: "Some worker or zone has no survival ratio, so RedisNodeLossFatal can't fire for it. The recorder's status page says what is missing."
+  - alert: RedisForecastStale
+    expr: rehearse_forecast_current == 0 or time() - rehearse_forecast_timestamp_seconds > 2 * 86400
+    for: 30m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.job }}: the forecast is missing or out of date"
+      description: "Failover times, growth and fixes are not about the cluster as it is now. Look at the recorder's log. Survival ratios don't depend on the forecast."
   - alert: RedisShardWithoutReplica
     expr: rehearse_shard_replicas_in_sync == 0
     for: 10m
     labels: {severity: warning}
     annotations:
       summary: "{{ $labels.job }}: shard {{ $labels.shard }} has no replica that could take over"
-      description: "If its master is lost now, its keys are gone until the master returns. Look for a replica that is down, loading or copying again and again."
+      description: "If its master is lost now, its keys are gone until the master returns. Look for a replica that is down, is loading, repeats a full resync, or has cluster-replica-no-failover set."
+  - alert: RedisSlotsUnassigned
+    expr: rehearse_cluster_unassigned_slots > 0
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.job }}: {{ $value }} slots have no master"
+      description: "Their keys can't be read or written. Run redis-cli --cluster check."
   - alert: RedisClusterViewsDiffer
     expr: rehearse_cluster_views > 1
     for: 2m
@@ -30,12 +93,20 @@ groups:
     annotations:
       summary: "{{ $labels.job }}: servers disagree on who owns the slots"
       description: "{{ $value }} different views for over two minutes. Clients may write to a master that was replaced. Look for a cut network or a server that was not told to forget another."
+  # increase() extrapolates, and makes more than two of two elections. The second part counts across restarts.
   - alert: RedisFailsOverRepeatedly
-    expr: sum without (reason) (increase(rehearse_failovers_total{reason="election"}[1h])) > 2
+    expr: |
+      sum without (reason) (
+        (
+          max_over_time(rehearse_failovers_total{reason="election"}[1h]) - min_over_time(rehearse_failovers_total{reason="election"}[1h])
+          and resets(rehearse_failovers_total{reason="election"}[1h]) == 0
+        )
+        or changes(rehearse_failovers_total{reason="election"}[1h]) - resets(rehearse_failovers_total{reason="election"}[1h])
+      ) > 2
     labels: {severity: warning}
     annotations:
-      summary: "{{ $labels.job }}: {{ $value | printf \"%.0f\" }} failovers within an hour"
-      description: "Nobody ordered them. Usually a machine or its storage stalls for longer than cluster-node-timeout. The recordings of these incidents say who fell silent first."
+      summary: "{{ $labels.job }}: {{ $value }} failovers within an hour"
+      description: "They were not manual failovers. Usually a worker or its storage stalls for longer than cluster-node-timeout. The recordings of these incidents show which server fell silent first."
   - alert: RedisFillsSoon
     expr: rehearse_exhaustion_timestamp_seconds - time() < 3 * 86400
     for: 1h
@@ -47,12 +118,12 @@ groups:
     expr: sum without (verdict) (increase(rehearse_incidents_total{verdict="disagrees"}[1h])) > 0
     labels: {severity: info}
     annotations:
-      summary: "{{ $labels.job }}: an incident went otherwise than forecast"
-      description: "What is said about fatal machines may be wrong too until the model is corrected. The incident's story names the change that fits best."
+      summary: "{{ $labels.job }}: an incident did not go as forecast"
+      description: "The forecast failover times may be wrong too. The incident's page names the change to the model that fits best."
   - alert: RedisNotRecorded
-    expr: increase(rehearse_recording_errors_total[15m]) > 0 or (max by (job, namespace) (last_over_time(rehearse_build_info[1d])) unless max by (job, namespace) (rehearse_build_info))
+    expr: increase(rehearse_recording_errors_total[15m]) > 0
     for: 10m
     labels: {severity: warning}
     annotations:
       summary: "{{ $labels.job }}: incidents are not being recorded"
-      description: "The recorder is gone, or cannot write: look at its log and at the free space of its volume. The cluster itself may be well."
+      description: "The recorder can't write. Look at its log and at the free space of its volume. The cluster itself may be healthy."

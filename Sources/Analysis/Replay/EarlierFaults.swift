@@ -15,6 +15,11 @@ struct EarlierFaults {
             guard observer != line.id, let subject = numbers[line.id], line.flags.has(.failing) else { continue }
             suspected[subject] = min(suspected[subject], interval.before)
         }
+        if let name = Self.returning(recording, beginning, simulated: Set(names)) {
+            obstacles.append(
+                "\(name.shortText) was down or had no role when the recording began, and takes part later, which "
+                    + "can't be repeated; start recording while the cluster is healthy")
+        }
         for (node, name) in names.enumerated() where suspected[node] < .max {
             if answered[node] > beginning.latest, suspected[node] < answered[node] {
                 obstacles.append(
@@ -26,5 +31,17 @@ struct EarlierFaults {
                         + "start recording while the cluster is healthy")
             }
         }
+    }
+
+    /// The first node that is left out of the simulation, but later answers again or owns slots.
+    private static func returning(
+        _ recording: Recording, _ beginning: FirstViews, simulated: Set<NodeName>
+    ) -> NodeName? {
+        let leftOut = Set(beginning.everybody).subtracting(simulated)
+        guard !leftOut.isEmpty else { return nil }
+        let down = leftOut.filter(beginning.isDown)
+        return recording.shownLines.first { observer, _, line in
+            leftOut.contains(line.id) && (!line.slots.isEmpty || observer == line.id && down.contains(observer))
+        }?.line.id
     }
 }

@@ -61,6 +61,26 @@ package struct ImpliedScenario: Sendable {
     /// When the first step was done, µs after the recording's start.
     package var fault: ObservedInterval? { steps.first?.interval }
 
+    /// Widens a sighting that follows an inferred CLUSTER FAILOVER by the uncertainty of the command's time. The
+    /// simulation runs the command in the middle of its interval, and the error of that guess is no disagreement.
+    /// Sightings already allow for the uncertainty of the first step.
+    func allowingForUnseenCommands(_ seen: Seen) -> Seen {
+        guard isInferred, let origin = steps.first?.middle else { return seen }
+        // Gossip tells every node of the promotion within this time, ns.
+        let spreading: Int64 = 1_000_000_000
+        var margin: Int64 = 0
+        for step in steps.dropFirst() {
+            guard case .failover = step.action else { continue }
+            let from = step.interval.after.microsecondsLater(than: origin) * 1000
+            let to = step.interval.before.microsecondsLater(than: origin) * 1000
+            if seen.before >= from, seen.after <= to + spreading { margin = max(margin, (to - from) / 2) }
+        }
+        var widened = seen
+        (widened.after, widened.before) = (seen.after - margin, seen.before + margin)
+        (widened.shownAfter, widened.shownBefore) = (seen.shownAfter - margin, seen.shownBefore + margin)
+        return widened
+    }
+
     /// The steps for the simulation.
     ///
     /// - Parameter horizon: ns after the first step.

@@ -8,8 +8,8 @@ import SystemModel
 struct InferredActions {
     private(set) var steps: [ImpliedScenario.Step] = []
 
-    /// A replica that is ordered to take over waits for its master's offset: it is promoted within this time, µs.
-    private static let takeover: Int64 = 1_000_000
+    /// The recorder can't see the command, only the promotion. That normally follows within two ticks, µs.
+    private static let takeover: Int64 = 200_000
 
     init(_ recording: Recording, names: [NodeName], lives: RecordedLives, model: SystemModel) {
         let startUp = model.typicalReturn / 1000

@@ -75,7 +75,7 @@ package struct RecordingReplay: Sendable {
         let implied = ImpliedScenario(
             recording, names: names, model: reconstruction.model, nodeTimeout: reconstruction.nodeTimeoutSource)
         let fault = implied.fault ?? ObservedInterval(after: reconstruction.begins, before: reconstruction.begins)
-        let all = RecordedSightings.of(recording, names: names, fault: fault)
+        let all = RecordedSightings.of(recording, names: names, fault: fault).map(implied.allowingForUnseenCommands)
         let horizon = RecordingReplay.horizon(recording, implied, all, fault)
         let seen = all.filter { $0.shownBefore <= horizon }
             .sorted { ($0.before, $0.sighting) < ($1.before, $1.sighting) }

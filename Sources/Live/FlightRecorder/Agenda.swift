@@ -1,72 +1,83 @@
-/// Schedules the questions for the simulation: one at a time, within a share of a core.
+/// Schedules the simulations: one at a time, and within a fraction of a core.
 package struct Agenda: Sendable {
     package enum Question: Sendable, Equatable {
         /// Compare the recording at this path with the forecast.
         case verdict(String)
-        /// What would be fatal now.
+        /// Import the cluster, and simulate its faults.
         case forecast
     }
 
-    /// The average share of one core to use.
+    /// The average fraction of one core that forecasts may use.
     private let share: Double
     private var verdicts: [String] = []
     /// The cluster as it is, and as it was when the last forecast was begun.
     private var current: String?
     private var known: String?
     private var currentSince: Int64 = 0
-    private var forecastAt: Int64 = 0
+    private var forecastAt: Int64
     private var running: Question?
     /// The earliest times for the next forecast and the next verdict, µs.
     private var forecastFreeAt: Int64 = 0
     private var verdictFreeAt: Int64 = 0
-    private var incidentAt: Int64 = .min / 2
+    /// The pause after the last failed forecast; 0 after a success.
+    private var pause: Int64 = 0
 
     /// The wait for roles to settle, µs.
     private static let settling: Int64 = 20_000_000
-    /// The age at which a forecast is repeated, µs: demand grows even if nothing else changes.
+    /// The age at which a forecast is repeated, µs: the workload grows even if nothing else changes.
     private static let stale: Int64 = 86_400_000_000
-    /// The pause after a failure, µs.
-    private static let pause: Int64 = 600_000_000
+    /// The pause after a failure doubles within these bounds, µs.
+    private static let pauses: ClosedRange<Int64> = 30_000_000...600_000_000
 
-    /// - Parameter known: what an earlier forecast was about, which still holds.
-    package init(share: Double = 0.1, known: String? = nil) {
+    /// - Parameters:
+    ///   - known: the cluster that an earlier recorder's forecast is about.
+    ///   - age: of that forecast, µs.
+    package init(share: Double = 0.1, known: String? = nil, age: Int64 = 0) {
         self.share = share
         self.known = known
+        forecastAt = -age
     }
 
     package mutating func add(recording path: String) { verdicts.append(path) }
 
-    /// - Parameter cluster: a text that stays the same as long as nothing in the model changes.
-    package mutating func see(_ cluster: String, at now: Int64) {
+    /// - Parameter cluster: a text that stays the same as long as nothing in the model changes; nil while the cluster
+    ///   is down or can't be seen.
+    package mutating func see(_ cluster: String?, at now: Int64) {
         guard cluster != current else { return }
         current = cluster
         currentSince = now
     }
 
-    /// The next question. It counts as running until `end` is called.
-    package mutating func next(at now: Int64, isCalm: Bool) -> Question? {
-        if !isCalm { incidentAt = now }
+    /// Whether the last forecast is about another state of the cluster, or a day old.
+    package func needsForecast(at now: Int64) -> Bool {
+        current != nil && (current != known || now - forecastAt >= Agenda.stale)
+    }
+
+    /// The next question. It counts as running until `end` is called. The present comes before past incidents.
+    package mutating func next(at now: Int64) -> Question? {
         guard running == nil else { return nil }
-        if !verdicts.isEmpty {
-            if now >= verdictFreeAt { running = .verdict(verdicts.removeFirst()) }
-        } else if let current, now >= forecastFreeAt, now - max(currentSince, incidentAt) >= Agenda.settling,
-            current != known || now - forecastAt >= Agenda.stale
-        {
+        if needsForecast(at: now), now >= forecastFreeAt, now - currentSince >= Agenda.settling {
             running = .forecast
             known = current
             forecastAt = now
+        } else if !verdicts.isEmpty, now >= verdictFreeAt {
+            running = .verdict(verdicts.removeFirst())
         }
         return running
     }
 
     /// - Parameter cost: µs of a core.
     package mutating func end(at now: Int64, cost: Int64, hasFailed: Bool) {
-        if hasFailed, running == .forecast { known = nil }
-        running = nil
-        // Cap the pause: with an unreachable deadline no question would ever run again.
-        let rest = min(Double(cost) / share, 86_400_000_000)
-        forecastFreeAt = now + max(Int64(rest) - cost, hasFailed ? Agenda.pause : 0)
-        // Users wait for an incident's verdict, so verdicts may use half a core.
-        verdictFreeAt = now + cost
+        defer { running = nil }
+        guard running == .forecast else {
+            // Users wait for an incident's verdict, so verdicts may use half a core.
+            verdictFreeAt = now + cost
+            return
+        }
+        if hasFailed { known = nil }
+        pause = hasFailed ? min(max(2 * pause, Agenda.pauses.lowerBound), Agenda.pauses.upperBound) : 0
+        // Cap the rest: with an unreachable deadline no forecast would ever run again.
+        let rest = min(Double(cost) / share, Double(Agenda.stale))
+        forecastFreeAt = now + max(Int64(rest) - cost, pause)
     }
 }

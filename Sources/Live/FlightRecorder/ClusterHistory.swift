@@ -6,11 +6,19 @@ package struct ClusterHistory: Sendable {
     /// A time in which some of a shard's slots took no writes, µs.
     package struct Outage: Sendable, Equatable {
         package var shard: Int
+        /// The middle of the interval in which it began.
         package var from: Int64
+        /// It may have begun this much earlier or later.
+        package var margin: Int64
+        /// The first error of a master that answered but refused writes.
+        package var error: WriteError?
         /// nil while it lasts.
         package var to: Int64?
 
         package func length(at now: Int64) -> Int64 { max(0, (to ?? now) - from) }
+
+        /// It has certainly lasted longer than it takes to reconnect.
+        func isEvident(at now: Int64) -> Bool { length(at: now) - margin >= ClusterHistory.shortest }
     }
 
     package struct Failover: Sendable, Equatable {
@@ -26,7 +34,7 @@ package struct ClusterHistory: Sendable {
     package private(set) var now: Int64 = 0
     /// The total length of ended outages by shard, µs, for shards that have been writable.
     private var ended: [Int: Int64] = [:]
-    private var open: [Int: Int64] = [:]
+    private var open: [Int: Outage] = [:]
     /// Shards that have been writable at some time.
     private var served = Set<Int>()
     /// Outages since creation or the last `forgetWhatEnded`.
@@ -49,32 +57,42 @@ package struct ClusterHistory: Sendable {
         guard entry.isTelling else { return }
         if standing.isBlind {
             // These apparent outages were the recorder's own loss of contact.
-            open = open.filter { now - $0.value > ClusterHistory.blindness }
+            open = open.filter { now - $0.value.from - $0.value.margin > ClusterHistory.blindness }
         } else {
-            count(at: ClusterHistory.moment(of: entry))
+            count(entry)
         }
         compare(before)
     }
 
-    /// A silence counts from its start, not from when it was detected.
-    private static func moment(of entry: Recording.Entry) -> Int64 {
-        if case .silence(let silence) = entry { silence.interval.before } else { entry.time }
+    /// Half the interval in which the entry's change happened. A view after a silence says nothing about that.
+    private static func margin(of entry: Recording.Entry) -> Int64 {
+        switch entry {
+        case .silence, .status, .change: min(max(0, entry.time - entry.earliest) / 2, widestMargin)
+        case .view, .server, .note: 0
+        }
     }
 
-    private mutating func count(at moment: Int64) {
+    /// At rest a server is asked for INFO at least every 2 s. A longer interval is a gap in the observation, µs.
+    private static let widestMargin: Int64 = 1_000_000
+
+    private mutating func count(_ entry: Recording.Entry) {
+        let margin = ClusterHistory.margin(of: entry)
         for shard in standing.shards {
-            if !shard.isWritable {
-                if open[shard.number] == nil { open[shard.number] = moment }
+            if shard.isDown {
+                var outage =
+                    open[shard.number] ?? Outage(shard: shard.number, from: entry.time - margin, margin: margin)
+                if case .refused(let error) = shard.writes { outage.error = outage.error ?? error }
+                open[shard.number] = outage
                 continue
             }
             // Until every node has been polled once, a shard may only seem to have no master.
             let isKnown = !served.insert(shard.number).inserted
-            if let from = open.removeValue(forKey: shard.number),
-                moment - from >= (isKnown ? ClusterHistory.shortest : ClusterHistory.blindness)
-            {
-                ended[shard.number, default: 0] += max(0, moment - from)
-                outages.append(Outage(shard: shard.number, from: from, to: moment))
-            }
+            guard var outage = open.removeValue(forKey: shard.number), outage.isEvident(at: entry.time),
+                isKnown || outage.length(at: entry.time) >= ClusterHistory.blindness
+            else { continue }
+            outage.to = entry.time
+            ended[shard.number, default: 0] += outage.length(at: entry.time)
+            outages.append(outage)
         }
     }
 
@@ -95,14 +113,14 @@ package struct ClusterHistory: Sendable {
     /// µs without writes so far, of each shard from the first on.
     package func timeWithoutWrites(at time: Int64) -> [(shard: Int, microseconds: Int64)] {
         standing.shards.map { shard in
-            let lasting = open[shard.number].map { time - $0 } ?? 0
-            return (shard.number, ended[shard.number, default: 0] + (lasting >= ClusterHistory.shortest ? lasting : 0))
+            let lasting = open[shard.number].map { $0.isEvident(at: time) ? $0.length(at: time) : 0 } ?? 0
+            return (shard.number, ended[shard.number, default: 0] + lasting)
         }
     }
 
     /// All outages, including ongoing ones.
     package var allOutages: [Outage] {
-        outages + open.sorted { $0.key < $1.key }.map { Outage(shard: $0.key, from: $0.value, to: nil) }
+        outages + open.sorted { $0.key < $1.key }.map(\.value)
     }
 
     /// Drops what has ended and was reported.

@@ -1,80 +1,18 @@
 import Recording
 import RedisCluster
 
-/// What is known beside the cluster's own answers.
-package struct RecorderFacts: Sendable {
-    package var version = ""
-    package var revision = ""
-    /// By their verdict: `agrees`, `disagrees`, `undecided`.
-    package var incidents: [String: Int] = [:]
-    package var recordingsBytes: Int64 = 0
-    package var recordingErrors = 0
-    package var forecast: FatalNow?
-    package var cpuSeconds: Double?
-    package var residentBytes: Double?
-    /// Seconds since 1970.
-    package var startSeconds: Double?
-    /// The pods' namespace, if pods are queried.
-    package var namespace: String?
-    /// Export per-server series even for more than a hundred servers.
-    package var wantsServers = false
-
-    package init() {}
-}
-
-/// The simulation's forecast for the cluster's current state.
-package struct FatalNow: Sendable, Equatable {
-    package struct Loss: Sendable, Equatable {
-        package var name: String
-        /// The share of simulated losses that heal without help.
-        package var survival: Double
-
-        package init(name: String, survival: Double) {
-            self.name = name
-            self.survival = survival
-        }
-    }
-
-    package struct Exhaustion: Sendable, Equatable {
-        package var resource: String
-        /// Seconds since 1970; infinite if never.
-        package var at: Double
-
-        package init(resource: String, at: Double) {
-            self.resource = resource
-            self.at = at
-        }
-    }
-
-    /// Seconds since 1970.
-    package var madeAt: Double
-    package var machines: [Loss] = []
-    package var zones: [Loss] = []
-    /// For how long writes stop when a master dies, seconds: 5 % are shorter, 5 % longer.
-    package var failover: (low: Double, high: Double)?
-    package var exhaustion: [Exhaustion] = []
-    /// In a sentence.
-    package var headline = ""
-    /// The remedies, in order of priority.
-    package var cures: [String] = []
-
-    package init(madeAt: Double) { self.madeAt = madeAt }
-
-    package static func == (one: FatalNow, other: FatalNow) -> Bool {
-        one.madeAt == other.madeAt && one.machines == other.machines && one.zones == other.zones
-            && one.exhaustion == other.exhaustion && one.headline == other.headline && one.cures == other.cures
-            && one.failover?.low == other.failover?.low && one.failover?.high == other.failover?.high
-    }
-}
-
 /// The table that both texts are made from.
 package enum ClusterMetrics {
     /// The cluster size from which per-server series are omitted unless requested.
     private static let many = 100
 
     package static func all(_ history: ClusterHistory, at now: Int64, _ facts: RecorderFacts) -> [Metric] {
-        [build(facts)] + servers(history.standing, facts) + shards(history, now) + forecasts(facts.forecast)
-            + incidents(facts) + process(facts)
+        let groups = [
+            [build(facts)], sight(history.standing, facts), servers(history.standing, facts),
+            shards(history, now, facts), survival(facts.shownSurvival), forecasts(facts), incidents(facts),
+            process(facts),
+        ]
+        return groups.flatMap(\.self)
     }
 
     private static func build(_ facts: RecorderFacts) -> Metric {
@@ -82,7 +20,27 @@ package enum ClusterMetrics {
         return Metric("rehearse_build", kind: .info, "The running program.", [Metric.Sample(labels, 1)])
     }
 
+    private static func flag(_ isSet: Bool) -> [Metric.Sample] { [Metric.Sample([], isSet ? 1 : 0)] }
+
+    /// These series tell a recorder that sees nothing from a healthy cluster.
+    private static func sight(_ standing: ClusterStanding, _ facts: RecorderFacts) -> [Metric] {
+        let answering = standing.servers.values.count(where: \.answers)
+        let shards = facts.shownShards(of: standing)
+        return [
+            Metric(
+                "rehearse_recorder_ready", "Whether the recorder can do its job; /-/ready gives the reason if not.",
+                flag(facts.reasonNotReady(standing) == nil)),
+            Metric(
+                "rehearse_servers_answering", "Servers that answer the recorder.",
+                facts.isBehind ? [] : [Metric.Sample([], Double(answering))]),
+            Metric(
+                "rehearse_cluster_observed", "Whether the recorder knows of every shard whether it takes writes.",
+                flag(!shards.isEmpty && !shards.contains { $0.writes == .unknown })),
+        ]
+    }
+
     private static func servers(_ standing: ClusterStanding, _ facts: RecorderFacts) -> [Metric] {
+        guard !facts.isBehind else { return [] }
         let views = Metric(
             "rehearse_cluster_views", "Distinct views of slot ownership among the servers; 1 is healthy.",
             standing.views > 0 ? [Metric.Sample([], Double(standing.views))] : [])
@@ -115,13 +73,16 @@ package enum ClusterMetrics {
         ].filter { !$0.value.isEmpty }
     }
 
-    private static func shards(_ history: ClusterHistory, _ now: Int64) -> [Metric] {
+    private static func shards(_ history: ClusterHistory, _ now: Int64, _ facts: RecorderFacts) -> [Metric] {
         func label(_ shard: Int) -> [Metric.Label] { [Metric.Label("shard", "\(shard)")] }
-        let shards = history.standing.isBlind ? [] : history.standing.shards
+        let shards = facts.shownShards(of: history.standing).filter { $0.writes != .unknown }
         return [
             Metric(
-                "rehearse_shard_writable", "0 where some slot of the shard takes no writes.",
-                shards.map { Metric.Sample(label($0.number), $0.isWritable ? 1 : 0) }),
+                "rehearse_cluster_unassigned_slots", "Slots that no master owns.",
+                shards.isEmpty ? [] : [Metric.Sample([], Double(history.standing.unassignedSlots))]),
+            Metric(
+                "rehearse_shard_writable", "0 if some slot of the shard takes no writes.",
+                shards.map { Metric.Sample(label($0.number), $0.isDown ? 0 : 1) }),
             Metric(
                 "rehearse_shard_replicas_in_sync", "Replicas that could take over.",
                 shards.map { Metric.Sample(label($0.number), Double($0.replicasInSync)) }),
@@ -139,18 +100,31 @@ package enum ClusterMetrics {
         ]
     }
 
-    private static func forecasts(_ forecast: FatalNow?) -> [Metric] {
-        guard let forecast else { return [] }
-        func losses(_ kind: String, _ losses: [FatalNow.Loss]) -> [Metric.Sample] {
+    private static func survival(_ survival: LiveSurvival) -> [Metric] {
+        func losses(_ kind: String, _ losses: [LossSurvival]) -> [Metric.Sample] {
             losses.map { Metric.Sample([Metric.Label(kind, $0.name)], $0.survival) }
         }
         return [
             Metric(
                 "rehearse_node_loss_survival_ratio", unit: "ratio",
-                "Share of simulated losses of the machine that heal without help.", losses("node", forecast.machines)),
+                "Probability that writes resume without help if the worker is lost now.",
+                losses("node", survival.workers)),
             Metric(
                 "rehearse_zone_loss_survival_ratio", unit: "ratio",
-                "Share of simulated losses of the zone that heal without help.", losses("zone", forecast.zones)),
+                "Probability that writes resume without help if the zone is lost now.", losses("zone", survival.zones)),
+            Metric(
+                "rehearse_survival_known", "Whether every worker and zone has a survival ratio.",
+                flag(survival.doubt == nil)),
+        ]
+    }
+
+    private static func forecasts(_ facts: RecorderFacts) -> [Metric] {
+        let isCurrent = Metric(
+            "rehearse_forecast_current", "Whether the simulated forecast is about the cluster as it is now.",
+            flag(facts.currentForecast != nil))
+        guard let forecast = facts.forecast else { return [isCurrent] }
+        return [
+            isCurrent,
             Metric(
                 "rehearse_failover_forecast_low_seconds", unit: "seconds",
                 "Time without writes when a master dies: 5 % of simulated failovers are shorter.",

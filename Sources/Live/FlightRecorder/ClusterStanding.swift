@@ -3,7 +3,7 @@ package import RedisCluster
 
 /// The cluster's current state, built by feeding in a recording's entries in order.
 package struct ClusterStanding: Sendable {
-    /// One server, by its own answers and those of others.
+    /// One server, by its own answers.
     package struct Server: Sendable {
         package internal(set) var found: ObservedServer?
         package internal(set) var view: ClusterView?
@@ -11,18 +11,32 @@ package struct ClusterStanding: Sendable {
         package internal(set) var fields: [String: String] = [:]
         /// Why it does not answer; nil if it does, or was never asked.
         package internal(set) var silence: ObservedSilence.Kind?
-        /// The server is up but rejects the recorder. Its last report still counts.
+        /// The server is up but rejects the recorder, so its state is unknown.
         var isBarred = false
         /// When it last answered again, µs.
         var returned = Int64.min / 2
+        /// When its current process was first seen, µs.
+        var firstSeen: Int64 = 0
+        var ownLine: ClusterView.Node?
         var opinion: SlotOpinion?
         /// The hash of `opinion`, used to count equal ones.
         var opinionHash = 0
 
         package var answers: Bool { silence == nil && view != nil }
-        /// Whether the server is up, as far as is known.
-        var isThere: Bool { answers || isBarred }
-        var ownLine: ClusterView.Node? { view?.myself.flatMap { view?[$0] } }
+        /// Nil if INFO has not shown it.
+        var writeError: WriteError? { fields[WriteError.field].flatMap(WriteError.init) }
+        var isInSync: Bool { answers && fields["master_link_status"] == "up" && fields["loading"] != "1" }
+        var mayFailOver: Bool { ownLine?.flags.has(.noFailover) == false }
+    }
+
+    /// Whether a shard takes writes.
+    package enum Writes: Sendable, Equatable {
+        case accepted
+        /// Its master does not answer, or answers CLUSTERDOWN.
+        case unavailable
+        case refused(WriteError)
+        /// Nothing suggests trouble, but the recorder can't see its master's state.
+        case unknown
     }
 
     /// Slots that move together, and their owner.
@@ -31,9 +45,12 @@ package struct ClusterStanding: Sendable {
         package var number: Int
         package var master: NodeName
         package var slots: [ClosedRange<Int>]
-        /// Every slot takes writes.
-        package var isWritable: Bool
+        package var writes: Writes
+        /// Replicas that could take over.
         package var replicasInSync: Int
+
+        /// Some slot is known to take no writes.
+        package var isDown: Bool { writes != .accepted && writes != .unknown }
     }
 
     package private(set) var servers: [NodeName: Server] = [:]
@@ -41,17 +58,25 @@ package struct ClusterStanding: Sendable {
     package private(set) var shards: [Shard] = []
     /// The number of distinct views of slot ownership; 1 is healthy, 0 unknown.
     package private(set) var views = 0
+    /// Grows whenever something changes that shards or survival depend on.
+    package private(set) var revision = 0
+    /// Up to two servers that hold the majority's view.
+    private var witnesses: [NodeName] = []
 
     package init() {}
 
-    /// No server answers and no port is closed: the recorder itself is cut off, so the state is unknown.
+    /// No server answers and no port is closed. The recorder may be cut off, so the state is unknown.
     package var isBlind: Bool {
-        !servers.values.contains(where: \.answers) && !servers.values.contains { $0.silence == .refused }
+        !servers.values.contains { $0.answers || $0.silence == .refused }
     }
 
     package mutating func add(_ entry: Recording.Entry) {
         switch entry {
-        case .server(let server): servers[server.id, default: Server()].found = server
+        case .server(let server):
+            if servers[server.id]?.found?.runID != server.runID {
+                servers[server.id, default: Server()].firstSeen = server.at
+            }
+            servers[server.id]?.found = server
         case .view(let seen):
             show(seen.view, by: seen.observer)
             forget()
@@ -69,16 +94,18 @@ package struct ClusterStanding: Sendable {
             if silence.kind == .answers { servers[silence.observer]?.returned = silence.interval.before }
         case .note: return
         }
+        revision += 1
         judge()
     }
 
     /// Fields that say whether writes are taken, and who could take over.
-    private static let telling: Set = ["cluster_state", "master_link_status"]
+    private static let telling: Set = ["cluster_state", "master_link_status", "loading", WriteError.field]
 
     private mutating func show(_ view: ClusterView, by observer: NodeName) {
         var server = servers[observer] ?? Server()
         server.view = view
-        server.silence = nil
+        server.ownLine = view[observer]
+        (server.silence, server.isBarred) = (nil, false)
         let opinion = SlotOpinion(view)
         server.opinion = opinion
         server.opinionHash = opinion.claims.hashValue
@@ -87,57 +114,87 @@ package struct ClusterStanding: Sendable {
 
     /// Removes nodes that no answering server lists any more.
     private mutating func forget() {
-        var known = Set<NodeName>()
-        for (id, server) in servers where server.answers {
-            known.insert(id)
-            known.formUnion(server.view?.nodes.map(\.id) ?? [])
+        let gone = servers.keys.filter { id in
+            servers[id]?.answers == false && !servers.values.contains { $0.answers && $0.view?[id] != nil }
         }
-        servers = servers.filter { known.contains($0.key) }
+        for id in gone { servers[id] = nil }
     }
 
     // MARK: Shards
 
     private mutating func judge() {
-        var votes: [Int: (count: Int, opinion: SlotOpinion)] = [:]
-        for server in servers.values where server.answers {
+        var votes: [Int: (holders: [NodeName], opinion: SlotOpinion)] = [:]
+        var replicas: [NodeName: Int] = [:]
+        for (id, server) in servers where server.answers {
+            if let master = server.ownLine?.master, server.isInSync, server.mayFailOver {
+                replicas[master, default: 0] += 1
+            }
             guard let opinion = server.opinion, !opinion.claims.isEmpty else { continue }
-            votes[server.opinionHash, default: (0, opinion)].count += 1
+            votes[server.opinionHash, default: ([], opinion)].holders.append(id)
         }
         views = votes.count
         // Without any view, the last one is kept and its shards take no writes. On a tie the newer view wins.
-        let most = votes.values.max { ($0.count, $0.opinion.epoch) < ($1.count, $1.opinion.epoch) }
+        let most = votes.values.max { ($0.holders.count, $0.opinion.epoch) < ($1.holders.count, $1.opinion.epoch) }
+        if let most { witnesses = Array(most.holders.sorted().prefix(2)) }
         let claims = most?.opinion.claims ?? shards.map { SlotOpinion.Claim(owner: $0.master, slots: $0.slots) }
-        let writable = writableSlots
         shards = claims.enumerated().map { index, claim in
             Shard(
-                number: index + 1, master: claim.owner, slots: claim.slots,
-                isWritable: writable.covers(claim.slots) || isWellByHearsay(claim.owner),
-                replicasInSync: replicasInSync(of: claim.owner))
+                number: index + 1, master: claim.owner, slots: claim.slots, writes: writes(to: claim),
+                replicasInSync: replicas[claim.owner] ?? 0)
         }
     }
 
-    /// A master that the recorder has never reached and that no node suspects.
-    private func isWellByHearsay(_ master: NodeName) -> Bool {
-        guard servers[master] == nil else { return false }
-        return !servers.values.contains { $0.answers && $0.view?[master]?.flags.has(.failing) ?? true }
-    }
-
-    /// Slots whose master answers, claims them, and is not in a state that refuses writes.
-    private var writableSlots: SlotMap {
-        var map = SlotMap()
-        for server in servers.values where server.isThere && server.fields["cluster_state"] != "fail" {
-            if let own = server.ownLine, own.flags.has(.master) { map.insert(own.slots) }
+    private func writes(to claim: SlotOpinion.Claim) -> Writes {
+        let owner = servers[claim.owner]
+        if let owner, owner.answers, owner.ownLine?.slots == claim.slots {
+            let own = Self.writes(to: owner)
+            if own != .unavailable { return own }
         }
-        return map
+        // During a failover or a slot migration, the masters know before the majority does.
+        let claimants = servers.values.filter { server in
+            guard server.answers, let own = server.ownLine, own.flags.has(.master) else { return false }
+            return Self.writes(to: server) != .unavailable
+                && own.slots.contains { range in claim.slots.contains { $0.overlaps(range) } }
+        }
+        if claim.isCovered(by: claimants.flatMap { $0.ownLine?.slots ?? [] }) {
+            return claimants.map(Self.writes).first { $0 != .accepted } ?? .accepted
+        }
+        let isUnseen = owner == nil || owner?.isBarred == true
+        return isUnseen && !isSuspected(claim.owner) ? .unknown : .unavailable
     }
 
-    private func replicasInSync(of master: NodeName) -> Int {
-        servers.values.count { server in
-            server.isThere && server.ownLine?.master == master && server.fields["master_link_status"] == "up"
+    private static func writes(to master: Server) -> Writes {
+        switch (master.fields["cluster_state"], master.writeError) {
+        case ("fail", _): .unavailable
+        case (nil, .accepted), (_, nil): .unknown
+        case (_, .accepted): .accepted
+        case (_, let error?): .refused(error)
         }
     }
 
-    // MARK: Display names
+    /// Whether a server of the majority has flagged the node PFAIL or FAIL, or has lost its address.
+    func isSuspected(_ id: NodeName) -> Bool {
+        witnesses.contains { servers[$0]?.view?[id]?.flags.has([.failing, .noAddress]) == true }
+    }
+
+    /// The slots that no master owns.
+    var unassignedSlots: Int {
+        SlotLayout.slotCount - shards.reduce(0) { sum, shard in shard.slots.reduce(sum) { $0 + $1.count } }
+    }
+
+    // MARK: Members
+
+    /// Every node's line as the majority has it. A node's own line may have an old address, so a peer's is preferred.
+    package var members: [ClusterView.Node] {
+        guard let first = witnesses.first, let view = servers[first]?.view else { return [] }
+        return view.nodes.filter { !$0.flags.has(.handshake) }.map { line in
+            line.id == first ? self.line(of: first) ?? line : line
+        }
+    }
+
+    private func line(of id: NodeName) -> ClusterView.Node? {
+        witnesses.first { $0 != id }.flatMap { servers[$0]?.view?[id] }
+    }
 
     /// The pod's name, or the address, or the id's beginning.
     package func name(of id: NodeName) -> String {
@@ -145,10 +202,10 @@ package struct ClusterStanding: Sendable {
         return address(of: id) ?? String(id.text.prefix(8))
     }
 
-    /// `host:port`, as the recorder reaches it.
+    /// `host:port`, as the other servers list it. A seed's name may stand for any server, so it comes last.
     package func address(of id: NodeName) -> String? {
-        let told = servers[id]?.found?.address ?? servers.values.lazy.compactMap { $0.view?[id]?.address }.first
-        guard let told, !told.ip.isEmpty, told.port > 0 else { return nil }
+        let known = [line(of: id)?.address, servers[id]?.found?.address].compactMap(\.self)
+        guard let told = known.first(where: { !$0.ip.isEmpty && $0.port > 0 }) else { return nil }
         return told.ip.contains(":") ? "[\(told.ip)]:\(told.port)" : "\(told.ip):\(told.port)"
     }
 }

@@ -43,6 +43,12 @@ package struct FlightMemory: Sendable {
         weight += entry.weight
     }
 
+    /// The next recording then begins no earlier than the current part.
+    mutating func forgetEarlierParts() {
+        parts = parts.suffix(1)
+        weight = parts.first?.weight ?? 0
+    }
+
     /// Drops the oldest parts first, but never the current one.
     private mutating func trim() {
         let now = parts.last?.start ?? 0

@@ -13,14 +13,19 @@ package struct FlightRecorder: Sendable {
     }
 
     package struct Limits: Sendable {
-        /// The limits of the in-memory buffer.
-        package var memory = (longest: Int64(600_000_000), heaviest: 64 << 20)
+        /// The limits of the in-memory buffer. It only has to hold the lead.
+        package var memory = (longest: Int64(60_000_000), heaviest: 64 << 20)
         /// The minimum lead of a recording before the first sign, µs. It reveals the ping phases.
         package var lead: Int64 = 30_000_000
         /// The quiet time after the last change that ends an incident, µs. It is as far as a replay looks.
         package var calm: Int64 = 120_000_000
         /// The maximum length of a recording if the cluster does not recover, µs.
         package var longest: Int64 = 6 * 3_600_000_000
+
+        /// A recording of this age is split as soon as the cluster is healthy for a moment, µs.
+        package var splitAfter: Int64 = 300_000_000
+        /// It is split regardless after this much time with changes, µs.
+        package var longestActivity: Int64 = 600_000_000
 
         package init() {}
     }
@@ -30,6 +35,9 @@ package struct FlightRecorder: Sendable {
         var lastChange: Int64
         /// What times in the recording count from.
         var start: Int64
+        /// The total length of the periods between full views in which something changed.
+        var activity: Int64 = 0
+        var lastWhole: Int64
     }
 
     private let limits: Limits
@@ -48,10 +56,27 @@ package struct FlightRecorder: Sendable {
     package var isRecording: Bool { incident != nil }
 
     /// Takes a periodic full view of every server. A recording can start here.
-    package mutating func takeWhole(_ entries: [Recording.Entry]) {
+    ///
+    /// This is also where a long incident is split, so that each part can be replayed.
+    package mutating func takeWhole(_ entries: [Recording.Entry]) -> [Write] {
         memory.begin(entries)
         hasBegun = true
+        let now = history.now
+        guard var current = incident, !entries.isEmpty else { return [] }
+        if current.lastChange > current.lastWhole { current.activity += now - current.lastWhole }
+        current.lastWhole = now
+        incident = current
+        let isPause = isWell && now - current.lastChange >= Self.shortestPause
+        let isLong = now - current.began >= limits.splitAfter
+        guard isLong && isPause || current.activity >= limits.longestActivity else { return [] }
+        memory.forgetEarlierParts()
+        return finish() + (isPause ? [] : [begin("the incident continues", at: now)])
     }
+
+    /// µs.
+    private static let shortestPause: Int64 = 5_000_000
+
+    private var isWell: Bool { !history.standing.shards.contains(where: \.isDown) }
 
     package mutating func take(_ entries: [Recording.Entry]) -> [Write] {
         var sign: (words: String, time: Int64)?
@@ -92,7 +117,7 @@ package struct FlightRecorder: Sendable {
     private mutating func begin(_ words: String, at time: Int64) -> Write {
         let (start, entries) = memory.since(time, lead: limits.lead) ?? (time, [])
         doubt = nil
-        incident = Incident(began: time, lastChange: time, start: start)
+        incident = Incident(began: time, lastChange: time, start: start, lastWhole: time)
         return .begin(start: start, sign: words, entries.map { $0.counted(from: start) })
     }
 
@@ -102,7 +127,6 @@ package struct FlightRecorder: Sendable {
             guard let doubt, now - doubt.time >= ClusterHistory.shortest else { return [] }
             return [begin(doubt.words, at: doubt.time)]
         }
-        let isWell = history.standing.shards.allSatisfy(\.isWritable)
         let isCalm = now - incident.lastChange >= limits.calm
         guard isCalm && isWell || now - incident.began >= limits.longest else { return [] }
         return finish()

@@ -1,9 +1,18 @@
 package import Recording
 
-/// What a recording says of its incident, in a sentence: for how long which shards took no writes.
+/// Summarises a recording in a sentence: which shards took no writes, and for how long.
 package struct IncidentAccount: Sendable, Equatable {
-    /// µs, the longest first.
-    package private(set) var outages: [(shard: Int, length: Int64)] = []
+    /// The total of one shard, µs.
+    package struct Downtime: Sendable, Equatable {
+        package var shard: Int
+        package var length: Int64 = 0
+        /// The true length may differ by this much.
+        package var margin: Int64 = 0
+        package var error: WriteError?
+    }
+
+    /// The longest first.
+    package private(set) var outages: [Downtime] = []
     package private(set) var failovers = 0
     package private(set) var isOver = true
 
@@ -12,28 +21,30 @@ package struct IncidentAccount: Sendable, Equatable {
         var history = ClusterHistory()
         for entry in recording.entries { history.add(entry) }
         let end = recording.end
-        var lengths: [Int: Int64] = [:]
+        var totals: [Int: Downtime] = [:]
         for outage in history.allOutages {
-            lengths[outage.shard, default: 0] += outage.length(at: end)
+            var total = totals[outage.shard] ?? Downtime(shard: outage.shard)
+            total.length += outage.length(at: end)
+            total.margin += outage.margin
+            total.error = total.error ?? outage.error
+            totals[outage.shard] = total
             if outage.to == nil { isOver = false }
         }
-        outages = lengths.map { (shard: $0.key, length: $0.value) }.sorted {
-            ($1.length, $0.shard) < ($0.length, $1.shard)
-        }
+        outages = totals.values.sorted { ($1.length, $0.shard) < ($0.length, $1.shard) }
         failovers = history.elections + history.orders
-    }
-
-    package static func == (one: IncidentAccount, other: IncidentAccount) -> Bool {
-        one.outages.map(\.shard) == other.outages.map(\.shard)
-            && one.outages.map(\.length) == other.outages.map(\.length) && one.failovers == other.failovers
-            && one.isOver == other.isOver
     }
 
     /// - Parameter forecast: from when to when a replica was to be promoted after the fault, seconds.
     package func sentence(forecast: (low: Double, high: Double)?) -> String {
-        guard let worst = outages.first else { return "every shard took writes all the time" }
+        guard let worst = outages.first else { return "no shard was seen to refuse writes" }
         func seconds(_ microseconds: Int64) -> String { IncidentAccount.tenths(Double(microseconds) / 1e6) }
-        var text = "shard \(worst.shard): \(seconds(worst.length)) s without writes" + (isOver ? "" : " so far")
+        // A fault that begins while polling is slow is dated only to within a second.
+        let length =
+            worst.margin > 100_000
+            ? "\(seconds(worst.length - worst.margin)) to \(seconds(worst.length + worst.margin))"
+            : seconds(worst.length)
+        var text = "shard \(worst.shard): \(length) s without writes" + (isOver ? "" : " so far")
+        if let error = worst.error { text += " (\(error.rawValue))" }
         if let forecast {
             text += ", forecast \(IncidentAccount.tenths(forecast.low)) to \(IncidentAccount.tenths(forecast.high)) s"
         }

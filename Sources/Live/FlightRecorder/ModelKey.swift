@@ -11,10 +11,12 @@ extension ClusterStanding {
             let words = [
                 id.text, line?.master?.text ?? "-", server?.answers == true ? "answers" : "away",
                 server?.found?.worker ?? "-", server?.found?.version ?? "-",
+                line?.master == nil || server?.isInSync == true ? "-" : "unsynced", server?.writeError?.rawValue ?? "-",
             ]
             let slots = line?.slots.map { "\($0.lowerBound)-\($0.upperBound)" } ?? []
+            let moves = line?.moves.map(\.text) ?? []
             let settings = server?.found?.configuration.map { "\($0.name)=\($0.value)" } ?? []
-            return (words + slots + settings).joined(separator: " ") + "\n"
+            return (words + slots + moves + settings).joined(separator: " ") + "\n"
         }.joined()
     }
 }

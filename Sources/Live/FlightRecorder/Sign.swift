@@ -32,6 +32,11 @@ enum Sign {
         case .status(let status):
             for field in status.fields where known.fields[field.name] != nil {
                 if field.name == "cluster_state", field.value == "fail" { return "\(name) refuses requests" }
+                if field.name == WriteError.field, known.ownLine?.slots.isEmpty == false,
+                    let error = WriteError(rawValue: field.value), error != .accepted
+                {
+                    return "\(name) refuses writes with \(error.rawValue)"
+                }
                 if field.name == "master_link_status", field.value == "down" { return "\(name) has lost its master" }
             }
             return nil

@@ -5,6 +5,15 @@ struct SlotOpinion: Sendable {
     struct Claim: Sendable, Hashable {
         var owner: NodeName
         var slots: [ClosedRange<Int>]
+
+        func isCovered(by ranges: [ClosedRange<Int>]) -> Bool {
+            let sorted = ranges.sorted { $0.lowerBound < $1.lowerBound }
+            return slots.allSatisfy { wanted in
+                var next = wanted.lowerBound
+                for range in sorted where range.contains(next) { next = range.upperBound + 1 }
+                return next > wanted.upperBound
+            }
+        }
     }
 
     /// By their lowest slots, so that a shard keeps its number when its master changes.
@@ -16,21 +25,5 @@ struct SlotOpinion: Sendable {
         epoch = view.nodes.filter { !$0.slots.isEmpty }.map(\.configEpoch).max() ?? 0
         claims = view.nodes.filter { !$0.slots.isEmpty }.map { Claim(owner: $0.id, slots: $0.slots) }
         claims.sort { ($0.slots[0].lowerBound, $0.owner) < ($1.slots[0].lowerBound, $1.owner) }
-    }
-}
-
-/// A bitmap of slots, for checking coverage.
-struct SlotMap {
-    static let count = 16_384
-    private var isSet = [Bool](repeating: false, count: SlotMap.count)
-
-    mutating func insert(_ ranges: [ClosedRange<Int>]) {
-        for range in ranges {
-            for slot in range.clamped(to: 0...SlotMap.count - 1) { isSet[slot] = true }
-        }
-    }
-
-    func covers(_ ranges: [ClosedRange<Int>]) -> Bool {
-        ranges.allSatisfy { range in range.clamped(to: 0...SlotMap.count - 1).allSatisfy { isSet[$0] } }
     }
 }

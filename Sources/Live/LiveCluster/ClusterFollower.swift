@@ -31,6 +31,8 @@ struct ClusterFollower {
     struct AskedAddress {
         var address: ServerAddress
         var isSeed: Bool
+        /// Only an earlier recorder knew it, so it may belong to another cluster by now.
+        var isFormer = false
         /// The node that last answered at this address.
         var id: NodeName?
         var answers = false
@@ -41,7 +43,8 @@ struct ClusterFollower {
     let interval: Int64
     private(set) var places: [PlaceID: AskedAddress] = [:]
     private(set) var nodes: [NodeName: FollowedNode] = [:]
-    private var pods: [PodObservation] = []
+    private(set) var pods: [PodObservation] = []
+    private var formerIDs: Set<NodeName> = []
     private var nextPlace: PlaceID = 0
     /// When something was last recorded.
     private var lastEntry: Int64 = 0
@@ -54,10 +57,15 @@ struct ClusterFollower {
 
     init(interval: Int64) { self.interval = interval }
 
-    mutating func begin(seeds: [ServerAddress]) -> Output {
+    mutating func begin(seeds: [ServerAddress], formerMembers: [NodeName: ServerAddress] = [:]) -> Output {
         var output = Output()
         for seed in seeds where !places.values.contains(where: { $0.address == seed }) {
             start(seed, isSeed: true, &output)
+        }
+        formerIDs = Set(formerMembers.keys)
+        for address in Set(formerMembers.values).subtracting(seeds).sorted(by: { $0.description < $1.description }) {
+            start(address, isSeed: false, &output)
+            places[nextPlace - 1]?.isFormer = true
         }
         return output
     }
@@ -111,6 +119,12 @@ struct ClusterFollower {
         }
         guard let id = view.myself else {
             output.problem = "CLUSTER NODES: no line says myself"
+            return
+        }
+        if places[place]?.isFormer == true, !formerIDs.contains(id),
+            !nodes.values.contains(where: { $0.view?[id] != nil })
+        {
+            output.problem = "a former member's address now belongs to an unknown node"
             return
         }
         guard settle(id, at: place, &output) else { return }
@@ -251,10 +265,6 @@ struct ClusterFollower {
         return output
     }
 
-    private func pod(of server: ObservedServer) -> PodObservation? {
-        pods.first { $0.addresses.contains(server.address.ip) } ?? pods.first { $0.name == server.pod }
-    }
-
     // MARK: Servers
 
     private mutating func describeServer(at place: PlaceID, _ time: Int64, _ output: inout Output) {
@@ -269,8 +279,7 @@ struct ClusterFollower {
             at: time, id: id, address: address, runID: identity.runID, product: identity.product,
             version: identity.version, configuration: configuration, pod: nodes[id]?.server?.pod,
             worker: nodes[id]?.server?.worker, podPhase: nodes[id]?.server?.podPhase)
-        let reached = pod(of: server) ?? pods.first { $0.addresses.contains(announced?.ip ?? "") }
-        if let reached { server.run(in: reached) }
+        if let pod = pod(of: server) { server.run(in: pod) }
         record(server, of: id, time, &output)
     }
 
@@ -370,12 +379,4 @@ extension ServerAddress {
 extension ObservedInterval {
     /// Clocks of different calls may cross by a µs.
     fileprivate var ordered: ObservedInterval { ObservedInterval(after: min(after, before), before: before) }
-}
-
-extension ObservedServer {
-    fileprivate mutating func run(in pod: PodObservation) {
-        self.pod = pod.name
-        worker = pod.worker
-        podPhase = pod.phase
-    }
 }

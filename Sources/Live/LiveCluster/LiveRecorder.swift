@@ -120,7 +120,7 @@ package final class LiveRecorder: Sendable {
         connection.replyTimeout = options.replyTimeout
         let core = try await queue.run { [connection] in
             let core = RecorderCore(
-                queue: queue, origin: origin, seeds: Set(seeds).count, options: options, connection: connection,
+                queue: queue, origin: origin, options: options, connection: connection,
                 observer: observer, contact: contact, end: end)
             core.begin(seeds)
             return Bound(core, to: queue)

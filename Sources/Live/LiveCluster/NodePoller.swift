@@ -24,6 +24,13 @@ final class NodePoller {
     /// The server has been loading since its start. Valkey 8 and later still answers CLUSTER NODES, with its view from
     /// before the restart.
     private var isLoading = false
+    private var writeCheck = WriteCheck()
+    /// CONFIG GET has been answered or refused on this connection.
+    private var hasSettings = false
+    /// Since when an answer has been awaited, by the core's running time and across reconnections.
+    private var awaitedSince: Duration?
+    /// Before Redis 7.0, CONFIG GET takes only one directive.
+    private var asksDirectivesSingly = false
 
     init(place: ClusterFollower.PlaceID, core: RecorderCore) {
         self.place = place
@@ -68,6 +75,7 @@ final class NodePoller {
         guard !isStopped, let address = core.address(of: place) else { return }
         let start = Instant.now
         connecting = start
+        beginWaiting()
         let bound = Bound(self, to: queue)
         Task { [queue, options = core.connectionOptions] in
             do throws(RedisError) {
@@ -86,7 +94,7 @@ final class NodePoller {
             return
         }
         self.connection = connection
-        isLoading = false
+        (isLoading, hasSettings, asksDirectivesSingly) = (false, false, false)
         reconnectDelay = .zero
         let bound = Bound(self, to: queue)
         // A connection that ends while nothing waits for an answer ends unnoticed otherwise.
@@ -94,11 +102,11 @@ final class NodePoller {
             guard let current = bound.value.connection, current === connection else { return }
             bound.value.failed(.reset, asked: .now)
         }
-        // The identity is requested first, and everything else after its reply.
+        // INFO is interpreted with the configuration, and the view with the identity in INFO.
         let now = Instant.now
         statusDue = now + core.statusInterval
-        ask([.info])
         askConfiguration()
+        ask([.info])
         poll(now)
     }
 
@@ -108,6 +116,9 @@ final class NodePoller {
         guard !isStopped else { return }
         drop()
         connecting = nil
+        // The recorder itself did not run for much of the time limit, so the timeout says nothing about the server.
+        if case .timeout(_, let limit) = error, waited < min(limit, core.silenceAfter) / 2 { return connect() }
+        awaitedSince = nil
         let failure = PollFailure(error)
         core.failed(place, failure, error, asked: asked)
         guard !isStopped else { return }
@@ -121,11 +132,15 @@ final class NodePoller {
 
     // MARK: Ticks
 
+    private func beginWaiting() { if awaitedSince == nil { awaitedSince = core.runningTime } }
+
+    private var waited: Duration { awaitedSince.map { core.runningTime - $0 } ?? .zero }
+
     private func tick() {
         guard !isStopped else { return }
         let now = Instant.now
         if let waiting = asked ?? connecting {
-            if now - waiting > core.silenceAfter { core.overdue(place, asked: waiting) }
+            if waited > core.silenceAfter { core.overdue(place, asked: waiting) }
         } else if connection != nil {
             poll(now)
             if now >= configurationDue { askConfiguration() }
@@ -139,6 +154,7 @@ final class NodePoller {
 
     private func poll(_ now: Instant) {
         asked = now
+        beginWaiting()
         if core.isAtRest { expectAnswer(to: now) }
         guard !isLoading else { return ask([.info, .nodes]) }
         var questions = [Question.nodes]
@@ -157,7 +173,11 @@ final class NodePoller {
     private func expectAnswer(to question: Instant) {
         let bound = Bound(self, to: queue)
         queue.execute(at: question + NodePoller.lateAfter) {
-            if !bound.value.isStopped, bound.value.asked == question { bound.value.core.stir() }
+            let poller = bound.value
+            guard !poller.isStopped, poller.asked == question, poller.waited > NodePoller.lateAfter * 0.8 else {
+                return
+            }
+            poller.core.stir(isCertain: false)
         }
     }
 
@@ -172,28 +192,36 @@ final class NodePoller {
     private func askConfiguration() {
         guard let connection else { return }
         configurationDue = .now + core.configurationInterval
-        let collected = ConfigurationAnswers(awaited: Question.directives.count)
+        let commands = asksDirectivesSingly ? Question.singleDirectives : [Question.allDirectives]
         let bound = Bound(self, to: queue)
-        let answers = Bound(collected, to: queue)
-        let requests = Question.directives.map { command in
+        let answers = Bound(ConfigurationAnswers(awaited: commands.count), to: queue)
+        let requests = commands.map { command in
             (
                 command,
                 { @Sendable (result: Result<TimedReply, RedisError>) in
-                    guard case .success(let reply) = result, answers.value.isComplete(with: reply.value),
-                        !bound.value.isStopped
-                    else { return }
-                    bound.value.core.answered(bound.value.place, .configuration(answers.value.settings), reply)
+                    guard case .success(let reply) = result, answers.value.isComplete(with: reply.value) else { return }
+                    bound.value.take(answers.value.settings, reply)
                 }
             )
         }
         connection.request(requests)
     }
 
+    private func take(_ settings: [ObservedServer.Setting], _ reply: TimedReply) {
+        guard !isStopped else { return }
+        if reply.value.failure != nil, !asksDirectivesSingly {
+            asksDirectivesSingly = true
+            return askConfiguration()
+        }
+        (writeCheck.settings, hasSettings) = (settings, true)
+        core.answered(place, .configuration(settings), reply)
+    }
+
     private func take(_ result: Result<TimedReply, RedisError>, to question: Question) {
         guard !isStopped else { return }
         switch result {
         case .success(let reply):
-            if question == .nodes { asked = nil }
+            if question == .nodes { (asked, awaitedSince) = (nil, nil) }
             take(reply, to: question)
         case .failure(let error):
             // The other questions of this connection fail with it.
@@ -214,13 +242,15 @@ final class NodePoller {
             let isNews = core.answered(place, .nodes(bytes), reply)
             if isNews { ask([.clusterInfo, .role, .info]) }
         case .clusterInfo:
-            let info = InfoReply(reply.value.text ?? "")
+            let info = InfoReply(bytes: reply.value.bytes ?? [])
             core.answered(place, .status(.clusterInfo, info.fields(StatusFields.clusterInfo)), reply)
         case .info:
-            let info = InfoReply(reply.value.text ?? "")
+            let info = InfoReply(bytes: reply.value.bytes ?? [], keeping: StatusFields.readOfInfo)
             isLoading = info.isStarting
             core.answered(place, .identity(ServerIdentity(info)), reply)
-            core.answered(place, .status(.info, info.fields(StatusFields.info)), reply)
+            var fields = info.fields(StatusFields.info)
+            if hasSettings, let error = writeCheck.field(info, at: reply.receivedAt) { fields.append(error) }
+            core.answered(place, .status(.info, fields), reply)
         case .role:
             core.answered(place, .status(.role, RoleReply.fields(reply.value)), reply)
         }
@@ -232,7 +262,10 @@ final class NodePoller {
         case .nodes where code == "LOADING": core.answered(place, .loading(nil), reply)
         case .nodes:
             failed(.server(code: code, message: message), asked: reply.sentAt)
-        case .info: core.answered(place, .identity(ServerIdentity(InfoReply(""))), reply)
+        case .info:
+            core.answered(place, .identity(ServerIdentity(InfoReply(""))), reply)
+            // What an earlier INFO showed is no longer known.
+            if writeCheck.hasChecked { core.answered(place, .status(.info, [WriteCheck.unknown]), reply) }
         case .clusterInfo, .role: break
         }
     }
@@ -255,14 +288,19 @@ private enum Question {
     private static let clusterInfoCommand = RESPCommand("CLUSTER", "INFO")
     private static let infoCommand = RESPCommand("INFO")
     private static let roleCommand = RESPCommand("ROLE")
-    /// One by one: before Redis 7.0 CONFIG GET takes one.
-    static let directives = StatusFields.directives.map { RESPCommand("CONFIG", "GET", $0) }
+    static let allDirectives = RESPCommand(["CONFIG", "GET"] + StatusFields.directives)
+    static let singleDirectives = StatusFields.directives.map { RESPCommand("CONFIG", "GET", $0) }
 }
 
-/// The answers to CONFIG GET, one for each directive.
+/// Collects the answers to CONFIG GET.
 private final class ConfigurationAnswers {
     private var awaited: Int
-    private(set) var settings: [ObservedServer.Setting] = []
+    private var values: [String: String] = [:]
+
+    /// In a fixed order, which servers don't keep.
+    var settings: [ObservedServer.Setting] {
+        StatusFields.directives.compactMap { name in values[name].map { .init(name: name, value: $0) } }
+    }
 
     init(awaited: Int) { self.awaited = awaited }
 
@@ -270,9 +308,7 @@ private final class ConfigurationAnswers {
     func isComplete(with reply: RESPValue) -> Bool {
         awaited -= 1
         for pair in reply.failure == nil ? reply.pairs ?? [] : [] {
-            if let name = pair.key.text, let value = pair.value.text {
-                settings.append(.init(name: name, value: value))
-            }
+            if let name = pair.key.text { values[name] = pair.value.text }
         }
         return awaited == 0
     }

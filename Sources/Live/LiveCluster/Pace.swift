@@ -2,34 +2,45 @@ import RedisClient
 
 /// The polling rate: optionally slow while the cluster is quiet, and fast as soon as something happens.
 struct Pace {
-    let brisk: Duration
-    /// The interval at rest; nil always polls at the fast rate.
-    let rest: Duration?
-    /// How long the cluster must be quiet before polling slows down.
-    let calm: Duration
+    private let options: RecordingOptions
+    private let start: Instant
+    private var brisk: Duration
     private(set) var isAtRest = false
-    private var stirred: Instant
+    private var briskUntil: Instant
+
+    /// How long polling stays fast after a late answer, and after the first answers, in which everything is new.
+    private static let brief = Duration.seconds(3)
 
     init(_ options: RecordingOptions, at now: Instant) {
+        self.options = options
+        start = now
         brisk = options.interval
-        rest = options.restInterval.map { max($0, options.interval) }
-        calm = options.calmAfter
-        stirred = now
+        briskUntil = now + Self.brief
     }
 
-    var interval: Duration { isAtRest ? rest ?? brisk : brisk }
+    var interval: Duration { isAtRest ? max(options.restInterval ?? brisk, brisk) : brisk }
 
     /// Notes activity. Returns whether the pace changed.
-    mutating func stir(at now: Instant) -> Bool {
-        stirred = now
+    ///
+    /// - Parameter isCertain: false for a late answer, which may mean nothing.
+    mutating func stir(at now: Instant, isCertain: Bool = true) -> Bool {
+        let isBrief = !isCertain || now - start < Self.brief
+        briskUntil = max(briskUntil, now + (isBrief ? Self.brief : options.calmAfter))
         defer { isAtRest = false }
         return isAtRest
     }
 
     /// Checks the elapsed time. Returns whether the pace changed.
     mutating func look(at now: Instant) -> Bool {
-        guard rest != nil, !isAtRest, now - stirred >= calm else { return false }
+        guard options.restInterval != nil, !isAtRest, now >= briskUntil else { return false }
         isAtRest = true
         return true
+    }
+
+    /// Adapts the fast rate to the size of the cluster. Returns whether the pace changed.
+    mutating func resize(servers: Int) -> Bool {
+        let before = interval
+        brisk = options.interval(forServers: servers)
+        return interval != before
     }
 }

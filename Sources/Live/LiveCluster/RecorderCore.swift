@@ -1,5 +1,6 @@
 import Recording
 import RedisClient
+import RedisCluster
 
 /// Joins the follower, its pollers and the file. Use only on its queue.
 final class RecorderCore {
@@ -10,7 +11,11 @@ final class RecorderCore {
     let configurationInterval: Duration
     let silenceAfter: Duration
     private let origin: Instant
-    private let seeds: Int
+    /// The number of addresses that are tried first. They have the lowest place IDs.
+    private var seeds = 0
+    private let formerMembers: [NodeName: ServerAddress]
+    private var clock: RunningTime
+    private var beat: QueueTimer?
     private var follower: ClusterFollower
     private var pollers: [ClusterFollower.PlaceID: NodePoller] = [:]
     private var redactor: Redactor?
@@ -20,7 +25,7 @@ final class RecorderCore {
     private let observer: LiveObserver
     private var reported: Set<String> = []
     /// The latest trouble of each seed, by place.
-    private var seedFailures: [ClusterFollower.PlaceID: RedisError] = [:]
+    private var seedFailures: [ClusterFollower.PlaceID: String] = [:]
     /// Why a place has not answered yet, and since when.
     private var missing: [ClusterFollower.PlaceID: (since: Instant, error: RedisError)] = [:]
     /// The missing places that were already reported.
@@ -36,13 +41,14 @@ final class RecorderCore {
     private var summary = RecordingSummary()
 
     init(
-        queue: EventQueue, origin: Instant, seeds: Int, options: RecordingOptions,
+        queue: EventQueue, origin: Instant, options: RecordingOptions,
         connection: ConnectionOptions, observer: LiveObserver, contact: Promise,
         end: Promise
     ) {
         self.queue = queue
         self.origin = origin
-        self.seeds = seeds
+        formerMembers = options.formerMembers
+        clock = RunningTime(at: .now)
         self.observer = observer
         self.contact = contact
         self.end = end
@@ -61,7 +67,10 @@ final class RecorderCore {
     var isAtRest: Bool { pace.isAtRest }
 
     /// Switches all pollers to the fast rate, after activity or a late answer.
-    func stir() { if pace.stir(at: .now) { keepPace() } }
+    func stir(isCertain: Bool = true) { if pace.stir(at: .now, isCertain: isCertain) { keepPace() } }
+
+    /// The time for which the recorder has really run.
+    var runningTime: Duration { clock.read(at: .now) }
 
     private func keepPace() { for place in pollers.keys.sorted() { pollers[place]?.keepPace() } }
 
@@ -74,7 +83,13 @@ final class RecorderCore {
     /// Sends every node's current view to the observer.
     func tellWhole() { observer.whole(follower.wholeViews(at: time(.now))) }
 
-    func begin(_ seeds: [ServerAddress]) { handle(follower.begin(seeds: seeds), from: nil) }
+    func begin(_ seeds: [ServerAddress]) {
+        let bound = Bound(self, to: queue)
+        beat = queue.execute(from: .now, every: RunningTime.beat) { _ = bound.value.runningTime }
+        let output = follower.begin(seeds: seeds, formerMembers: formerMembers)
+        self.seeds = output.actions.count
+        handle(output, from: nil)
+    }
 
     /// Starts writing entries, beginning with the pending ones. Throws RecordingError.
     func open(_ destination: LiveRecorder.Destination?, _ header: Recording.Header) throws(RecordingError) {
@@ -95,6 +110,7 @@ final class RecorderCore {
             summary.missing = toldOf.count(where: follower.isMissing)
         }
         isClosed = true
+        beat?.cancel()
         for place in pollers.keys.sorted() { pollers[place]?.stop() }
         pollers.removeAll()
         writer = nil
@@ -116,6 +132,8 @@ final class RecorderCore {
             if output.problem == nil {
                 contact?.settle()
                 contact = nil
+            } else if follower.places[place]?.isFormer == true {
+                noteFailureOfSeed(place, output.problem ?? "")
             }
         }
         // Wait a second before reporting: other nodes may answer right away.
@@ -134,20 +152,22 @@ final class RecorderCore {
         if contact == nil, !mayPass, case .unusable(let words) = failure, let address {
             report("\(address): \(words)")
         }
-        if contact != nil, follower.places[place]?.isSeed == true {
-            seedFailures[place] = error
-            if seedFailures.count == seeds {
-                let reasons = seedFailures.keys.sorted().compactMap { place in
-                    follower.places[place].map { "\($0.address): \(seedFailures[place]?.description ?? "")" }
-                }
-                contact?.settle(.failure(LiveClusterError.noAnswer(reasons)))
-                contact = nil
-            }
-        }
+        noteFailureOfSeed(place, error.description)
         handle(follower.failed(place, failure, asked: time(asked), failed: time(.now)), from: place)
         let since = missing[place]?.since ?? asked
         missing[place] = (since, error)
         if !summary.nodes.isEmpty, .now - since >= RecorderCore.patience { tellOfMissing(place) }
+    }
+
+    /// There is no contact once every seed has failed.
+    private func noteFailureOfSeed(_ place: ClusterFollower.PlaceID, _ reason: String) {
+        guard contact != nil, place < seeds, let address = address(of: place) else { return }
+        seedFailures[place] = "\(address): \(reason)"
+        guard seedFailures.count == seeds else { return }
+        let given = seedFailures.keys.sorted().filter { follower.places[$0]?.isSeed == true }
+        let others = seeds > given.count ? ["none of \(seeds - given.count) former members answers"] : []
+        contact?.settle(.failure(LiveClusterError.noAnswer(given.compactMap { seedFailures[$0] } + others)))
+        contact = nil
     }
 
     /// Nodes that join are announced before they can be reached.
@@ -196,6 +216,7 @@ final class RecorderCore {
 
     private func handle(_ output: ClusterFollower.Output, from place: ClusterFollower.PlaceID?) {
         record(output.entries)
+        if !output.actions.isEmpty, pace.resize(servers: follower.places.count) { keepPace() }
         if output.isStir { stir() } else if pace.look(at: .now) { keepPace() }
         if let problem = output.problem, let place, let address = address(of: place) {
             report("\(address): \(problem)")

@@ -1,3 +1,6 @@
+package import RedisClient
+package import RedisCluster
+
 /// How a live cluster is watched.
 package struct RecordingOptions: Sendable {
     /// Between two polls of one node's CLUSTER NODES and CLUSTER INFO; 5 ms at least.
@@ -6,6 +9,8 @@ package struct RecordingOptions: Sendable {
     package var restInterval: Duration?
     /// Nothing has happened for this long when the cluster is at rest.
     package var calmAfter = Duration.seconds(120)
+    /// The members that an earlier recorder knew. Their addresses are tried besides the seeds.
+    package var formerMembers: [NodeName: ServerAddress] = [:]
     /// Addresses, ids and names are replaced in the recording, consistently.
     package var redacts: Bool
     /// Between two polls of one node's ROLE and INFO.
@@ -30,6 +35,16 @@ package struct RecordingOptions: Sendable {
         self.silenceAfter = silenceAfter
         self.replyTimeout = replyTimeout
         self.connectTimeout = connectTimeout
+    }
+
+    /// The fast interval for a cluster of this size.
+    ///
+    /// A round of CLUSTER NODES costs the square of the server count. A recorder that runs for months therefore polls
+    /// more than 50 servers less often: 60 every 90 ms, 100 every 250 ms, and 200 or more at the resting interval.
+    package func interval(forServers count: Int) -> Duration {
+        guard let restInterval, count > 50 else { return interval }
+        let rounded = count / 10 * 10
+        return max(interval, min(restInterval, .microseconds(25 * rounded * rounded)))
     }
 
     package static let shortestInterval = Duration.milliseconds(5)

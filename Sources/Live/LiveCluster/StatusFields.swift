@@ -15,6 +15,10 @@ enum StatusFields {
         "aof_delayed_fsync", "latest_fork_usec", "master_repl_offset", "slave_repl_offset",
     ]
 
+    /// Every field of INFO that the recorder reads.
+    static let readOfInfo = Set(
+        info + WriteCheck.infoFields + ["run_id", "redis_version", "valkey_version", "server_name"])
+
     /// Fields that change constantly. They are recorded along with other changes, and periodically.
     static let restless: Set = ["master_repl_offset", "slave_repl_offset", "replication_offset"]
     /// µs between two recordings of restless fields alone.

@@ -33,6 +33,6 @@ extension Recording {
     /// Fields of CLUSTER INFO, ROLE and INFO that change with what happens to a cluster.
     fileprivate static let stirring: Set = [
         "cluster_state", "cluster_slots_pfail", "cluster_slots_fail", "role", "master_link_status", "replicas_in_sync",
-        "loading",
+        "loading", WriteError.field,
     ]
 }

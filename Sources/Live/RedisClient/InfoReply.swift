@@ -1,23 +1,46 @@
 /// The reply to INFO or CLUSTER INFO: `name:value` on each line, with headings and blank lines between them.
 package struct InfoReply: Sendable {
-    private var values: [Substring: Substring] = [:]
+    private var values: [String: String] = [:]
     /// The reply's length in bytes.
     package let length: Int
 
-    package init(_ text: String) {
-        length = text.utf8.count
-        for line in text.split(whereSeparator: \.isNewline) where !line.hasPrefix("#") {
-            guard let colon = line.firstIndex(of: ":") else { continue }
-            values[line[..<colon]] = line[line.index(after: colon)...]
+    package init(_ text: String) { self.init(bytes: Array(text.utf8)) }
+
+    /// - Parameter wanted: the fields to keep; nil keeps all.
+    package init(bytes: [UInt8], keeping wanted: Set<String>? = nil) {
+        length = bytes.count
+        let (newline, carriageReturn) = (UInt8(ascii: "\n"), UInt8(ascii: "\r"))
+        let (hash, separator) = (UInt8(ascii: "#"), UInt8(ascii: ":"))
+        values = bytes.withUnsafeBufferPointer { bytes in
+            func text(_ range: Range<Int>) -> String {
+                String(decoding: UnsafeBufferPointer(rebasing: bytes[range]), as: UTF8.self)
+            }
+            var values: [String: String] = [:]
+            var (start, index) = (0, 0)
+            var colon: Int?
+            while index <= bytes.count {
+                let byte = index < bytes.count ? bytes[index] : newline
+                if byte == newline || byte == carriageReturn {
+                    if let colon, bytes[start] != hash {
+                        let name = text(start..<colon)
+                        if wanted?.contains(name) ?? true { values[name] = text(colon + 1..<index) }
+                    }
+                    (start, colon) = (index + 1, nil)
+                } else if byte == separator, colon == nil {
+                    colon = index
+                }
+                index += 1
+            }
+            return values
         }
     }
 
     /// In no order.
-    package var names: [String] { values.keys.map(String.init) }
+    package var names: [String] { Array(values.keys) }
 
-    package subscript(_ name: String) -> String? { values[name[...]].map(String.init) }
+    package subscript(_ name: String) -> String? { values[name] }
 
-    package func number(_ name: String) -> Double? { values[name[...]].flatMap { Double($0) } }
+    package func number(_ name: String) -> Double? { values[name].flatMap { Double($0) } }
 
     /// Which program it is, `redis` or `valkey`, and its version: Valkey names a redis_version for the sake of old
     /// clients.
@@ -28,7 +51,7 @@ package struct InfoReply: Sendable {
 
     /// A part of a field such as `keys=12,expires=3,avg_ttl=0`.
     package func part(_ part: String, of name: String) -> Double? {
-        guard let fields = values[name[...]]?.split(separator: ",") else { return nil }
+        guard let fields = values[name]?.split(separator: ",") else { return nil }
         for field in fields {
             let pair = field.split(separator: "=", maxSplits: 1)
             if pair.count == 2, pair[0] == part { return Double(pair[1]) }

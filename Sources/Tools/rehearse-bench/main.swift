@@ -4,6 +4,7 @@ let usage = """
     Usage: rehearse-bench [--rounds N] [--no-rivals] [--model-only] [--case WORD] [--check]
            rehearse-bench --nodes N [--rounds N]
            rehearse-bench --overview PROGRAM [--overview OTHER] [--case WORD] [--check]
+           rehearse-bench --watch PROGRAM [--check]
 
     Reports what the event list does per CPU second, beside Cimba and SimPy on the same events. The rivals are installed
     with pip into .build-bench/venv when they are missing; --no-rivals leaves them out. Then what the model does with
@@ -14,6 +15,8 @@ let usage = """
     --nodes N simulates a few seconds of an idle cluster of so many servers instead, and says what one takes.
 
     --overview times that build of rehearse on clusters of 6 to 300 pods instead. A second one is timed beside it.
+
+    --watch measures the CPU and memory of that build's `watch` beside 60 idle servers. It needs redis-server.
     """
 
 func stop(_ message: String, status: Int32) -> Never {
@@ -28,6 +31,7 @@ var checksTargets = false
 var onlyCase: String?
 var nodes: Int?
 var programs: [String] = []
+var watcher: String?
 var arguments = CommandLine.arguments.dropFirst()
 while let argument = arguments.popFirst() {
     switch argument {
@@ -49,6 +53,9 @@ while let argument = arguments.popFirst() {
     case "--overview":
         guard let path = arguments.popFirst() else { stop("--overview takes a program\n\n\(usage)", status: 64) }
         programs.append(path)
+    case "--watch":
+        guard let path = arguments.popFirst() else { stop("--watch takes a program\n\n\(usage)", status: 64) }
+        watcher = path
     case "--check":
         checksTargets = true
     case "--case":
@@ -73,10 +80,13 @@ if let nodes {
         stop("\(error)", status: 70)
     }
 }
-if !programs.isEmpty {
+if !programs.isEmpty || watcher != nil {
     do {
         var targets = Targets()
-        try OverviewBenchmark(programs: programs, root: root).run(named: onlyCase, targets: &targets)
+        if !programs.isEmpty {
+            try OverviewBenchmark(programs: programs, root: root).run(named: onlyCase, targets: &targets)
+        }
+        if let watcher { try WatchBenchmark(program: watcher).run(targets: &targets) }
         exit(checksTargets && !targets.missed.isEmpty ? 1 : 0)
     } catch {
         stop("\(error)", status: 70)

@@ -4,7 +4,7 @@ import Recording
 import RedisClient
 import Synchronization
 
-/// Asks the simulation: what would be fatal now, and how an incident went beside its forecast. On a thread of its own.
+/// Runs the simulations, on a thread of their own: the forecast of the cluster, and the replay of each incident.
 final class ClusterQuestions: Sendable {
     struct Verdict: Sendable {
         /// Without its folder and ending.
@@ -16,7 +16,9 @@ final class ClusterQuestions: Sendable {
 
     struct Listener: Sendable {
         var verdict: @Sendable (Verdict) -> Void
-        var forecast: @Sendable (FatalNow) -> Void
+        var forecast: @Sendable (SimulatedForecast) -> Void
+        /// Called with the workers' zones after each import, or with the reason why it failed.
+        var imported: @Sendable (Result<[String: String], Refusal>) -> Void
     }
 
     private let folder: String
@@ -28,7 +30,6 @@ final class ClusterQuestions: Sendable {
     private let origin: Instant
     private let job: ProductJob
     private let agenda: Mutex<Agenda>
-    private let isBusy = Atomic<Bool>(false)
 
     init(
         folder: String, access: [String], niceness: Int, log: WatchLog, origin: Instant, listener: Listener
@@ -42,7 +43,9 @@ final class ClusterQuestions: Sendable {
         self.listener = listener
         try? FileManager.default.createDirectory(atPath: answers.folder, withIntermediateDirectories: true)
         let earlier = answers.read()
-        agenda = Mutex(Agenda(known: earlier == nil ? nil : answers.cluster))
+        let age = earlier.map { max(0, Date().timeIntervalSince1970 - $0.madeAt) } ?? 0
+        agenda = Mutex(Agenda(known: earlier?.cluster, age: Int64(age * 1e6)))
+        listener.imported(.success(WorkerZones.read(model: folder + "/model")))
         if let earlier { listener.forecast(earlier) }
     }
 
@@ -62,30 +65,29 @@ final class ClusterQuestions: Sendable {
 
     /// Once a second.
     ///
-    /// - Parameter addresses: of servers that answer.
-    func look(_ standing: ClusterStanding, addresses: [String], isCalm: Bool) {
+    /// - Parameters:
+    ///   - cluster: its `modelText`; nil while it is down or can't be seen.
+    ///   - addresses: of servers that answer.
+    func look(_ cluster: String?, addresses: () -> [String]) {
         let time = now
-        let cluster = standing.modelText
         let next = agenda.withLock { agenda in
             agenda.see(cluster, at: time)
-            return agenda.next(at: time, isCalm: isCalm)
+            return agenda.next(at: time)
         }
-        guard let next, isBusy.compareExchange(expected: false, desired: true, ordering: .relaxed).exchanged else {
-            return
-        }
+        guard let next else { return }
+        let addresses = addresses()
         Thread.detachNewThread { [self] in
-            let (cost, hasFailed) = answer(next, cluster, addresses)
+            let (cost, hasFailed) = answer(next, cluster ?? "", addresses)
             agenda.withLock { $0.end(at: now, cost: cost, hasFailed: hasFailed) }
-            isBusy.store(false, ordering: .relaxed)
         }
     }
 
     func stop() { job.stop() }
 
-    /// Asks at once what would be fatal, unless it is known, and waits for the answer.
-    func know(_ standing: ClusterStanding, addresses: [String]) {
-        let cluster = standing.modelText
-        if answers.read() == nil || answers.cluster != cluster { _ = answer(.forecast, cluster, addresses) }
+    /// Makes a forecast at once, unless there is a current one, and waits for it.
+    func know(_ cluster: String, addresses: [String]) {
+        agenda.withLock { $0.see(cluster, at: now) }
+        if agenda.withLock({ $0.needsForecast(at: now) }) { _ = answer(.forecast, cluster, addresses) }
     }
 
     private func answer(
@@ -110,17 +112,23 @@ final class ClusterQuestions: Sendable {
 
     private struct Spending { var cost: Int64 = 0 }
 
-    private struct Refusal: Error, CustomStringConvertible { var description: String }
+    struct Refusal: Error, CustomStringConvertible {
+        var description: String
+        var wasKilled = false
+    }
 
     private func run(
         _ arguments: [String], to output: String, _ spent: inout Spending, accepting: Set<Int32> = [0],
-        mayKnowSecrets: Bool = false
+        limits: ProductJob.Limits = .forecast, mayKnowSecrets: Bool = false
     ) throws {
         log.say(.debug, "asking", ("command", arguments.joined(separator: " ")))
-        let result = try job.run(arguments, output: output + ".new", mayKnowSecrets: mayKnowSecrets)
+        let result = try job.run(arguments, output: output + ".new", limits: limits, mayKnowSecrets: mayKnowSecrets)
         spent.cost += result.cost
         guard accepting.contains(result.status) else {
             unlink(output + ".new")
+            if result.wasKilled {
+                throw Refusal(description: "\(arguments[0]) reached its limit of time or memory", wasKilled: true)
+            }
             throw Refusal(description: "\(arguments[0]) ended with \(result.status): \(result.complaint)")
         }
         // Rename atomically, so that readers always see a complete file.
@@ -133,13 +141,21 @@ final class ClusterQuestions: Sendable {
 
     private func forecast(of cluster: String, _ addresses: [String], _ spent: inout Spending) throws {
         let words = answers.folder + "/import.txt"
-        try run(
-            ["import"] + addresses + ["-o", model, "--force"] + access, to: words, &spent, mayKnowSecrets: true)
+        do {
+            try run(
+                ["import"] + addresses + ["-o", model, "--force"] + access, to: words, &spent, limits: .short,
+                mayKnowSecrets: true)
+        } catch  where !(error is CancellationError) {
+            listener.imported(.failure(error as? Refusal ?? Refusal(description: "\(error)")))
+            throw error
+        }
         unlink(words)
+        listener.imported(.success(WorkerZones.read(model: model)))
         growKeys()
         try run(["overview", model] + Self.asked, to: answers.overview, &spent)
-        guard let found = answers.read() else { throw Refusal(description: "the overview can't be read") }
         answers.cluster = cluster
+        guard var found = answers.read() else { throw Refusal(description: "the overview can't be read") }
+        found.cluster = cluster
         log.say(.info, "what would be fatal now", ("answer", found.headline))
         listener.forecast(found)
     }
@@ -170,13 +186,14 @@ final class ClusterQuestions: Sendable {
         do {
             try run(
                 ["replay", path] + base + Self.asked, to: stem + ".json", &spent,
-                accepting: [0, ReplayCommand.disagreement, ReplayCommand.tooLittleData])
+                accepting: [0, ReplayCommand.disagreement, ReplayCommand.tooLittleData], limits: .short)
             let answer = AnswerFile(stem + ".json")
             let words = ["agrees": "agrees", "disagrees": "disagrees"]
             verdict.word = answer?["verdict"].text.flatMap { words[$0] } ?? "undecided"
             verdict.sentence = account?.sentence(forecast: ClusterQuestions.promotion(in: answer)) ?? ""
             try page(of: stem, &spent)
         } catch let refusal as Refusal {
+            if refusal.wasKilled { verdict.sentence += "; " + refusal.description }
             log.say(.info, "no forecast for an incident", ("recording", name), ("reason", refusal.description))
         }
         try? Data((verdict.word + "\n" + verdict.sentence + "\n").utf8).write(to: URL(filePath: stem + ".txt"))
@@ -201,9 +218,9 @@ final class ClusterQuestions: Sendable {
         let words = answers.folder + "/report.txt"
         defer { unlink(words) }
         do {
-            try run(page, to: words, &spent)
+            try run(page, to: words, &spent, limits: .short)
         } catch is Refusal {
-            try run(page + ["--no-figures"], to: words, &spent)
+            try run(page + ["--no-figures"], to: words, &spent, limits: .short)
         }
     }
 }

@@ -1,7 +1,9 @@
 import FlightRecorder
 import Foundation
+import LiveCluster
 import Recording
 import RedisClient
+import SavedText
 import StatusServer
 import Synchronization
 
@@ -11,28 +13,48 @@ final class FlightDesk: Sendable {
         var flight: FlightRecorder
         var counter = EventCounter()
         var facts: RecorderFacts
+        /// When the session's loop last turned, and when the recorder last delivered an entry.
+        var turned: Instant
         var heard: Instant
-        var hasSeenCluster = false
+        /// False once `--once` has taken its only look.
+        var isLive = true
+        var zones: [String: String] = [:]
+        /// µs.
+        var podsListedAt: Int64?
+        /// The inputs of `facts.survival`.
+        var judged: (revision: Int, placement: LiveSurvival.Placement)?
         /// The newest first.
         var incidents: [ClusterQuestions.Verdict] = []
         /// The texts of the last second.
         var texts: [Bool: (made: Instant, bytes: [UInt8])] = [:]
+
+        /// While any server answers, an entry comes every second.
+        var currentFacts: RecorderFacts {
+            let expectsEntries = flight.history.standing.servers.values.contains(where: \.answers)
+            let oldest = expectsEntries ? min(heard, turned) : turned
+            var current = facts
+            current.isBehind = isLive && Instant.now - oldest > .seconds(10)
+            return current
+        }
     }
 
     /// What all times count from.
     let origin: Instant
     private let store: IncidentStore
+    private let options: RecordingOptions
+    private let hasPods: Bool
     private let pages: PageShelf
     private let state: Mutex<State>
 
-    /// - Parameter calm: how long nothing happens before an incident is over.
-    init(store: IncidentStore, facts: RecorderFacts, calm: Duration, origin: Instant) {
+    /// - Parameter hasPods: kubectl is asked for the pods.
+    init(store: IncidentStore, facts: RecorderFacts, options: RecordingOptions, hasPods: Bool, origin: Instant) {
+        (self.options, self.hasPods) = (options, hasPods)
         self.origin = origin
         self.store = store
         pages = PageShelf(folder: store.folder)
         var limits = FlightRecorder.Limits()
-        limits.calm = calm.nanoseconds / 1000
-        state = Mutex(State(flight: FlightRecorder(limits: limits), facts: facts, heard: origin))
+        limits.calm = options.calmAfter.nanoseconds / 1000
+        state = Mutex(State(flight: FlightRecorder(limits: limits), facts: facts, turned: origin, heard: origin))
     }
 
     private var now: Int64 { (Instant.now - origin).nanoseconds / 1000 }
@@ -42,7 +64,12 @@ final class FlightDesk: Sendable {
 
     private func perform(_ change: (inout FlightRecorder) -> [FlightRecorder.Write]) {
         // In the lock, so that what was decided first is written first.
-        state.withLock { state in store.perform(change(&state.flight), wallClock: wallClock) }
+        state.withLock { state in
+            let writes = change(&state.flight)
+            guard !writes.isEmpty else { return }
+            let interval = options.interval(forServers: state.flight.history.standing.servers.count)
+            store.perform(writes, wallClock: wallClock, interval: interval.nanoseconds / 1000)
+        }
     }
 
     // MARK: The recorder
@@ -50,15 +77,54 @@ final class FlightDesk: Sendable {
     func take(_ entries: [Recording.Entry]) {
         perform { $0.take(entries) }
         state.withLock { state in
-            state.hasSeenCluster = true
+            state.heard = .now
             for entry in entries { state.counter.add(entry) }
         }
     }
 
-    func takeWhole(_ entries: [Recording.Entry]) {
-        perform { flight in
-            flight.takeWhole(entries)
-            return []
+    func takeWhole(_ entries: [Recording.Entry]) { perform { $0.takeWhole(entries) } }
+
+    /// - Parameter problem: nil if kubectl has listed the pods.
+    func notePods(problem: String?) {
+        let time = now
+        state.withLock { state in
+            state.facts.podProblem = problem
+            if problem == nil { state.podsListedAt = time }
+        }
+    }
+
+    func noteImport(_ result: Result<[String: String], ClusterQuestions.Refusal>) {
+        state.withLock { state in
+            switch result {
+            case .success(let zones): (state.zones, state.facts.importProblem) = (zones, nil)
+            case .failure(let refusal): state.facts.importProblem = refusal.description
+            }
+        }
+    }
+
+    /// Applies the survival rule again if anything has changed. Returns whether it did.
+    @discardableResult
+    func judgeSurvival() -> Bool {
+        let (standing, placement, judged) = state.withLock { state in
+            let pods = LiveSurvival.Placement.pods(listedAt: state.podsListedAt, zones: state.zones)
+            return (state.flight.history.standing, hasPods ? pods : .addresses, state.judged)
+        }
+        guard judged?.revision != standing.revision || judged?.placement != placement else { return false }
+        let (survival, cluster) = (LiveSurvival(standing, placement), standing.modelText)
+        state.withLock { state in
+            (state.facts.survival, state.facts.cluster) = (survival, cluster)
+            state.judged = (standing.revision, placement)
+        }
+        return true
+    }
+
+    /// The cluster's `modelText`, if it is in a state that can be imported.
+    var importableCluster: String? {
+        state.withLock { state in
+            let standing = state.flight.history.standing
+            let isUp =
+                !standing.isBlind && !standing.shards.isEmpty && !standing.shards.contains { $0.writes == .unavailable }
+            return isUp ? state.facts.cluster : nil
         }
     }
 
@@ -68,7 +134,7 @@ final class FlightDesk: Sendable {
         perform { $0.look(at: time) }
         let kept = store.current
         state.withLock { state in
-            state.heard = .now
+            state.turned = .now
             state.counter.advance(to: time, state.flight.history.standing)
             state.facts.recordingsBytes = kept.bytes
             state.facts.recordingErrors = kept.errors
@@ -78,7 +144,10 @@ final class FlightDesk: Sendable {
     func save(_ words: String) { perform { $0.save(words) } }
 
     /// Everything is written; a recording that grows is whole as it is, and goes on with the next recorder.
-    func finish() { store.flush() }
+    func finish() {
+        state.withLock { $0.isLive = false }
+        store.flush()
+    }
 
     /// The events counted since the last call.
     func takeCounts(isLast: Bool) -> EventCounter.Tally {
@@ -112,14 +181,15 @@ final class FlightDesk: Sendable {
         case "/metrics":
             let text = MetricText(accepting: question.accept)
             return StatusAnswer(contentType: text.contentType, body: metrics(text))
-        case "/healthz", "/-/healthy":
+        case "/-/healthy": return StatusAnswer("ok")
+        case "/healthz":
             // Liveness covers only the recorder: restarting it because the cluster is unhealthy would lose the
             // incident.
-            let isAlive = state.withLock { Instant.now - $0.heard < FlightDesk.longestSilence }
+            let isAlive = state.withLock { Instant.now - $0.turned < FlightDesk.longestSilence }
             return isAlive ? StatusAnswer("ok") : StatusAnswer(status: 503, "the recorder is stalled")
         case "/readyz", "/-/ready":
-            let hasSeen = state.withLock { $0.hasSeenCluster }
-            return hasSeen ? StatusAnswer("ok") : StatusAnswer(status: 503, "no server has answered yet")
+            let reason = state.withLock { $0.currentFacts.reasonNotReady($0.flight.history.standing) }
+            return reason.map { StatusAnswer(status: 503, PrintableText.line(of: $0)) } ?? StatusAnswer("ok")
         case "/": return StatusAnswer(contentType: "text/html; charset=utf-8", body: Array(page.utf8))
         case let path where path.hasPrefix(FlightDesk.stories):
             return pages.page(String(path.dropFirst(FlightDesk.stories.count)))
@@ -134,7 +204,7 @@ final class FlightDesk: Sendable {
         let growing = store.current.growing
         return state.withLock { state in
             StatusPage(
-                history: state.flight.history, now: time, forecast: state.facts.forecast, incidents: state.incidents,
+                history: state.flight.history, now: time, facts: state.currentFacts, incidents: state.incidents,
                 growing: growing
             ).text
         }
@@ -146,7 +216,10 @@ final class FlightDesk: Sendable {
     func textfile(isOnce: Bool) -> String {
         let time = now
         return state.withLock { state in
-            let metrics = ClusterMetrics.all(state.flight.history, at: time, state.facts)
+            let written = Metric(
+                "rehearse_textfile_timestamp_seconds", unit: "seconds", "When these metrics were written.",
+                [Metric.Sample([], Date().timeIntervalSince1970.rounded())])
+            let metrics = ClusterMetrics.all(state.flight.history, at: time, state.currentFacts) + [written]
             return MetricText.plain.text(
                 of: metrics.filter { !$0.name.hasPrefix("process_") && (!isOnce || $0.kind != .counter) })
         }
@@ -159,7 +232,7 @@ final class FlightDesk: Sendable {
             if let known = state.texts[text == .openMetrics], Instant.now - known.made < .seconds(1) {
                 return known.bytes
             }
-            var facts = state.facts
+            var facts = state.currentFacts
             facts.measureProcess()
             let bytes = Array(text.text(of: ClusterMetrics.all(state.flight.history, at: time, facts)).utf8)
             state.texts[text == .openMetrics] = (.now, bytes)

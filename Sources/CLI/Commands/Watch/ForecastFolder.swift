@@ -19,32 +19,33 @@ struct ForecastFolder {
     private static let month = 30.44 * 86_400
 
     /// Nil if there is no overview yet, or only one of an earlier release that has no verdicts.
-    func read() -> FatalNow? {
+    func read() -> SimulatedForecast? {
         var file = stat()
         guard stat(overview, &file) == 0, let data = FileManager.default.contents(atPath: overview),
             let cluster = try? JSONValue(parsing: Array(data)[...]).decoded(as: OverviewResult.self).clusters.first,
             let workers = cluster.workers
         else { return nil }
-        var found = FatalNow(madeAt: Double(file.st_mtim.tv_sec))
+        var found = SimulatedForecast(madeAt: Double(file.st_mtim.tv_sec), cluster: self.cluster ?? "")
         found.headline = cluster.headline
-        found.cures = cluster.fixes.map(\.title)
+        found.fixes = cluster.fixes.map(\.title)
         if let growth = cluster.growth {
             let seconds = growth.months.map { $0 * Self.month } ?? .infinity
-            found.exhaustion = [FatalNow.Exhaustion(resource: growth.resource ?? "other", at: found.madeAt + seconds)]
+            found.exhaustion = [
+                SimulatedForecast.Exhaustion(resource: growth.resource ?? "other", at: found.madeAt + seconds)
+            ]
         }
-        (found.machines, found.zones) = (Self.losses(workers), Self.losses(cluster.zones ?? []))
+        (found.workers, found.zones) = (Self.losses(workers), Self.losses(cluster.zones ?? []))
         if let low = cluster.crashDowntime?.low, let high = cluster.crashDowntime?.high {
             found.failover = (low / 1000, high / 1000)
         }
         return found
     }
 
-    /// An undecided loss has no metric, because any value would claim more than is known.
-    private static func losses(_ all: [ClusterOverview.Loss]) -> [FatalNow.Loss] {
-        all.filter { $0.verdict.verdict != .undecided }.map { loss in
+    /// The losses that are not survived.
+    private static func losses(_ all: [ClusterOverview.Loss]) -> [LossSurvival] {
+        all.filter { $0.verdict.verdict == .fails }.map { loss in
             // Writes may resume although the loss is not survived, for example without the keys.
-            let isMisleading = loss.verdict.verdict == .fails && loss.survival == 1
-            return FatalNow.Loss(name: loss.name, survival: isMisleading ? 0 : loss.survival)
+            LossSurvival(name: loss.name, survival: loss.survival == 1 ? 0 : loss.survival)
         }
     }
 }

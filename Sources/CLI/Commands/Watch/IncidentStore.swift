@@ -15,7 +15,6 @@ final class IncidentStore: Sendable {
 
     let folder: String
     private let retention: Retention
-    private let interval: Int64
     private let log: WatchLog
     /// Called with the path of each completed recording.
     private let isComplete: @Sendable (String) -> Void
@@ -38,9 +37,8 @@ final class IncidentStore: Sendable {
     /// What is kept in memory while the disk is full, bytes.
     private static let mostPending = 16 << 20
 
-    /// - Parameter interval: between two questions to a node, µs.
     init(
-        folder: String, retention: Retention, interval: Int64, log: WatchLog,
+        folder: String, retention: Retention, log: WatchLog,
         isComplete: @escaping @Sendable (String) -> Void
     ) throws {
         do {
@@ -50,7 +48,6 @@ final class IncidentStore: Sendable {
         }
         self.folder = folder
         self.retention = retention
-        self.interval = interval
         self.log = log
         self.isComplete = isComplete
         writing = Writing()
@@ -58,11 +55,13 @@ final class IncidentStore: Sendable {
 
     var current: Status { status.withLock { $0 } }
 
-    /// - Parameter wallClock: the recorder's time zero, µs since 1970.
-    func perform(_ actions: [FlightRecorder.Write], wallClock: Int64) {
+    /// - Parameters:
+    ///   - wallClock: the recorder's time zero, µs since 1970.
+    ///   - interval: between two polls of a node during an incident, µs.
+    func perform(_ actions: [FlightRecorder.Write], wallClock: Int64, interval: Int64) {
         guard !actions.isEmpty else { return }
         queue.async { [self] in
-            for action in actions { perform(action, wallClock) }
+            for action in actions { perform(action, wallClock, interval) }
         }
     }
 
@@ -77,7 +76,7 @@ final class IncidentStore: Sendable {
     /// Returns when everything that was asked for is written.
     func flush() { queue.sync {} }
 
-    private func perform(_ action: FlightRecorder.Write, _ wallClock: Int64) {
+    private func perform(_ action: FlightRecorder.Write, _ wallClock: Int64, _ interval: Int64) {
         switch action {
         case .begin(let start, let sign, let entries):
             let startedAt = wallClock + start

@@ -9,21 +9,31 @@ final class ProductJob: Sendable {
         var complaint: String
         /// CPU time, µs.
         var cost: Int64
+
+        /// It reached a time limit, or the system ran out of memory.
+        var wasKilled: Bool { status == -SIGKILL || status == -SIGXCPU }
     }
 
-    /// The CPU time limit in seconds. The system enforces it even if the parent is gone.
-    private static let longest = 600
-    /// The wall-clock limit, which is longer because a low-priority job may wait.
-    private static let patience: TimeInterval = 3600
+    /// In seconds.
+    struct Limits {
+        /// The system enforces it even if the parent is gone.
+        var cpu: Int
+        /// It is longer, because a low-priority job may wait.
+        var wallClock: TimeInterval
+
+        static let forecast = Limits(cpu: 600, wallClock: 3600)
+        /// For replays and imports. The next forecast may be waiting for them.
+        static let short = Limits(cpu: 180, wallClock: 600)
+    }
 
     /// Beside a busy program of another's, 10 leaves it a tenth of a core.
     private let niceness: Int
     private let state = Mutex<(process: Process?, isStopped: Bool)>((nil, false))
 
     /// Makes the job the OOM killer's first choice, then runs this program, even if its file has been replaced.
-    private var script: String {
+    private func script(_ limits: Limits) -> String {
         """
-        echo 1000 2>/dev/null >/proc/self/oom_score_adj; ulimit -t \(Self.longest); exec nice -n \(niceness) "$@"
+        echo 1000 2>/dev/null >/proc/self/oom_score_adj; ulimit -t \(limits.cpu); exec nice -n \(niceness) "$@"
         """
     }
 
@@ -34,10 +44,10 @@ final class ProductJob: Sendable {
     /// - Parameters:
     ///   - output: the file for its answer.
     ///   - mayKnowSecrets: whether it gets the password that the environment has.
-    func run(_ arguments: [String], output: String, mayKnowSecrets: Bool = false) throws -> Result {
+    func run(_ arguments: [String], output: String, limits: Limits, mayKnowSecrets: Bool = false) throws -> Result {
         let process = Process()
         process.executableURL = URL(filePath: "/bin/sh")
-        process.arguments = ["-c", script, "sh", "/proc/\(getpid())/exe"] + arguments
+        process.arguments = ["-c", script(limits), "sh", "/proc/\(getpid())/exe"] + arguments
         var environment = ProcessInfo.processInfo.environment
         if !mayKnowSecrets { for name in ConnectionArguments.secrets { environment[name] = nil } }
         process.environment = environment
@@ -54,12 +64,15 @@ final class ProductJob: Sendable {
             try process.run()
             state.process = process
         }
-        let deadline = Date(timeIntervalSinceNow: ProductJob.patience)
+        let deadline = Date(timeIntervalSinceNow: limits.wallClock)
         while process.isRunning {
             if Date() > deadline { kill(process.processIdentifier, SIGKILL) }
             Thread.sleep(forTimeInterval: 0.1)
         }
-        state.withLock { $0.process = nil }
+        try state.withLock { state in
+            state.process = nil
+            if state.isStopped { throw CancellationError() }
+        }
         let said = (try? String(contentsOfFile: complaints, encoding: .utf8)) ?? ""
         return Result(
             status: process.terminationReason == .exit ? process.terminationStatus : -process.terminationStatus,

@@ -1,6 +1,7 @@
 import Foundation
 import LiveCluster
 import RedisClient
+import RedisCluster
 import Synchronization
 
 /// The active recorder. It is replaced if no server answers for a long time: all servers may have moved, and names may
@@ -9,7 +10,6 @@ final class RecorderSeat: Sendable {
     private struct State {
         var recorder: LiveRecorder?
         var pods: [PodObservation] = []
-        var heard = Instant.now
         /// When kubectl was asked last; each time it costs a tenth of a second of a core.
         var asked = Instant.distantPast
     }
@@ -18,19 +18,23 @@ final class RecorderSeat: Sendable {
     private let options: RecordingOptions
     private let connect: @Sendable () throws -> ConnectionOptions
     private let observer: LiveObserver
+    private let members: MembersFile
     private let origin: Instant
     private let log: WatchLog
     private let state = Mutex(State())
 
-    private static let longestDeafness = Duration.seconds(60)
+    /// Seconds.
+    private static let longestDeafness = 60
 
     init(
-        seeds: [ServerAddress], options: RecordingOptions, observer: LiveObserver, origin: Instant, log: WatchLog,
-        connect: @escaping @Sendable () throws -> ConnectionOptions
+        seeds: [ServerAddress], options: RecordingOptions, observer: LiveObserver, members: MembersFile,
+        origin: Instant,
+        log: WatchLog, connect: @escaping @Sendable () throws -> ConnectionOptions
     ) {
         self.seeds = seeds
         self.options = options
         self.observer = observer
+        self.members = members
         self.origin = origin
         self.log = log
         self.connect = connect
@@ -57,45 +61,51 @@ final class RecorderSeat: Sendable {
         recorder?.show(pods)
     }
 
-    /// Where servers may be.
-    private var addresses: [ServerAddress] {
+    /// Starts a recorder on the seeds and on the running pods, or without pods on the members that are remembered.
+    ///
+    /// - Throws: LiveClusterError if no server answers.
+    func start() async throws {
         let port = seeds.first?.port ?? ServerAddress.defaultPort
-        let pods = state.withLock { $0.pods }.filter { $0.phase == "Running" }.flatMap(\.addresses)
-        return seeds + pods.map { ServerAddress(host: $0, port: port) }.filter { !seeds.contains($0) }
+        let running = state.withLock { $0.pods }.filter { $0.phase == "Running" }.flatMap(\.addresses)
+        let pods = running.map { ServerAddress(host: $0, port: port) }.filter { !seeds.contains($0) }
+        var options = options
+        if pods.isEmpty { options.formerMembers = members.members }
+        let new = try await LiveRecorder.start(
+            seeds: seeds + pods, options: options, connection: try connect(), observer: observer, from: origin)
+        state.withLock { state in
+            (state.recorder, state.asked) = (new, .distantPast)
+            new.show(state.pods)
+        }
     }
 
-    /// Tries until a server answers; false if the task was cancelled. `wait` passes the time between two tries.
-    func begin(wait: () async -> Void) async -> Bool {
+    /// Keeps a recorder running until the task is cancelled.
+    ///
+    /// - Parameters:
+    ///   - isHeard: whether any server answers.
+    ///   - problem: called with the reason why no recorder can be started, and with nil once one has started.
+    func keepContact(isHeard: () -> Bool, problem: (String?) -> Void) async {
         var last = ""
         while !Task.isCancelled {
             do {
-                let new = try await LiveRecorder.start(
-                    seeds: addresses, options: options, connection: try connect(), observer: observer, from: origin)
-                state.withLock { state in
-                    state.recorder = new
-                    state.heard = .now
-                }
-                log.say(.info, "watching", ("seeds", seeds.map(\.description).joined(separator: ",")))
-                return true
+                try await start()
             } catch {
                 if "\(error)" != last { log.say(.error, "no server answers", ("reason", "\(error)")) }
                 last = "\(error)"
-                await wait()
+                problem(last)
+                try? await Task.sleep(for: .seconds(2))
+                continue
             }
+            last = ""
+            problem(nil)
+            log.say(.info, "watching", ("seeds", seeds.map(\.description).joined(separator: ",")))
+            var silentSeconds = 0
+            while silentSeconds < RecorderSeat.longestDeafness, !Task.isCancelled {
+                try? await Task.sleep(for: .seconds(1))
+                silentSeconds = isHeard() ? 0 : silentSeconds + 1
+            }
+            if !Task.isCancelled { log.say(.warn, "no server answers; rediscovering the cluster") }
+            await stop()
         }
-        return false
-    }
-
-    /// - Parameter isHeard: whether any server answers.
-    func replaceIfDeaf(isHeard: Bool, wait: () async -> Void) async {
-        let isDeaf = state.withLock { state in
-            if isHeard { state.heard = .now }
-            return Instant.now - state.heard > RecorderSeat.longestDeafness
-        }
-        guard isDeaf else { return }
-        log.say(.warn, "no server answers; rediscovering the cluster")
-        await stop()
-        _ = await begin(wait: wait)
     }
 
     func stop() async {

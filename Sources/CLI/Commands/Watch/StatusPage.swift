@@ -1,14 +1,15 @@
 import FlightRecorder
 import Foundation
+import Recording
 import Reports
 import Wording
 
-/// The recorder's page for people: how the cluster stands, what would be fatal now, and what happened.
+/// The status page: the state of the cluster, the losses that it would not survive, and past incidents.
 struct StatusPage {
     let history: ClusterHistory
     /// µs on the recorder's clock.
     let now: Int64
-    let forecast: FatalNow?
+    let facts: RecorderFacts
     /// The newest first.
     let incidents: [ClusterQuestions.Verdict]
     let growing: String?
@@ -24,7 +25,7 @@ struct StatusPage {
         padding: .2rem 1.2rem .2rem 0; vertical-align: top; } .bad { color: #c62828; font-weight: 600; }
         </style></head><body>
         <h1>\(escaped(headline))</h1>
-        \(fatal)\(shards)\(losses)\(stories)
+        \(readiness)\(fatal)\(shards)\(losses)\(stories)
         <p><a href="/metrics">metrics</a> <a href="/healthz">health</a> <a href="/readyz">readiness</a></p>
         </body></html>
 
@@ -37,8 +38,11 @@ struct StatusPage {
         let standing = history.standing
         if standing.shards.isEmpty { return "No server has answered yet" }
         if standing.isBlind { return "No server answers: is the recorder cut off?" }
-        let down = standing.shards.filter { !$0.isWritable }.map { "\($0.number)" }
-        if down.isEmpty { return "All \(standing.shards.count) shards take writes" }
+        let shards = facts.shownShards(of: standing)
+        let down = shards.filter(\.isDown).map { "\($0.number)" }
+        let unknown = shards.count { $0.writes == .unknown }
+        if down.isEmpty, unknown > 0 { return "The state of \(unknown) of \(shards.count) shards is unknown" }
+        if down.isEmpty { return "All \(shards.count) shards take writes" }
         let list = down.prefix(10).joined(separator: ", ") + (down.count > 10 ? ", ..." : "")
         return down.count == 1 ? "Shard \(list) takes no writes" : "Shards \(list) take no writes"
     }
@@ -52,12 +56,30 @@ struct StatusPage {
             + "</table>\n"
     }
 
+    private func bad(_ text: String) -> String { "<span class=\"bad\">\(escaped(text))</span>" }
+
+    private func cell(_ writes: ClusterStanding.Writes) -> String {
+        switch writes {
+        case .accepted: "yes"
+        case .unavailable: bad("no")
+        case .refused(let error): bad("no: \(error.rawValue)")
+        case .unknown: bad("unknown")
+        }
+    }
+
+    private var readiness: String {
+        facts.reasonNotReady(history.standing).map { "<p>\(bad("The recorder is not ready: \($0)."))</p>\n" } ?? ""
+    }
+
     private var fatal: String {
-        guard let forecast else { return "<p>What would be fatal now is not known yet.</p>\n" }
-        let cures = forecast.cures.map { "<li>\(escaped($0))</li>" }.joined()
-        let made = WatchLog.time(Date(timeIntervalSince1970: forecast.madeAt))
+        guard let latest = facts.forecast else { return "<p>There is no forecast yet.</p>\n" }
+        let made = WatchLog.time(Date(timeIntervalSince1970: latest.madeAt))
+        guard let forecast = facts.currentForecast else {
+            return "<p>\(bad("The forecast of \(made) is out of date: the cluster has changed since."))</p>\n"
+        }
+        let fixes = forecast.fixes.map { "<li>\(escaped($0))</li>" }.joined()
         return "<p>Right now: \(escaped(forecast.headline)).</p>\n"
-            + (cures.isEmpty ? "" : "<p>What would fix it:</p>\n<ol>\(cures)</ol>\n")
+            + (fixes.isEmpty ? "" : "<p>Fixes:</p>\n<ol>\(fixes)</ol>\n")
             + "<p><small>Simulated \(made).</small></p>\n"
     }
 
@@ -67,26 +89,29 @@ struct StatusPage {
         }
         return table(
             "Shards", ["", "master", "takes writes", "replicas in sync", "write downtime so far"],
-            history.standing.shards.map { shard in
+            facts.shownShards(of: history.standing).map { shard in
                 [
                     "\(shard.number)", escaped(history.standing.name(of: shard.master)),
-                    shard.isWritable ? "yes" : "<span class=\"bad\">no</span>", "\(shard.replicasInSync)",
+                    cell(shard.writes), "\(shard.replicasInSync)",
                     Phrase.duration(Double(away[shard.number] ?? 0) * 1000),
                 ]
             })
     }
 
     private var losses: String {
-        let rows = (forecast?.machines ?? []).map { ("machine", $0) } + (forecast?.zones ?? []).map { ("zone", $0) }
-        return table(
-            "If it is lost", ["", "", "the cluster recovers by itself in"],
-            rows.map { kind, loss in
-                let share = Phrase.percent(loss.survival)
-                return [
-                    kind, escaped(loss.name),
-                    (loss.survival < 0.5 ? "<span class=\"bad\">\(share)</span>" : share) + " of the cases",
-                ]
-            })
+        let survival = facts.shownSurvival
+        let doubt = survival.doubt.map { "<p>\(bad("It is unknown whether some losses are survived: \($0)."))</p>\n" }
+        let rows = survival.workers.map { ("worker", $0) } + survival.zones.map { ("zone", $0) }
+        return (doubt ?? "")
+            + table(
+                "If it is lost now", ["", "", "writes resume without help"],
+                rows.map { kind, loss in
+                    switch loss.survival {
+                    case 1: [kind, escaped(loss.name), "yes"]
+                    case 0: [kind, escaped(loss.name), bad("no")]
+                    default: [kind, escaped(loss.name), bad("in \(Phrase.percent(loss.survival)) of the runs")]
+                    }
+                })
     }
 
     private var stories: String {

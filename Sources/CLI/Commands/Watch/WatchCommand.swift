@@ -20,7 +20,7 @@ struct WatchCommand: ParsableCommand {
             a minute before its first sign to two minutes after the last change, as a recording that `rehearse replay`
             reads. It only reads: the cluster is not touched. Metrics are at /metrics, the status page at /.
 
-            SIGTERM and Ctrl-C stop it, SIGHUP reloads certificates and passwords, SIGUSR1 saves the last minutes.
+            SIGTERM and Ctrl-C stop it, SIGHUP reloads certificates and passwords, SIGUSR1 saves the last minute.
             """.flowing)
 
     @Argument(help: ArgumentHelp("One or more of the nodes; the default port is 6379.", valueName: "host:port"))

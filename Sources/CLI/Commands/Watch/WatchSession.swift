@@ -8,7 +8,6 @@ import Synchronization
 /// One run of `watch`, from its first question to SIGTERM.
 struct WatchSession: Sendable {
     private let seeds: [ServerAddress]
-    private let options: RecordingOptions
     private let connect: @Sendable () throws -> ConnectionOptions
     private let web: WebConfiguration?
     private let access: StatusAccess
@@ -21,6 +20,7 @@ struct WatchSession: Sendable {
     private let store: IncidentStore
     private let desk: FlightDesk
     private let questions: ClusterQuestions
+    private let members: MembersFile
     private let seat: RecorderSeat
 
     /// The polling interval while the cluster is quiet.
@@ -37,7 +37,6 @@ struct WatchSession: Sendable {
         var options = RecordingOptions()
         options.restInterval = WatchSession.rest
         options.calmAfter = .nanoseconds(command.calm.nanoseconds)
-        self.options = options
         let connection = command.connection
         connect = { try connection.options() }
         web = command.webConfiguration.map { WebConfiguration(path: $0) }
@@ -54,24 +53,27 @@ struct WatchSession: Sendable {
             folder: command.output,
             retention: Retention(
                 longest: command.keepFor.nanoseconds / 1_000_000_000, largest: Int64(command.keepSize) * 1_000_000),
-            interval: Int64(options.interval / .microseconds(1)), log: log,
+            log: log,
             isComplete: { relay.questions?.add(recording: $0) })
         var facts = RecorderFacts()
         facts.version = Rehearse.version
         facts.namespace = command.namespace
         facts.startSeconds = Date().timeIntervalSince1970
-        let desk = FlightDesk(store: store, facts: facts, calm: options.calmAfter, origin: origin)
+        if pods != nil { facts.podProblem = "kubectl has not answered yet" }
+        let desk = FlightDesk(store: store, facts: facts, options: options, hasPods: pods != nil, origin: origin)
         self.desk = desk
         questions = ClusterQuestions(
             folder: command.output, access: command.importWords, niceness: command.nice, log: log, origin: origin,
             listener: ClusterQuestions.Listener(
                 verdict: { desk.show($0, isNew: true) },
-                forecast: { forecast in desk.learn { $0.forecast = forecast } }))
+                forecast: { forecast in desk.learn { $0.forecast = forecast } }, imported: { desk.noteImport($0) }))
         relay.questions = questions
         let observer = LiveObserver(
             entries: { desk.take($0) }, problem: { log.say(.warn, $0) }, whole: { desk.takeWhole($0) })
+        members = MembersFile(folder: command.output, seeds: seeds, log: log)
         seat = RecorderSeat(
-            seeds: seeds, options: options, observer: observer, origin: origin, log: log, connect: connect)
+            seeds: seeds, options: options, observer: observer, members: members, origin: origin, log: log,
+            connect: connect)
     }
 
     /// Until the task is cancelled.
@@ -81,36 +83,47 @@ struct WatchSession: Sendable {
         for address in server.addresses { log.say(.info, "listening", ("address", "\(address)")) }
         for verdict in ClusterQuestions.judged(in: store.folder) { desk.show(verdict, isNew: false) }
         store.tidy()
-        pods?.watch(
-            isDue: { [seat, desk] in seat.wantsPods(isCalm: !desk.isRecording) }, pods: { [seat] in seat.show($0) },
-            problem: { [seat, log] in seat.recorder?.report($0) ?? log.say(.warn, $0) })
-        var seconds = 0
-        if await seat.begin(wait: wait) {
-            while !Task.isCancelled {
-                seconds += 1
-                turn(seconds)
-                if seconds % WatchSession.renewalInterval == 0, renewal.isDue() { renew(server) }
-                try? await Task.sleep(for: .seconds(1))
-                let servers = desk.history.standing.servers.values
-                await seat.replaceIfDeaf(isHeard: servers.contains(where: \.answers), wait: wait)
+        listPods(isOnce: false)
+        async let contact: Void = seat.keepContact(
+            isHeard: { desk.history.standing.servers.values.contains(where: \.answers) },
+            problem: { problem in desk.learn { $0.contactProblem = problem } })
+        var (seconds, secondsInContact) = (0, 0)
+        var isResuming = false
+        while !Task.isCancelled {
+            seconds += 1
+            turn(seconds)
+            if seat.recorder != nil {
+                secondsInContact += 1
+                record(secondsInContact, isResuming: &isResuming)
             }
+            if seconds % WatchSession.renewalInterval == 0, renewal.isDue() { renew(server) }
+            try? await Task.sleep(for: .seconds(1))
         }
         questions.stop()
         pods?.stop()
-        await seat.stop()
+        await contact
         desk.finish()
         saveCounts(isLast: true)
         log.say(.info, "ended")
     }
 
-    /// Between two tries to find the cluster.
-    private func wait() async {
-        desk.tick()
-        try? await Task.sleep(for: .seconds(2))
+    private func listPods(isOnce: Bool) {
+        let reported = ReportedProblem()
+        let fail: @Sendable (String) -> Void = { [desk, log] problem in
+            if reported.isNew(problem) { log.say(.warn, problem) }
+            desk.notePods(problem: problem)
+        }
+        pods?.watch(
+            isDue: { [seat, desk] in isOnce || seat.wantsPods(isCalm: !desk.isRecording) },
+            pods: { [seat, desk] pods in
+                seat.show(pods)
+                guard !pods.isEmpty else { return fail("no pod matches the selector") }
+                _ = reported.isNew("")
+                desk.notePods(problem: nil)
+            }, problem: fail)
     }
 
     private static let renewalInterval = 5
-    private static let questionInterval = 3
     private static let textfileInterval = 15
     private static let countsInterval = 60
 
@@ -129,60 +142,81 @@ struct WatchSession: Sendable {
         }
     }
 
-    /// One look at the cluster, and what would be fatal: the text for node_exporter.
+    /// Looks at the cluster once, and returns the text for node_exporter.
     func once() async throws -> String {
-        let recorder = try await LiveRecorder.start(
-            seeds: seeds, options: options, connection: try connect(),
-            observer: LiveObserver(entries: { [desk] in desk.take($0) }, problem: { [log] in log.say(.warn, $0) }),
-            from: desk.origin)
-        pods?.watch(pods: { recorder.show($0) }, problem: { recorder.report($0) })
+        listPods(isOnce: true)
+        defer { pods?.stop() }
+        do {
+            try await seat.start()
+        } catch {
+            // The file of an earlier run must not go on reporting health.
+            desk.finish()
+            _ = textfile?.write(desk.textfile(isOnce: true))
+            throw error
+        }
         try? await Task.sleep(for: .seconds(WatchSession.gathering))
         pods?.stop()
-        _ = try? await recorder.stop()
+        await seat.stop()
         try Task.checkCancellation()
+        desk.judgeSurvival()
         let standing = desk.history.standing
-        let addresses = contacts(standing)
+        members.save(standing.members)
         // Simulations may take minutes on a busy machine, so cancellation does not wait for them.
         await withTaskCancellationHandler {
-            questions.know(standing, addresses: addresses)
+            if let cluster = desk.importableCluster { questions.know(cluster, addresses: contacts(standing)) }
         } onCancel: { [questions] in
             questions.stop()
         }
         try Task.checkCancellation()
+        desk.judgeSurvival()
         store.tidy()
         desk.finish()
         desk.tick()
         return desk.textfile(isOnce: true)
     }
 
-    /// Once a second.
+    /// Once a second, whether or not any server answers.
     private func turn(_ seconds: Int) {
+        if desk.judgeSurvival() { members.save(desk.history.standing.members) }
         desk.tick()
+        if seconds % WatchSession.wholeInterval == 0 { store.tidy() }
+        if seconds % WatchSession.countsInterval == 0 { saveCounts(isLast: false) }
+        if seconds % WatchSession.textfileInterval == 0 { _ = textfile?.write(desk.textfile(isOnce: false)) }
+        questions.look(desk.importableCluster) { contacts(desk.history.standing) }
+    }
+
+    /// Once a second while there is a recorder.
+    ///
+    /// - Parameter isResuming: a recording of an earlier recorder is to be continued.
+    private func record(_ seconds: Int, isResuming: inout Bool) {
+        // Signs count from the first full view on, so the recording that they go into is chosen before it.
+        if seconds == WatchSession.gathering { isResuming = takeUp() }
         if seconds == WatchSession.gathering || seconds % WatchSession.wholeInterval == 0 {
             seat.recorder?.tellWhole()
         }
-        if seconds == WatchSession.gathering + 1 { takeUp() }
-        if seconds % WatchSession.wholeInterval == 0 { store.tidy() }
-        if seconds % WatchSession.countsInterval == 0 { saveCounts(isLast: false) }
-        if isWanted.take() { desk.save("somebody asked for it") }
-        if seconds % WatchSession.textfileInterval == 0 { _ = textfile?.write(desk.textfile(isOnce: false)) }
-        if seconds > WatchSession.gathering, seconds % WatchSession.questionInterval == 0 {
-            let standing = desk.history.standing
-            questions.look(standing, addresses: contacts(standing), isCalm: !desk.isRecording)
+        if seconds == WatchSession.gathering + 1 {
+            log.say(.info, "recording incidents")
+            if isResuming { desk.save("the recorder was started again") }
+            if let shard = desk.history.standing.shards.first(where: \.isDown) {
+                desk.save("shard \(shard.number) takes no writes")
+            }
         }
+        if isWanted.take() { desk.save("somebody asked for it") }
     }
 
-    /// What an earlier recorder left unfinished.
-    private func takeUp() {
+    /// Queues the recordings that an earlier recorder did not evaluate. Returns whether the last is continued instead.
+    private func takeUp() -> Bool {
         var left = IncidentStore.unjudged(in: store.folder).filter { $0.name != store.current.growing }
+        var isResuming = false
         if !desk.isRecording, let last = left.last,
             Int64(Date().timeIntervalSince1970) - last.time < WatchSession.shortBreak
         {
             left.removeLast()
+            isResuming = true
             store.resume(last.name)
-            desk.save("the recorder was started again")
         }
         for incident in left { questions.add(recording: "\(store.folder)/\(incident.name).jsonl") }
+        return isResuming
     }
 
     /// Addresses from which to import a model: the given ones, and some that answer now.
@@ -191,6 +225,18 @@ struct WatchSession: Sendable {
             .prefix(3).compactMap { standing.address(of: $0) }
         let given = seeds.map(\.description)
         return given + answering.filter { !given.contains($0) }
+    }
+}
+
+/// Keeps a problem that repeats every second out of the log.
+private final class ReportedProblem: Sendable {
+    private let last = Mutex("")
+
+    func isNew(_ problem: String) -> Bool {
+        last.withLock { last in
+            defer { last = problem }
+            return last != problem
+        }
     }
 }
 

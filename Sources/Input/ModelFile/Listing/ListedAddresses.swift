@@ -1,11 +1,11 @@
-import RedisCluster
+package import RedisCluster
 import SystemModel
 
 /// The conclusions that the addresses in CLUSTER NODES allow about where the servers run.
-struct ListedAddresses {
+package struct ListedAddresses {
     private let addresses: [NodeAddress]
     /// By server: its address, with one name for all loopback addresses.
-    let hosts: [String]
+    package let hosts: [String]
 
     static let loopback = "loopback"
 
@@ -21,7 +21,7 @@ struct ListedAddresses {
         (".upstash.io", "Upstash"), (".oci.oraclecloud.com", "OCI Cache"),
     ]
 
-    init(_ nodes: [ClusterView.Node]) {
+    package init(_ nodes: [ClusterView.Node]) {
         addresses = nodes.map(\.address)
         hosts = addresses.map { address in
             let host = IPAddress.canonical(address.ip)
@@ -41,7 +41,7 @@ struct ListedAddresses {
     }
 
     /// Pods have an address each, so the addresses don't show which servers share a worker.
-    var looksLikePods: Bool {
+    package var looksLikePods: Bool {
         guard hosts.count > 1, Set(hosts).count == hosts.count else { return false }
         if hostNames.contains(where: Self.isNameOfPod) { return true }
         let known = addresses.filter { !$0.ip.isEmpty }
@@ -67,7 +67,7 @@ struct ListedAddresses {
     }
 
     /// The managed service that runs the servers; nil if nothing suggests one.
-    var managedService: String? {
+    package var managedService: String? {
         let names = hostNames
         if names.contains(where: { $0.contains(".memorydb.") }) { return "Amazon MemoryDB" }
         for (domain, service) in Self.managedDomains

@@ -1,0 +1,143 @@
+import Kubernetes
+import ModelFile
+import Recording
+import RedisCluster
+import SystemModel
+
+/// The cluster that the recorder sees now, as a model for the survival rule. It has no latencies or workload.
+struct ObservedModel {
+    /// Why no model can be made.
+    struct Unknown: Error { let reason: String }
+
+    private(set) var model: SystemModel
+    private let standing: ClusterStanding
+    /// The shard number, from 0, of each master.
+    private let shards: [NodeName: Int]
+
+    init(_ standing: ClusterStanding, _ placement: LiveSurvival.Placement) throws(Unknown) {
+        guard !standing.isBlind, !standing.shards.isEmpty else { throw Unknown(reason: "no server answers") }
+        let masters = standing.shards.map(\.master)
+        let shards = Dictionary(masters.enumerated().map { ($1, $0) }) { first, _ in first }
+        let replicas = try Self.replicas(of: standing, shards)
+        let ids = masters + replicas.map(\.id)
+        (self.standing, self.shards) = (standing, shards)
+        let first = ids.lazy.compactMap { standing.servers[$0]?.found }.first
+        let engine = first.flatMap { ServerVersion(product: $0.product, version: $0.version) }.map(Engine.nearest)
+        model = SystemModel(
+            name: "live", engine: engine ?? .redis70, conf: (engine ?? .redis70).defaults,
+            shape: ClusterShape(masters: masters.count, attachments: replicas.map(\.shard)),
+            deployment: .processes(ProcessDeployment(hosts: [], placement: [], storage: .local)),
+            environment: Environment())
+        for setting in first?.configuration ?? [] {
+            _ = RedisDirective.named(setting.name)?.take(&model.conf, setting.value)
+        }
+        model.standing.unownedSlots = standing.unassignedSlots
+        model.evidence.roles = RoleKnowledge(.observed)
+        try place(ids, placement)
+        for (number, id) in ids.enumerated() {
+            model.servers[number] = record(of: id, isMaster: number < masters.count, common: first?.configuration ?? [])
+        }
+    }
+
+    /// The replicas that run. One that is down, or that follows no slot owner, does as little as none.
+    private static func replicas(
+        of standing: ClusterStanding, _ shards: [NodeName: Int]
+    ) throws(Unknown) -> [(id: NodeName, shard: Int)] {
+        var replicas: [(id: NodeName, shard: Int)] = []
+        for line in standing.members.sorted(by: { $0.id < $1.id }) where !line.flags.has([.failing, .noAddress]) {
+            guard let server = standing.servers[line.id], !server.isBarred else {
+                throw Unknown(reason: "\(standing.name(of: line.id)) runs, but the recorder can't ask it")
+            }
+            guard server.answers, shards[line.id] == nil, let shard = server.ownLine?.master.flatMap({ shards[$0] })
+            else { continue }
+            replicas.append((line.id, shard))
+        }
+        return replicas
+    }
+
+    private func record(of id: NodeName, isMaster: Bool, common: [ObservedServer.Setting]) -> ServerRecord {
+        var record = ServerRecord()
+        guard let server = standing.servers[id], server.answers else {
+            record.report(.down, from: .server)
+            return record
+        }
+        if isMaster || server.isInSync {
+            record.report(.ready, from: .server)
+        } else if server.fields["master_link_status"] == nil {
+            record.health.origin = .unknown
+        } else {
+            record.report(.cannotTakeOver(.linkDown), from: .server)
+        }
+        let settings = server.found?.configuration ?? []
+        record.configuration = settings.isEmpty ? .unknown : .server
+        for setting in settings where settings != common && !common.contains(setting) {
+            record.set(setting.name, to: Fact(setting.value, .server))
+        }
+        // The flag shows a change sooner than CONFIG GET does.
+        if !server.mayFailOver { record.set("cluster-replica-no-failover", to: Fact("yes", .server)) }
+        switch server.writeError {
+        case .outOfMemory: record.writeRefusal = Fact(.outOfMemory, .server)
+        case .cannotSave: record.writeRefusal = Fact(.cannotSave, .server)
+        case .accepted, .tooFewReplicas: record.writeRefusal = Fact(nil, .server)
+        case nil: record.writeRefusal = Fact(nil, .unknown)
+        }
+        let imports = (server.ownLine?.moves ?? []).filter { $0.direction == .importingFrom }
+        let sources = imports.compactMap {
+            shards[$0.node] ?? standing.servers[$0.node]?.ownLine?.master.flatMap { shards[$0] }
+        }
+        record.importsFrom = Fact(Set(sources).sorted(), .server)
+        return record
+    }
+
+    // MARK: Placement
+
+    private mutating func place(_ ids: [NodeName], _ placement: LiveSurvival.Placement) throws(Unknown) {
+        let workers: [String?]
+        var zones: [String: String] = [:]
+        switch placement {
+        case .addresses: workers = try hosts(of: ids)
+        case .pods(let listedAt, let known): (workers, zones) = (try self.workers(of: ids, listedAt: listedAt), known)
+        }
+        let names = Set(workers.compactMap(\.self)).sorted()
+        guard !names.isEmpty else { throw Unknown(reason: "no server answers") }
+        let numbers = Dictionary(uniqueKeysWithValues: names.enumerated().map { ($1, $0) })
+        // Only a master that is down has no worker, and then it does not matter.
+        var deployment = ProcessDeployment(
+            hosts: names, placement: workers.map { $0.flatMap { numbers[$0] } ?? 0 }, storage: .local)
+        deployment.places = Set(names.compactMap { zones[$0] }).sorted().map { zone in
+            FaultDomain(key: KubernetesNode.zoneKeys[0], name: zone, machines: names.filter { zones[$0] == zone })
+        }
+        model.deployment = .processes(deployment)
+        model.evidence.placement = .server
+        // A worker without a zone may be in any of them.
+        model.evidence.workers = names.allSatisfy { zones[$0] != nil } ? .manifest : .unknown
+    }
+
+    private func hosts(of ids: [NodeName]) throws(Unknown) -> [String?] {
+        let members = standing.members.filter { !$0.address.ip.isEmpty }
+        let addresses = ListedAddresses(members)
+        if let service = addresses.managedService {
+            throw Unknown(reason: "\(service) runs these servers by its own rules")
+        }
+        guard !addresses.looksLikePods else {
+            throw Unknown(reason: "the servers seem to be pods, and their workers are unknown; add --kubernetes")
+        }
+        let hosts = Dictionary(zip(members.map(\.id), addresses.hosts)) { first, _ in first }
+        if let id = ids.first(where: { hosts[$0] == nil && standing.servers[$0]?.answers == true }) {
+            throw Unknown(reason: "the host of \(standing.name(of: id)) is unknown")
+        }
+        return ids.map { hosts[$0] }
+    }
+
+    /// A server that has restarted since the pods were listed may be on another worker.
+    private func workers(of ids: [NodeName], listedAt: Int64?) throws(Unknown) -> [String?] {
+        guard let listedAt else { throw Unknown(reason: "kubectl has not listed the pods") }
+        for id in ids {
+            guard let server = standing.servers[id], server.answers else { continue }
+            guard server.found?.worker != nil, server.firstSeen <= listedAt else {
+                throw Unknown(reason: "the worker of \(standing.name(of: id)) is unknown")
+            }
+        }
+        return ids.map { standing.servers[$0]?.found?.worker }
+    }
+}

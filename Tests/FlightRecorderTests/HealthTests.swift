@@ -1,0 +1,160 @@
+import Recording
+import RedisCluster
+import Testing
+
+@testable import FlightRecorder
+
+@Suite("The recorder reports only the health that it has seen")
+struct HealthTests {
+    private typealias Flight = FlightRecorderTests.Flight
+
+    private func metrics(_ history: ClusterHistory, _ facts: RecorderFacts = RecorderFacts()) -> [String] {
+        MetricText.plain.text(of: ClusterMetrics.all(history, at: history.now, facts)).split(separator: "\n")
+            .map(String.init)
+    }
+
+    private func history(_ entries: [Recording.Entry]) -> ClusterHistory {
+        var history = ClusterHistory()
+        for entry in entries { history.add(entry) }
+        return history
+    }
+
+    @Test("A master that refuses writes is an outage and an incident", arguments: ["NOREPLICAS", "OOM", "MISCONF"])
+    func refusal(error: String) throws {
+        var flight = Flight()
+        flight.pass(seconds: 60)
+        flight.take([flight.cluster.status(2, ["write_error": error])])
+        flight.pass(seconds: 200)
+        let lines = metrics(flight.recorder.history)
+        #expect(lines.contains("rehearse_shard_writable{shard=\"2\"} 0"))
+        #expect(lines.contains("rehearse_shard_writable{shard=\"1\"} 1"))
+        #expect(flight.isOpen)
+        flight.take([flight.cluster.status(2, ["write_error": "none"])])
+        let recording = Recording(
+            header: .init(startedAt: 1, interval: 50_000), entries: try #require(flight.recordings.first))
+        #expect(IncidentAccount(recording).sentence(forecast: nil) == "shard 2: 200.0 s without writes (\(error))")
+    }
+
+    @Test("A full replica stops no writes")
+    func fullReplica() {
+        var flight = Flight()
+        flight.pass(seconds: 60)
+        flight.take([flight.cluster.status(5, ["write_error": "OOM"])])
+        #expect(flight.recordings.isEmpty && flight.recorder.history.standing.shards.allSatisfy { !$0.isDown })
+    }
+
+    @Test("A master that was never reached, or that does not answer INFO, has no writable series")
+    func unseenMaster() {
+        let cluster = SmallCluster()
+        let withoutInfo = [cluster.view(1), cluster.server(1), cluster.status(1, ["cluster_state": "ok"])]
+        for extra in [[], withoutInfo] {
+            let lines = metrics(history(cluster.whole(without: [1]) + extra))
+            #expect(!lines.contains { $0.hasPrefix("rehearse_shard_writable{shard=\"1\"}") })
+            #expect(lines.contains("rehearse_shard_writable{shard=\"2\"} 1"))
+            #expect(lines.contains("rehearse_cluster_observed 0"))
+        }
+        #expect(metrics(history(cluster.whole())).contains("rehearse_cluster_observed 1"))
+    }
+
+    @Test("A recorder that starts during an outage sees it")
+    func startsDuringOutage() {
+        var cluster = SmallCluster()
+        cluster.failed = [1, 4]
+        let lines = metrics(history(cluster.whole(without: [1, 4])))
+        #expect(lines.contains("rehearse_shard_writable{shard=\"1\"} 0"))
+        #expect(lines.contains("rehearse_recorder_ready 1"))
+    }
+
+    @Test("If all servers are silent, or none has answered yet, the metrics say so")
+    func silence() {
+        let cluster = SmallCluster()
+        for entries in [[], cluster.whole() + SmallCluster.nodes.map { cluster.silence($0, .timeout) }] {
+            let lines = metrics(history(entries))
+            for name in ["servers_answering", "recorder_ready", "cluster_observed", "forecast_current"] {
+                #expect(lines.contains("rehearse_\(name) 0"))
+            }
+            #expect(!lines.contains { $0.hasPrefix("rehearse_shard_writable") })
+        }
+    }
+
+    @Test("A recorder that has fallen behind claims nothing")
+    func behind() {
+        let history = history(SmallCluster().whole())
+        var facts = RecorderFacts()
+        (facts.survival, facts.isBehind) = (LiveSurvival(history.standing, .addresses), true)
+        let lines = metrics(history, facts)
+        #expect(lines.contains("rehearse_recorder_ready 0") && lines.contains("rehearse_survival_known 0"))
+        for prefix in ["rehearse_shard_writable", "rehearse_server", "rehearse_node_loss"] {
+            #expect(!lines.contains { $0.hasPrefix(prefix) })
+        }
+    }
+
+    @Test("Readiness names each reason")
+    func readiness() {
+        let standing = history(SmallCluster().whole()).standing
+        var facts = RecorderFacts()
+        #expect(facts.reasonNotReady(standing) == nil)
+        facts.contactProblem = "10.0.0.1:6379: refused"
+        #expect(facts.reasonNotReady(ClusterStanding()) == "no server answers: 10.0.0.1:6379: refused")
+        (facts.podProblem, facts.importProblem) = ("forbidden", "exit 1")
+        #expect(facts.reasonNotReady(standing) == "the pods can't be listed: forbidden; the last import failed: exit 1")
+    }
+
+    @Test("A replica that must not fail over, or is loading, could not take over")
+    func replicas() {
+        var cluster = SmallCluster()
+        cluster.noFailover = [4]
+        let standing = history(cluster.whole() + [cluster.status(5, ["loading": "1"])]).standing
+        #expect(standing.shards.map(\.replicasInSync) == [0, 0, 1])
+    }
+
+    @Test("A server that is reached through a Service is labelled with its own address")
+    func seedName() {
+        let cluster = SmallCluster()
+        let lines = metrics(history(cluster.whole() + [cluster.server(1, reachedAt: "redis")]))
+        #expect(lines.contains("rehearse_server_up{server=\"10.0.0.1:6379\"} 1"))
+        #expect(!lines.contains { $0.contains("redis:6379") })
+    }
+
+    @Test("An outage that began between two slow polls is given as a range")
+    func uncertainBeginning() {
+        var cluster = SmallCluster()
+        var entries = cluster.whole()
+        let interval = ObservedInterval(after: 9_000_000, before: 10_000_000)
+        entries.append(.silence(ObservedSilence(interval: interval, observer: SmallCluster.id(1), kind: .timeout)))
+        (cluster.now, cluster.masters[0]) = (16_100_000, 4)
+        entries += (2...6).map { cluster.change($0, [1, 4]) }
+        let account = IncidentAccount(Recording(header: .init(startedAt: 1, interval: 50_000), entries: entries))
+        #expect(account.sentence(forecast: nil) == "shard 1: 6.1 to 7.1 s without writes")
+    }
+
+    @Test("Twenty minutes of faults a minute apart are split between two faults")
+    func splitAtPause() {
+        var flight = Flight()
+        flight.pass(seconds: 60)
+        for _ in 0..<10 {
+            for batch in flight.cluster.killFirst() { flight.take(batch) }
+            flight.pass(seconds: 50)
+            for batch in flight.cluster.failBack() { flight.take(batch) }
+            flight.pass(seconds: 60)
+        }
+        let recordings = flight.recordings.map { Recording(header: .init(startedAt: 1, interval: 1), entries: $0) }
+        #expect(recordings.count == 4 && recordings.allSatisfy { $0.end < 400_000_000 })
+        // No failover is lost, and none is recorded twice.
+        #expect(recordings.map { IncidentAccount($0).failovers }.reduce(0, +) == 20)
+    }
+
+    @Test("An incident that never pauses is split too, and an outage in which nothing changes is not")
+    func splitWithoutPause() {
+        for (isBusy, count) in [(true, 3), (false, 1)] {
+            var flight = Flight()
+            flight.pass(seconds: 60)
+            flight.take([flight.cluster.status(2, ["write_error": "OOM"])])
+            for turn in 0..<150 {
+                flight.pass(seconds: 10)
+                if isBusy { flight.take([flight.cluster.status(3, ["replicas_in_sync": "\(turn % 2)"])]) }
+            }
+            #expect(flight.recordings.count == count && flight.isOpen)
+        }
+    }
+}
