@@ -306,7 +306,10 @@ let package = Package(
         tests("LiveClusterTests", ["LiveCluster", "Recording", "RedisClient", "RESP", "RedisCluster"]),
         tests(
             "LiveModelTests",
-            ["LiveModel", "LiveCapacity", "ModelFile", "RedisClient", "RESP", "SystemModel", "DiscreteEvent"]),
+            [
+                "LiveModel", "LiveCapacity", "ModelFile", "RedisClient", "RESP", "SystemModel", "DiscreteEvent",
+                "ScratchModels", "SavedText",
+            ]),
         tests("RequestTapTests", ["RequestTap", "RedisClient", "RESP"]),
         tests(
             "LabTests",

@@ -53,14 +53,19 @@ jobs:
           name: packages
           path: packages
       - run: cd packages && sha256sum --check SHA256SUMS
-      - name: The image
+      - name: Build and publish the images, and write the manifests that run watch
         run: |
-          image=ghcr.io/${GITHUB_REPOSITORY,,}
+          image=ghcr.io/${GITHUB_REPOSITORY,,} version=${GITHUB_REF_NAME#v}
+          label=org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY
           mkdir tree
           tar -xzf packages/rehearse-*.tar.gz -C tree --strip-components 1
-          docker build -f packaging/Containerfile -t "$image:${GITHUB_REF_NAME#v}" -t "$image:latest" \
-            --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" tree
+          docker build -f packaging/Containerfile -t "$image:$version" -t "$image:latest" --label "$label" tree
           docker run --rm "$image:latest" run models/two-nodes-six-pods --replications 100 --quiet
+          docker build -f packaging/watch/Containerfile -t "$image:$version-watch" --label "$label" tree
+          docker run --rm --entrypoint sh "$image:$version-watch" -c 'rehearse --version && kubectl version --client'
+          sed "s|image: rehearse:watch|image: $image:$version-watch|" packaging/watch/kubernetes.yaml \
+            >packages/kubernetes.yaml
+          (cd packages && sha256sum kubernetes.yaml >>SHA256SUMS)
           echo "$GH_TOKEN" | docker login ghcr.io -u "$GITHUB_ACTOR" --password-stdin
           docker push --all-tags "$image"
       - run: gh release create "$GITHUB_REF_NAME" packages/* --verify-tag --generate-notes

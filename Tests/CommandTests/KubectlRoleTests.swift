@@ -44,11 +44,11 @@ struct KubectlRoleTests {
     }
 
     /// - Parameter answer: what `kubectl exec` prints.
-    private func ask(_ words: String, answer: String) throws -> Tool.Result {
+    private func ask(_ words: String, answer: String, objects: String? = nil) throws -> Tool.Result {
         let scratch = try Scratch()
         defer { withExtendedLifetime(scratch) {} }
         let folder = scratch.url.path
-        _ = try scratch.write("objects", Self.objects + "\n" + Self.pods)
+        _ = try scratch.write("objects", objects ?? Self.objects + "\n" + Self.pods)
         _ = try scratch.write("answer", answer)
         _ = try scratch.write(
             "kubectl",
@@ -82,6 +82,64 @@ struct KubectlRoleTests {
         let result = try Tool.shell(
             "chmod +x \(folder)/*; PATH=\(folder):$PATH packaging/kubectl-rehearse check -n prod --no-exec")
         #expect(result.output == "apiVersion: valkey.io/v1alpha1\n---\nkind: ValkeyCluster\n---\nkind: Pod\n")
+    }
+
+    /// Runs the plug-in with a kubectl that logs its arguments, and a rehearse that prints its own.
+    private func arguments(_ words: String, kubectl: String = "echo 'kind: Pod'") throws -> Tool.Result {
+        let scratch = try Scratch()
+        defer { withExtendedLifetime(scratch) {} }
+        let folder = scratch.url.path
+        _ = try scratch.write("kubectl", "#!/bin/sh\nprintf '[%s]' \"$@\" >>\(folder)/log\n\(kubectl)\n")
+        _ = try scratch.write("rehearse", "#!/bin/sh\necho \"$@\"; cat \(folder)/log\n")
+        return try Tool.shell("chmod +x \(folder)/*; PATH=\(folder):$PATH packaging/kubectl-rehearse \(words)")
+    }
+
+    @Test("kubectl's options may come before the command, and include impersonation")
+    func options() throws {
+        let result = try arguments("-n prod --as jane --as-group 'on call' --as-group=sre check --verbose")
+        let expected = "check - --verbose\n[--as][jane][--as-group][sre][--as-group][on call][--namespace][prod][get]"
+        #expect(result.output.hasPrefix(expected), "\(result.output) \(result.errors)")
+        #expect(try arguments("-n prod --quiet").output.hasPrefix("overview - --quiet\n"))
+    }
+
+    @Test("Without the right to list anything it exits with 69")
+    func noRights() throws {
+        let result = try arguments("check", kubectl: "printf 'apiVersion: v1\\nitems: []\\nkind: List\\n'; exit 1")
+        #expect(result.status == 69 && result.errors.contains("could not list any object"), "\(result.errors)")
+    }
+
+    @Test("The servers' version counts if the image has no tag, and no release candidate is recommended")
+    func version() throws {
+        let untagged = (Self.objects + "\n" + Self.pods).replacing("redis:7.2", with: "redis")
+        let answer = Self.nodes + "== info\nredis_version:8.8.0\n== config\n== end\n"
+        let asked = try ask("check -n prod", answer: answer, objects: untagged)
+        #expect(asked.output.contains("write a tag, such as redis:8.8"), "\(asked.output)")
+        let unasked = try ask("check -n prod --no-exec", answer: answer, objects: untagged)
+        #expect(unasked.output.contains("has no fixed tag") && !unasked.output.contains("-rc"), "\(unasked.output)")
+    }
+
+    @Test("An image that only has valkey-cli is asked with that")
+    func valkeyClient() throws {
+        let scratch = try Scratch()
+        defer { withExtendedLifetime(scratch) {} }
+        let folder = scratch.url.path
+        _ = try scratch.write("objects", Self.objects + "\n" + Self.pods)
+        _ = try scratch.write("pod/valkey-cli", "#!/bin/sh\n[ \"$*\" != 'CLUSTER NODES' ] || echo '\(Self.nodes)'\n")
+        _ = try scratch.write(
+            "kubectl",
+            """
+            #!/bin/sh
+            case " $* " in *" exec "*) ;; *) exec cat \(folder)/objects ;; esac
+            while [ "$1" != -- ]; do shift; done; shift 2
+            PATH=\(folder)/pod exec /bin/sh "$@"
+
+            """)
+        let result = try Tool.shell(
+            """
+            chmod +x \(folder)/kubectl \(folder)/pod/*; ln -s "$REHEARSE" \(folder)/rehearse
+            PATH=\(folder):$PATH packaging/kubectl-rehearse check -n prod
+            """)
+        #expect(!result.output.isEmpty && !result.output.contains("Roles are assumed"), "\(result.errors)")
     }
 
     @Test("What CLUSTER NODES says counts")

@@ -71,9 +71,30 @@ struct PodTests {
         watch.stop()
         let calls = try String(contentsOfFile: directory.path(of: "calls"), encoding: .utf8).split(separator: "\n")
         #expect(calls.count >= 2)
-        #expect(
-            calls[0]
-                == "get pods --selector app=redis,tier in (cache) --output json --request-timeout 5s --namespace prod")
+        // With --request-timeout, kubectl in a pod would ignore its service account.
+        #expect(calls[0] == "get pods --selector app=redis,tier in (cache) --output json --namespace prod")
+    }
+
+    @Test("A kubectl that hangs is killed, even if a child of it keeps its output open")
+    func hanging() throws {
+        let directory = try ScratchDirectory()
+        let program = try kubectl("sleep 5 & exec sleep 600", in: directory)
+        let failure = #expect(throws: Kubectl.Failure.self) { try Kubectl.answer([program], timeout: .seconds(1)) }
+        #expect(failure?.words == "no answer within 1 s")
+    }
+
+    @Test("The reason for a failure is kubectl's message, and not its log lines")
+    func reason() throws {
+        let directory = try ScratchDirectory()
+        let log = "E1226 12:18:13.123456   4711 memcache.go:265] couldn't get the API groups"
+        // More than a pipe holds.
+        let script = """
+            { echo 'Warning: deprecated'; yes "\(log)" | head -n 1000; echo 'The connection was refused'; } >&2; exit 1
+            """
+        let program = try kubectl(script, in: directory)
+        let failure = #expect(throws: Kubectl.Failure.self) { try Kubectl.answer([program], timeout: .seconds(600)) }
+        #expect(failure?.words == "The connection was refused")
+        #expect(Kubectl.reason(in: log) == "couldn't get the API groups")
     }
 
     @Test("A kubectl that fails is told of with its own words, one that is not there by name")

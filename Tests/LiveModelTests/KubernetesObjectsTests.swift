@@ -13,26 +13,29 @@ struct KubernetesObjectsTests {
         try FileManager.default.createDirectory(at: url, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(at: url) }
         let pod = """
+            {"kind": "StatefulSet", "metadata": {"name": "redis"}},
             {"kind": "Pod",
              "metadata": {"name": "redis-0", "namespace": "prod", "managedFields": [1],
+                          "ownerReferences": [{"kind": "StatefulSet", "name": "redis"}],
                           "annotations": {"kubectl.kubernetes.io/last-applied-configuration": "hunter2"}},
              "spec": {"nodeName": "n1", "volumes": [{"name": "c", "configMap": {"name": "conf"}}],
                       "containers": [{"name": "redis", "command": ["redis-server", "--requirepass", "hunter2"],
                                       "env": [{"name": "REDIS_PASSWORD", "value": "hunter2"}]}]},
              "status": {"podIP": "10.1.0.7"}}
             """
-        let conf = #"cluster-enabled yes\nmasterauth hunter2\nuser app on >hunter2 ~*\ncp -a x y"#
+        let conf = #"cluster-enabled yes\nmasterauth hunter2\nuser app on >hunter2 ~*"#
         let maps = """
             {"kind": "ConfigMap", "metadata": {"name": "conf"}, "data": {"redis.conf": "\(conf)"}},
             {"kind": "ConfigMap", "metadata": {"name": "other"}, "data": {"x": "y"}}
             """
-        let list = #"printf '%s' '{"items":[\#(pod),\#(maps)]}'"#
+        let list = #"printf '%s' '{"items":[\#(maps)]}'"#
         let script = """
             #!/bin/sh
-            case "$2" in
-              pods) printf '%s' '{"items":[\(pod)]}' ;;
+            case "$*" in
+              *--request-timeout*) exit 1 ;;
+              "get pods"*) printf '%s' '{"items":[\(pod)]}' ;;
               *configmaps*) \(hidesMaps ? "echo 'Error: forbidden' >&2; exit 1" : list) ;;
-              persistentvolumes) echo 'Error: forbidden' >&2; exit 1 ;;
+              *persistentvolumes[,\\ ]*) echo 'Error: forbidden' >&2; exit 1 ;;
               *) echo '{"items":[]}' ;;
             esac
             """
@@ -46,9 +49,10 @@ struct KubernetesObjectsTests {
     func reading() throws {
         try Self.withKubectl { kubectl in
             let objects = try KubernetesObjects.read(selector: "app=redis", namespace: "prod", kubectl: kubectl)
-            #expect(!objects.text.contains("hunter2") && objects.text.contains("cluster-enabled yes"))
-            #expect(objects.text.contains("masterauth \(SecretFree.replacement)") && objects.text.contains("cp -a x y"))
-            #expect(!objects.text.contains("\"other\"") && !objects.text.contains("managedFields"))
+            let text = try #require(objects.text(members: [], password: nil))
+            #expect(!text.contains("hunter2") && text.contains("cluster-enabled yes"))
+            #expect(text.contains("masterauth replaced-by-rehearse"))
+            #expect(!text.contains("\"other\"") && !text.contains("managedFields"))
             #expect(objects.addresses == ["10.1.0.7"])
             #expect(objects.problems.count == 1 && objects.problems[0].contains("goes without persistentvolumes"))
         }
@@ -58,7 +62,8 @@ struct KubernetesObjectsTests {
     func hiddenKind() throws {
         try Self.withKubectl(hidesMaps: true) { kubectl in
             let objects = try KubernetesObjects.read(selector: "app=redis", namespace: "prod", kubectl: kubectl)
-            #expect(objects.addresses == ["10.1.0.7"] && !objects.text.contains("ConfigMap\""))
+            #expect(objects.addresses == ["10.1.0.7"])
+            #expect(objects.text(members: [], password: nil)?.contains("ConfigMap\"") == false)
             #expect(objects.problems.map { $0.contains("goes without configmaps") } == [true, false])
         }
     }
@@ -73,6 +78,10 @@ struct KubernetesObjectsTests {
         try ModelFolder(path, replaces: true).write([LiveModel.File(name: "environment.yaml", text: "new\n")])
         #expect(try FileManager.default.contentsOfDirectory(atPath: path) == ["environment.yaml"])
         try ModelFolder(path, replaces: true).write(files)
+        for name in names {
+            let mode = try FileManager.default.attributesOfItem(atPath: "\(path)/\(name)")[.posixPermissions] as? Int
+            #expect(mode == 0o600, "\(name)")
+        }
         try Data().write(to: URL(filePath: "\(path)/kubernetes/mine.yaml"))
         #expect(throws: ModelFolder.Failure.self) { try ModelFolder(path, replaces: true) }
     }

@@ -79,8 +79,12 @@ struct StatusServerTests {
         #expect(try status("/there", "other:secret") == "401")
         #expect(try status("/there", "prom:secret") == "200")
         #expect(try status("/healthz") == "404")
-        try server.renew(StatusAccess())
-        #expect(try status("/there") == "200")
+        #expect(throws: StatusServerError.self) { try server.renew(StatusAccess()) }
+        #expect(try status("/there") == "401")
+        access.users = ["new": try #require(access.users["prom"])]
+        try server.renew(access)
+        #expect(try status("/there", "prom:secret") == "401")
+        #expect(try status("/there", "new:secret") == "200")
     }
 
     @Test("A certificate that can't be read is told by its file, and changes nothing")

@@ -1,26 +1,26 @@
-# The recorder in a cluster of its own kind: it reads the servers and, of Kubernetes, what its model needs. Replace the
-# namespace (redis), the label (app=redis) and the Service (redis) by yours, and the image by one of
-# packaging/Containerfile. With passwords: a Secret, mounted as below.
+# Runs `rehearse watch` beside a Redis Cluster. docs/watch.md has the command that replaces the namespace (redis), the
+# pods' label (app=redis) and their Service (redis:6379) with yours.
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: rehearse, namespace: redis}
 ---
+# The servers' pods, and the objects that decide where they can run. The servers tell their configuration themselves.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: rehearse, namespace: redis}
 rules:
 - apiGroups: [""]
   resources: [pods, persistentvolumeclaims, services]
-  verbs: [get, list]
+  verbs: [list]
 - apiGroups: [apps]
   resources: [statefulsets, deployments, replicasets]
-  verbs: [get, list]
+  verbs: [list]
 - apiGroups: [batch]
   resources: [cronjobs]
   verbs: [list]
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
-  verbs: [get, list]
+  verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -28,21 +28,21 @@ metadata: {name: rehearse, namespace: redis}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: rehearse}
 subjects: [{kind: ServiceAccount, name: rehearse, namespace: redis}]
 ---
-# Workers with their zones and taints, and volumes. Without it both are unknown.
+# Workers with their zones and taints, volumes, and the labels of namespaces, which affinity rules may select.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: rehearse}
 rules:
 - apiGroups: [""]
   resources: [nodes, namespaces, persistentvolumes]
-  verbs: [get, list]
+  verbs: [list]
 - apiGroups: [storage.k8s.io]
   resources: [storageclasses]
-  verbs: [get, list]
+  verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: {name: rehearse}
+metadata: {name: "rehearse:namespace:redis"}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: rehearse}
 subjects: [{kind: ServiceAccount, name: rehearse, namespace: redis}]
 ---
@@ -50,6 +50,9 @@ apiVersion: v1
 kind: Service
 metadata: {name: rehearse, namespace: redis, labels: {app: rehearse}}
 spec:
+  clusterIP: None
+  # Prometheus must also scrape a pod that is not Ready.
+  publishNotReadyAddresses: true
   selector: {app: rehearse}
   ports: [{name: metrics, port: 9720}]
 ---
@@ -59,6 +62,8 @@ metadata: {name: rehearse, namespace: redis}
 spec:
   serviceName: rehearse
   replicas: 1
+  # With OrderedReady, a pod that is not Ready would block the update that fixes it.
+  podManagementPolicy: Parallel
   selector: {matchLabels: {app: rehearse}}
   template:
     metadata: {labels: {app: rehearse}}
@@ -69,10 +74,12 @@ spec:
         runAsNonRoot: true
         runAsUser: 65534
         fsGroup: 65534
+        # Otherwise each start makes the imported objects readable for the group.
+        fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
       containers:
       - name: rehearse
-        image: rehearse:latest
+        image: rehearse:watch
         args:
         - watch
         - redis:6379
@@ -85,11 +92,11 @@ spec:
         - {name: HOME, value: /tmp}
         ports: [{name: metrics, containerPort: 9720}]
         livenessProbe:
-          httpGet: {path: /healthz, port: metrics}
+          httpGet: {path: /-/healthy, port: metrics}
           periodSeconds: 20
           failureThreshold: 3
         readinessProbe:
-          httpGet: {path: /readyz, port: metrics}
+          httpGet: {path: /-/ready, port: metrics}
         resources:
           requests: {cpu: 100m, memory: 128Mi}
           limits: {memory: 512Mi}
@@ -100,10 +107,10 @@ spec:
         volumeMounts:
         - {name: recordings, mountPath: /recordings}
         - {name: tmp, mountPath: /tmp}
-        # - {name: password, mountPath: /secrets, readOnly: true}
+        - {name: password, mountPath: /secrets, readOnly: true}
       volumes:
       - {name: tmp, emptyDir: {}}
-      # - {name: password, secret: {secretName: redis, defaultMode: 0440}}
+      - {name: password, secret: {secretName: rehearse, optional: true, defaultMode: 0440}}
   volumeClaimTemplates:
   - metadata: {name: recordings}
     spec:

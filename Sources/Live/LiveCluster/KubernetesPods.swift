@@ -8,12 +8,12 @@ package final class KubernetesPods: Sendable {
 
     /// Between two questions.
     private static let interval: TimeInterval = 1
+    /// The first run also discovers the API, which takes a while if the cluster has many custom resources.
+    private static let timeout = Duration.seconds(20)
 
     /// - Parameter kubectl: its path, or its name along PATH.
     package init(selector: String, namespace: String?, kubectl: String = "kubectl") {
-        var arguments = [
-            kubectl, "get", "pods", "--selector", selector, "--output", "json", "--request-timeout", "5s",
-        ]
+        var arguments = [kubectl, "get", "pods", "--selector", selector, "--output", "json"]
         if let namespace { arguments += ["--namespace", namespace] }
         self.arguments = arguments
     }
@@ -46,7 +46,7 @@ package final class KubernetesPods: Sendable {
     private func ask() throws -> [PodObservation] {
         defer { state.withLock { $0.kubectl = nil } }
         return try PodList.observations(
-            Kubectl.answer(arguments) { kubectl in
+            Kubectl.answer(arguments, timeout: KubernetesPods.timeout) { kubectl in
                 try state.withLock { state in
                     guard !state.isStopped else { throw Kubectl.Failure(words: "stopped") }
                     try kubectl.run()

@@ -64,7 +64,7 @@ package struct LiveModel: Sendable {
         let asked = Asked(
             contact: contact, servers: servers, trips: await trips,
             slow: await SlowWrites.read(members, connection), objects: objects,
-            hasPassword: connection.credentials != nil,
+            password: connection.credentials?.password,
             machine: ProcessInfo.processInfo.hostName, day: CivilDate(days: Int(Date().timeIntervalSince1970 / 86_400)))
         try model.write(asked, name)
         return model
@@ -77,7 +77,7 @@ package struct LiveModel: Sendable {
         var trips: RoundTrips
         var slow: SlowWrites
         var objects: KubernetesObjects?
-        var hasPassword: Bool
+        var password: Password?
         /// Where this runs, and when.
         var machine: String
         var day: CivilDate
@@ -87,7 +87,9 @@ package struct LiveModel: Sendable {
         let (engine, version) = engine(of: asked)
         var found = FoundCluster(
             name: name, engine: engine, view: asked.contact.view, observer: asked.contact.observer.description)
-        found.isOfPods = asked.objects?.haveController == true
+        let members = Set(asked.contact.members.map(\.ip))
+        let objectsFile = asked.objects?.text(members: members, password: asked.password?.secret)
+        found.isOfPods = objectsFile != nil
         if let objects = asked.objects, !found.isOfPods { found.hosts = hosts(objects, asked.contact) }
         let demand = demand(asked, name)
         var settings = MeasuredSettings()
@@ -112,7 +114,8 @@ package struct LiveModel: Sendable {
         files.append(File(name: "environment.yaml", text: environment.text))
         remarks += environment.remarks
         if let demand { files.append(File(name: "demand.yaml", text: demand.text)) }
-        if let objects = asked.objects, found.isOfPods {
+        if let objects = asked.objects, let objectsFile {
+            files.append(File(name: KubernetesObjects.fileName, text: objectsFile))
             write(objects, asked.contact)
             writeReports(asked, differingFrom: nil)
         } else {
@@ -181,20 +184,21 @@ package struct LiveModel: Sendable {
         remarks.append(
             "kubectl lists no StatefulSet and no Deployment: the pods are modelled as processes that never restart")
         var hosts: [NodeName: String] = [:]
+        let workers = objects.workers
         for member in contact.members {
-            hosts[member.id] = objects.workers[member.ip]
+            hosts[member.id] = workers[member.ip]
             guard hosts[member.id] == nil else { continue }
             remarks.append("\(member.address) is not among the pods that kubectl lists: its address is its host")
         }
         return hosts
     }
 
-    /// Writes the pods and their identities in the cluster.
+    /// Writes the pods' identities in the cluster.
     private mutating func write(_ objects: KubernetesObjects, _ contact: ClusterContact) {
-        files.append(File(name: KubernetesObjects.fileName, text: objects.text))
         files.append(File(name: KubernetesObjects.listingName, text: contact.view.text))
         remarks += objects.problems
-        for member in contact.members where !objects.addresses.contains(member.ip) {
+        let addresses = objects.addresses
+        for member in contact.members where !addresses.contains(member.ip) {
             remarks.append("\(member.address) is not among the pods that kubectl lists")
         }
     }
@@ -209,7 +213,7 @@ package struct LiveModel: Sendable {
             "# \(configuration.source) of \(asked.servers.count) servers on \(asked.day): the commonest values.",
             "# A server's own values are in \(ModelFolder.reports), and override these.",
         ]
-        if asked.hasPassword { heading.append("# The servers ask for a password. It is not here, and not needed.") }
+        if asked.password != nil { heading.append("# The servers ask for a password. It is not here, and not needed.") }
         files.append(
             File(name: "redis.conf", text: (heading + configuration.lines).joined(separator: "\n") + "\n"))
         return configuration

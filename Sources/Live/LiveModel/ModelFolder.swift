@@ -63,10 +63,12 @@ package struct ModelFolder: Sendable {
         defer { try? manager.removeItem(atPath: staged) }
         do {
             try manager.createDirectory(atPath: staged, withIntermediateDirectories: true)
+            // Scripts and variables may hold a secret that was not recognized.
+            let isPrivate = files.contains { $0.name == KubernetesObjects.fileName }
             for file in files {
                 let url = URL(filePath: "\(staged)/\(file.name)")
                 try manager.createDirectory(at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
-                try Data(file.text.utf8).write(to: url)
+                try Self.create(url, file.text, mode: isPrivate ? 0o600 : 0o666)
             }
         } catch {
             throw Failure(description: "\(path): can't be written: \(error.localizedDescription)")
@@ -83,6 +85,16 @@ package struct ModelFolder: Sendable {
         }
         // A manifests folder would make this a Kubernetes model. rmdir(2) removes it only if it is empty.
         rmdir("\(path)/\(KubernetesObjects.folder)")
+    }
+
+    /// The file has its mode before it has any content.
+    private static func create(_ url: URL, _ text: String, mode: mode_t) throws {
+        unlink(url.path)
+        let descriptor = open(url.path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode)
+        guard descriptor >= 0 else { throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO) }
+        let file = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
+        try file.write(contentsOf: Data(text.utf8))
+        try file.close()
     }
 
     /// rename(2) replaces files and empty directories, and nothing else.

@@ -1,7 +1,7 @@
 /// A password. It prints, dumps and mirrors as a placeholder, whatever prints it.
 package struct Password: Sendable, CustomStringConvertible, CustomDebugStringConvertible, CustomReflectable {
-    /// Only for sending to the server.
-    let secret: String
+    /// Only for sending it to the server, and for removing it from imported objects.
+    package let secret: String
 
     package init(_ secret: String) { self.secret = secret }
 

@@ -29,6 +29,18 @@ package struct StatusAccess: Sendable, Equatable {
 
     package init() {}
 
+    /// Whether a text is a whole password hash, such as bcrypt's `$2y$10$...`, and not a plain password.
+    package static func isHash(_ text: String) -> Bool {
+        text.wholeMatch(of: /\$2[abxy]\$\d\d\$[.\/\w]{53}|\$(1|5|6|7|g?y)\$\S*\$[.\/\w]{22,}/) != nil
+    }
+
+    /// The first protection that `earlier` has and this lacks.
+    func missingProtection(of earlier: StatusAccess) -> String? {
+        if earlier.tls != nil, tls == nil { return "TLS" }
+        if earlier.tls?.clientAuthority != nil, tls?.clientAuthority == nil { return "client certificates" }
+        return !earlier.users.isEmpty && users.isEmpty ? "passwords" : nil
+    }
+
     /// The files that can be reloaded.
     package var files: [String] {
         tls.map { [$0.certificate, $0.key] + [$0.clientAuthority].compactMap(\.self) } ?? []
@@ -55,6 +67,9 @@ final class ServerContext {
                 throw Self.unusable(authority, "authority's certificate")
             }
             SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nil)
+            // Without it, OpenSSL aborts the handshake of a client that resumes a session.
+            let name = Array("rehearse".utf8)
+            SSL_CTX_set_session_id_context(context, name, UInt32(name.count))
         }
     }
 

@@ -178,11 +178,19 @@ final class SharedAccess: Sendable {
 
     /// nil once it was taken.
     private let next: Mutex<Checked?>
+    private let current: Mutex<StatusAccess>
 
-    init(_ access: StatusAccess) throws(StatusServerError) { next = Mutex(try SharedAccess.check(access)) }
+    init(_ access: StatusAccess) throws(StatusServerError) {
+        next = Mutex(try SharedAccess.check(access))
+        current = Mutex(access)
+    }
 
     func set(_ access: StatusAccess) throws(StatusServerError) {
+        if let protection = access.missingProtection(of: current.withLock { $0 }) {
+            throw StatusServerError("the new web configuration turns off \(protection); restart to apply it")
+        }
         let checked = try SharedAccess.check(access)
+        current.withLock { $0 = access }
         next.withLock { $0 = checked }
     }
 

@@ -51,7 +51,7 @@ package final class StatusServer: Sendable {
 
     /// Applies new certificates and users. Throws StatusServerError, and then nothing changes.
     ///
-    /// Whether there is TLS at all stays as it was at first.
+    /// It refuses to turn off TLS, client certificates or passwords: a half-written file looks just like that.
     package func renew(_ access: StatusAccess) throws(StatusServerError) { try self.access.set(access) }
 
     /// Returns when nothing listens any more.

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Usage, inside the lab: worker on NAME [ZONE] | worker off NAME
+# Usage, inside the lab: worker on NAME [ZONE] | worker off NAME | worker load NAME IMAGE.tar
 # A worker is containerd and a kubelet in namespaces of their own. "off" is a loss of power, and is final.
 set -euo pipefail
 [ -f /run/lab/tokens.csv ] || { echo "worker.sh only runs inside lab.sh" >&2; exit 1; }
@@ -141,6 +141,7 @@ boot() {
 case $1 in
 on) power_on ;;
 off) power_off ;;
+load) nsenter --target "$(cat "$state/pid")" --mount ctr -n k8s.io images import "$3" ;;
 boot) boot ;;
-*) echo "usage: worker on NAME [ZONE] | worker off NAME" >&2 && exit 64 ;;
+*) echo "usage: worker on NAME [ZONE] | worker off NAME | worker load NAME IMAGE.tar" >&2 && exit 64 ;;
 esac

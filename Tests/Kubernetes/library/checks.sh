@@ -17,11 +17,11 @@ check() {
 
 not() { ! "$@"; }
 
-# wait_until DESCRIPTION COMMAND...
+# [patience=SECONDS] wait_until DESCRIPTION COMMAND...
 wait_until() {
-    local deadline=$((SECONDS + 120))
+    local deadline=$((SECONDS + ${patience:-120}))
     until "${@:2}" >/dev/null 2>&1; do
-        [ "$SECONDS" -lt "$deadline" ] || fail "waited 120 s until $1"
+        [ "$SECONDS" -lt "$deadline" ] || fail "waited ${patience:-120} s until $1"
         sleep 0.5
     done
 }

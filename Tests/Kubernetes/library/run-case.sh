@@ -16,6 +16,8 @@ password="it's \$ $(openssl rand -hex 8)"
 . "$tests/library/advice.sh"
 # shellcheck source=Tests/Kubernetes/library/faults.sh
 . "$tests/library/faults.sh"
+# shellcheck source=Tests/Kubernetes/library/monitoring.sh
+. "$tests/library/monitoring.sh"
 
 cd "$2"
 cp -r "$tests/manifests" "$tests/chart" .

@@ -9,8 +9,14 @@ extension ServerSet {
             note(
                 "image \(container.image) has no fixed tag: each start contacts the registry, fails while the registry "
                     + "is down, and may run another version",
-                advice: "write a tag, such as \(container.taggedImage.prefix { $0 != "@" }.dropLast(":latest".count))"
-                    + ":\(model.engine.release)")
+                advice: tagAdvice)
         ]
+    }
+
+    /// The newest rules may be those of a release candidate, which nobody should be told to run.
+    private var tagAdvice: String {
+        let release = model.engine.release
+        guard !release.contains("-") else { return "write the version that runs as its tag; INFO server shows it" }
+        return "write a tag, such as \(container.taggedImage.prefix { $0 != "@" }.dropLast(":latest".count)):\(release)"
     }
 }

@@ -23,15 +23,36 @@ struct WebConfiguration {
         } catch {
             throw Failure(description: "\(path):\(error.place.line):\(error.place.column): this is not valid YAML")
         }
-        for entry in try documents.first.map(entries) ?? [] {
+        guard let root = documents.first, !isEmpty(root) else {
+            throw Failure(
+                description: "\(path):1:1: the file is empty, which would allow access without TLS or a password; "
+                    + "write {} if that is intended")
+        }
+        for entry in try entries(root) {
             switch entry.key {
             case "tls_server_config": access.tls = try tls(entry)
             case "basic_auth_users":
-                for user in try entries(entry.value) { access.users[user.key] = try value(of: user) }
+                for user in try entries(entry.value) { access.users[user.key] = try hash(of: user) }
             default: throw unknown(entry, "tls_server_config, basic_auth_users")
             }
         }
         return access
+    }
+
+    private func isEmpty(_ value: YAMLValue) -> Bool {
+        if case .scalar("", .plain) = value.content { true } else { false }
+    }
+
+    /// The message never repeats the value, which may be a password.
+    private func hash(of user: YAMLValue.Entry) throws -> String {
+        let text = try value(of: user)
+        guard StatusAccess.isHash(text) else {
+            throw fault(
+                user,
+                "the password of \(user.key) is not a bcrypt hash, so nobody could log in with it; "
+                    + "create one with htpasswd -nB \(user.key)")
+        }
+        return text
     }
 
     private func tls(_ section: YAMLValue.Entry) throws -> StatusAccess.TLS {

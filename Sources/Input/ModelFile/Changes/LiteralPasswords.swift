@@ -23,6 +23,8 @@ extension Fragment {
         if words.first?.first == "#", words.count > 3 || lowered.contains("foobared") || line.contains("<") {
             return false
         }
+        // The patch would overwrite the real value with the placeholder.
+        if line.contains(ImportedText.placeholder) { return true }
         if line.contains(/:\/\/[^\s\/@]*:[^\s\/@$][^\s\/@]*@/) { return true }
         // A variable, a command, a format of printf, or a pattern of sed.
         func isLiteral(_ word: Substring) -> Bool {

@@ -92,7 +92,7 @@ struct Caretakers {
     }
 
     /// The first cluster command that the scripts repeat. One that runs only once creates the cluster.
-    private static func order(in texts: [String], isRepeated: Bool) -> String? {
+    static func order(in texts: [String], isRepeated: Bool) -> String? {
         let text = texts.joined(separator: "\n").lowercased()
         let lasts = isRepeated || ["while", "until", "watch "].contains(where: text.contains)
         guard text.contains("cluster"), lasts else { return nil }

@@ -1,0 +1,103 @@
+import ModelFile
+
+/// Reduces the objects of a namespace to the ones that the model reads, and to the fields in `KeptFields`.
+struct ObjectFilter {
+    private let items: [JSONObject]
+    /// References to the servers' pods and workloads, and to the failback job.
+    private let serverObjects: Set<String>
+
+    private static let workloadKinds: Set<String> = ["StatefulSet", "Deployment", "ReplicaSet"]
+
+    /// - Parameter serverPods: the names of the pods that run servers.
+    init(_ items: [JSONObject], serverPods: Set<String>) {
+        self.items = items
+        let pods = items.filter { $0.kind == "Pod" }
+        let workloads = items.filter { Self.workloadKinds.contains($0.kind) }
+        func controllers(of pod: JSONObject) -> [String] {
+            guard !pod.owners.isEmpty else { return workloads.filter { Self.selects($0, pod) }.map(\.reference) }
+            return pod.owners.map { owner in
+                workloads.first { $0.kind == "ReplicaSet" && $0.reference == owner }?.owners.first ?? owner
+            }
+        }
+        let owners = pods.map(controllers)
+        var own = Set(zip(pods, owners).filter { serverPods.contains($0.0.name) }.flatMap(\.1))
+        // A workload of one server has no pod while that is being replaced.
+        let shared = Self.sharedLabels(of: workloads.filter { own.contains($0.reference) })
+        let active = Set(owners.joined())
+        for workload in workloads where workload.kind != "ReplicaSet" && !active.contains(workload.reference) {
+            if Self.has(shared, workload.pod) { own.insert(workload.reference) }
+        }
+        let ownPods = zip(pods, owners).filter { serverPods.contains($0.name) || $1.contains(where: own.contains) }
+        serverObjects = own.union(ownPods.map(\.0.reference) + items.filter { $0.kind == "CronJob" }.map(\.reference))
+    }
+
+    /// Whether a StatefulSet or a Deployment recreates the servers' pods.
+    var hasController: Bool {
+        items.contains { ["StatefulSet", "Deployment"].contains($0.kind) && serverObjects.contains($0.reference) }
+    }
+
+    /// - Parameter password: the one that the servers accept. It is removed wherever it appears.
+    func objects(without password: String?) -> [JSONObject] {
+        let namespace = items.first { $0.kind == "Pod" }?.object("metadata").string("namespace")
+        let kept = items.compactMap { item -> JSONObject? in
+            let claim = item.object("spec", "claimRef")
+            if item.kind == "PersistentVolume", !claim.isEmpty, claim.string("namespace") != namespace { return nil }
+            let isOfServers = serverObjects.contains(item.reference)
+            let object = KeptFields.of(item.kind, isOfServers: isOfServers)?.filter(item)
+            return isOfServers ? object : object.map { addingRole(of: item, to: $0) }
+        }
+        var texts = ServerTexts(kept, isOfServers: { serverObjects.contains($0.reference) }, password: password)
+        return texts.cleaned()
+    }
+
+    // MARK: Ownership
+
+    private static func has(_ labels: [String: String], _ object: JSONObject) -> Bool {
+        let own = object.object("metadata", "labels")
+        return !labels.isEmpty && labels.allSatisfy { own[$0.key] as? String == $0.value }
+    }
+
+    private static func selects(_ workload: JSONObject, _ pod: JSONObject) -> Bool {
+        has(workload.object("spec", "selector", "matchLabels").compactMapValues { $0 as? String }, pod)
+    }
+
+    private static func sharedLabels(of workloads: [JSONObject]) -> [String: String] {
+        let labels = workloads.map { $0.pod.object("metadata", "labels").compactMapValues { $0 as? String } }
+        return (labels.first ?? [:]).filter { label in labels.allSatisfy { $0[label.key] == label.value } }
+    }
+
+    // MARK: Other workloads that act on the servers
+
+    /// Adds the two things that the model looks for in other workloads: an operator's image, and the cluster command
+    /// that a container repeats.
+    private func addingRole(of item: JSONObject, to filtered: JSONObject) -> JSONObject {
+        guard ["Pod", "StatefulSet", "Deployment"].contains(item.kind) else { return filtered }
+        let containers = item.pod.object("spec").objects("containers")
+        let roles = containers.map { role(of: $0, in: item) }
+        guard roles.contains(where: { !$0.isEmpty }) else { return filtered }
+        var (object, spec) = (filtered, filtered.object("spec"))
+        if item.kind == "Pod" {
+            spec["containers"] = zip(spec.objects("containers"), roles).map { $0.merging($1) { $1 } }
+        } else {
+            let named = zip(containers, roles).map { $1.merging(["name": $0.string("name")]) { $1 } }
+            spec["template"] = ["spec": ["containers": named]]
+        }
+        object["spec"] = spec
+        return object
+    }
+
+    private func role(of container: JSONObject, in item: JSONObject) -> JSONObject {
+        var role: JSONObject = [:]
+        let image = container.string("image")
+        if image.split(separator: "/").last?.contains("-operator") == true { role["image"] = image }
+        guard item.kind != "Pod" else { return role }
+        let command = container.strings("command") + container.strings("args")
+        let mounted = Set(item.pod.all("configMap").map { $0.string("name") })
+        let files = items.filter { $0.kind == "ConfigMap" && mounted.contains($0.name) }.flatMap { $0.object("data") }
+        let scripts = files.filter { file in command.contains { $0.contains(file.key) } }.compactMap { $1 as? String }
+        if let order = ImportedText.repeatedClusterCommand(in: command + scripts) {
+            role["command"] = ["sh", "-c", "while \(ImportedText.placeholder); do redis-cli cluster \(order); done"]
+        }
+        return role
+    }
+}

@@ -1,0 +1,127 @@
+import Foundation
+import ModelFile
+
+/// Replaces the passwords in commands, scripts and configuration files, and keeps their syntax intact. References such
+/// as `$REDIS_PASSWORD` stay, because they tell the model how to log in.
+struct Redactor {
+    /// `$name` is a reference if this has the name. Otherwise it may be a password that begins with a dollar sign.
+    var definedVariables: Set<String> = []
+    /// Variables that were found in the place of a password, whatever their names.
+    private var secretVariables: Set<String> = []
+    /// Passwords that are removed wherever they appear.
+    private var passwords: Set<String> = []
+    /// The results since the last finding. All pods of a workload have the same texts.
+    private var cache: [String: String] = [:]
+
+    init(passwords: [String]) { for password in passwords { remember(password) } }
+
+    /// Grows when a text reveals something that may change the result for other texts.
+    var findingCount: Int { secretVariables.count + passwords.count }
+
+    func isSecret(name: String, value: String) -> Bool {
+        secretVariables.contains(name) || SecretNames.isSecret(name, value: value)
+    }
+
+    /// The value of a variable or an option that `isSecret`.
+    mutating func redact(value: String, of name: String) -> String {
+        if SecretNames.isBoolean(value), !secretVariables.contains(name) { return value }
+        guard isLiteral(value) else { return redact(value) }
+        if name.lowercased().contains("pass") { remember(value) }
+        return ImportedText.placeholder
+    }
+
+    /// A command whose words are already split.
+    mutating func redact(arguments: [String]) -> [String] {
+        let isClient = arguments.contains { $0.hasSuffix("-cli") || $0.hasSuffix("-benchmark") }
+        let ruleStart = arguments.firstIndex { ["--user", "setuser"].contains($0.lowercased()) } ?? arguments.count
+        let loginStart = isClient ? arguments.firstIndex { $0.lowercased() == "auth" } : nil
+        return arguments.enumerated().map { index, word in
+            let previous = index > 0 ? arguments[index - 1] : ""
+            let isOption = previous.hasPrefix("-") && !previous.contains { $0 == "=" || $0 == " " }
+            if SecretNames.isDirective(previous) || isClient && previous == "-a" || index > loginStart ?? .max {
+                return isLiteral(word) ? ImportedText.placeholder : redact(word)
+            }
+            if isOption, SecretNames.isSecret(previous, value: word) { return redact(value: word, of: "") }
+            if index > ruleStart + 1, let sign = word.first, "><#!".contains(sign), isLiteral("\(word.dropFirst())") {
+                return "\(sign)\(ImportedText.placeholder)"
+            }
+            guard let option = word.wholeMatch(of: /(?s)(-[\w.-]+)=(.*)/)?.output,
+                SecretNames.isSecret(String(option.1), value: String(option.2))
+            else { return redact(word) }
+            return "\(option.1)=\(redact(value: String(option.2), of: ""))"
+        }
+    }
+
+    mutating func redact(_ text: String) -> String {
+        if let known = cache[text] { return known }
+        let findings = findingCount
+        var result = Self.logicalLines(of: text).map { redact(line: $0) }.joined(separator: "\n")
+        if result.contains("PRIVATE KEY-----") {
+            result.replace(/(?s)(PRIVATE KEY-----\s*).+?(\s*-----END)/) { "\($0.1)\(ImportedText.placeholder)\($0.2)" }
+        }
+        for password in passwords.sorted(by: { ($0.count, $0) > ($1.count, $1) }) {
+            result = result.replacingOccurrences(of: password, with: ImportedText.placeholder)
+        }
+        if findingCount == findings { cache[text] = result }
+        return result
+    }
+
+    /// A line that ends with a backslash continues on the next one.
+    private static func logicalLines(of text: String) -> [[Unicode.Scalar]] {
+        var lines: [[Unicode.Scalar]] = [[]]
+        for scalar in text.unicodeScalars {
+            if scalar == "\n", lines[lines.count - 1].last != "\\" {
+                lines.append([])
+            } else {
+                lines[lines.count - 1].append(scalar)
+            }
+        }
+        return lines
+    }
+
+    private mutating func redact(line: [Unicode.Scalar]) -> String {
+        var (result, position) = (String.UnicodeScalarView(), 0)
+        for range in PasswordPlaces(line, secretVariables: secretVariables).all where range.lowerBound >= position {
+            guard isLiteral(String(String.UnicodeScalarView(line[range]))) else { continue }
+            result.append(contentsOf: line[position..<range.lowerBound])
+            result.append(contentsOf: ImportedText.placeholder.unicodeScalars)
+            position = range.upperBound
+        }
+        result.append(contentsOf: line[position...])
+        return String(result)
+    }
+
+    /// Whether a value spells out a password. If it only refers to variables, those are noted as secret.
+    private mutating func isLiteral(_ value: String) -> Bool {
+        // The next option, several options, or a regular expression.
+        if value.prefixMatch(of: /--[a-z][a-z-]*(\s|=|$)|-a\s|\.\*|\\?\(\.\*/) != nil { return false }
+        if value.prefixMatch(of: /(\$\(|`) *(echo|printf) [^$]*$/) != nil { return true }
+        var names: [Substring] = []
+        var rest = value.replacing(/\\?\$+(?:\{(\w+)[^}]*\}|\((\w+)\)|\(.*\)|([A-Za-z_]\w*))/) { match -> Substring in
+            if let bare = match.3, !isVariable(String(bare)) { return match.0 }
+            names += [match.1, match.2, match.3].compactMap(\.self)
+            return ""
+        }
+        // Commands, positional parameters, and the placeholders of printf and of templates.
+        rest.replace(/^(\\?["'])*(`.*`|\$[0-9@*]|%s|%[A-Z_]+%|__[A-Z_]+__|\{\{.*\}\})?(\\?["'])*$/, with: "")
+        guard rest.isEmpty else { return true }
+        if !secretVariables.isSuperset(of: names.map(String.init)) {
+            secretVariables.formUnion(names.map(String.init))
+            cache = [:]
+        }
+        return false
+    }
+
+    /// A variable may also come from a Secret, whose keys are unknown.
+    private func isVariable(_ name: String) -> Bool {
+        definedVariables.contains(name) || name == name.uppercased() && (name.contains("_") || name.contains("PASS"))
+    }
+
+    /// A short or plain password, such as "redis", may also be a harmless word of a script. It is only replaced in the
+    /// places of passwords.
+    private mutating func remember(_ password: String) {
+        let isPlain = password.allSatisfy { $0.isLowercase || "-_".contains($0) }
+        guard password.count >= (isPlain ? 16 : 8), !ImportedText.placeholder.contains(password) else { return }
+        if passwords.insert(password).inserted { cache = [:] }
+    }
+}

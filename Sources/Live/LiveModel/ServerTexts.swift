@@ -1,0 +1,160 @@
+import ModelFile
+import RedisCluster
+
+/// Cleans the free text of the servers' own objects: commands, variables, and the ConfigMaps that their pods use.
+///
+/// It keeps only the variables' values and the files that the model can use, and removes the passwords from those.
+struct ServerTexts {
+    private let objects: [JSONObject]
+    private let isOfServers: (JSONObject) -> Bool
+    private var redactor: Redactor
+    private var mountedMaps: Set<String> = []
+    /// The prefixes of the variables that `envFrom` makes, by ConfigMap.
+    private var prefixes: [String: Set<String>] = [:]
+    /// The variables that take one key of a ConfigMap, by `MAP/KEY`.
+    private var variablesOfKeys: [String: Set<String>] = [:]
+    /// The variables that commands, scripts and other variables refer to.
+    private var usedVariables: Set<String> = []
+
+    /// Variables that the scripts of common images and operators read.
+    private static let imagePrefixes = ["REDIS", "VALKEY"]
+    private static let imageVariables: Set<String> = [
+        "SETUP_MODE", "SERVER_MODE", "NODE_CONF_DIR", "DATA_DIR", "TLS_MODE", "ACL_MODE", "ACL_FILE_PATH",
+        "EXTERNAL_CONFIG_FILE", "PATH", "HOME", "TZ",
+    ]
+
+    init(_ objects: [JSONObject], isOfServers: @escaping (JSONObject) -> Bool, password: String?) {
+        (self.objects, self.isOfServers) = (objects, isOfServers)
+        redactor = Redactor(passwords: [password].compactMap(\.self))
+        var texts: Set<String> = []
+        for object in objects where isOfServers(object) {
+            mountedMaps.formUnion(object.pod.all("configMap").map { $0.string("name") })
+            for container in object.containers { texts.formUnion(register(container)) }
+        }
+        for map in objects where map.kind == "ConfigMap" {
+            for (key, value) in map.object("data") {
+                let names = variables(of: key, in: map)
+                redactor.definedVariables.formUnion(names)
+                if let text = value as? String, !names.isEmpty || mountedMaps.contains(map.name) { texts.insert(text) }
+            }
+        }
+        for text in texts {
+            usedVariables.formUnion(ShellNames.referenced(in: text))
+            redactor.definedVariables.formUnion(ShellNames.assigned(in: text))
+        }
+    }
+
+    /// Notes where a container's variables come from, and returns its texts.
+    private mutating func register(_ container: JSONObject) -> [String] {
+        for source in container.objects("envFrom") where source["configMapRef"] != nil {
+            prefixes[source.object("configMapRef").string("name"), default: []].insert(source.string("prefix"))
+        }
+        for variable in container.objects("env") {
+            redactor.definedVariables.insert(variable.string("name"))
+            let source = variable.object("valueFrom", "configMapKeyRef")
+            let key = "\(source.string("name"))/\(source.string("key"))"
+            variablesOfKeys[key, default: []].insert(variable.string("name"))
+        }
+        let commands = ([container] + container.all("exec")).flatMap { $0.strings("command") + $0.strings("args") }
+        return commands + container.objects("env").map { $0.string("value") }
+    }
+
+    private func variables(of key: String, in map: JSONObject) -> [String] {
+        (prefixes[map.name] ?? []).map { $0 + key } + (variablesOfKeys["\(map.name)/\(key)"] ?? [])
+    }
+
+    /// One text can show that a variable of another holds a password, so this repeats until nothing new is found.
+    mutating func cleaned() -> [JSONObject] {
+        while true {
+            let known = redactor.findingCount
+            let result = objects.compactMap { clean($0) }
+            if redactor.findingCount == known { return result }
+        }
+    }
+
+    private mutating func clean(_ object: JSONObject) -> JSONObject? {
+        if object.kind == "ConfigMap" { return clean(configMap: object) }
+        guard isOfServers(object) || object.kind == "PersistentVolume" else { return object }
+        var object = object
+        object["spec"] = clean(fields: object.object("spec"))
+        return object
+    }
+
+    // MARK: Containers
+
+    private mutating func clean(fields original: JSONObject) -> JSONObject {
+        var fields = original
+        for (key, value) in original where key != "env" {
+            if let child = value as? JSONObject {
+                fields[key] = clean(fields: child)
+            } else if let children = value as? [JSONObject] {
+                fields[key] = children.map { clean(fields: $0) }
+            }
+        }
+        let command = original.strings("command")
+        let words = redactor.redact(arguments: command + original.strings("args"))
+        if original["command"] is [String] { fields["command"] = Array(words.prefix(command.count)) }
+        if original["args"] is [String] { fields["args"] = Array(words.dropFirst(command.count)) }
+        if let path = original["path"] as? String { fields["path"] = redactor.redact(path) }
+        if let options = original["mountOptions"] as? [String] {
+            fields["mountOptions"] = options.map { redactor.redact($0) }
+        }
+        if let variables = original["env"] as? [JSONObject] { fields["env"] = variables.map { clean(variable: $0) } }
+        return fields
+    }
+
+    private mutating func clean(variable original: JSONObject) -> JSONObject {
+        guard let value = original["value"] as? String else { return original }
+        var variable = original
+        variable["value"] = clean(value, ofVariables: [original.string("name")])
+        return variable
+    }
+
+    private mutating func clean(_ value: String, ofVariables names: [String]) -> String {
+        if let name = names.first(where: { redactor.isSecret(name: $0, value: value) }) {
+            return redactor.redact(value: value, of: name)
+        }
+        let isSetting = value.isEmpty || SecretNames.isBoolean(value) || UInt16(value) != nil
+        return isSetting || names.contains(where: isRead) ? redactor.redact(value) : ImportedText.placeholder
+    }
+
+    private func isRead(_ variable: String) -> Bool {
+        usedVariables.contains(variable) || Self.imageVariables.contains(variable)
+            || Self.imagePrefixes.contains(where: variable.hasPrefix)
+    }
+
+    // MARK: ConfigMaps
+
+    /// Nil if the servers' pods don't use it.
+    private mutating func clean(configMap map: JSONObject) -> JSONObject? {
+        let isMounted = mountedMaps.contains(map.name)
+        var data: [String: String] = [:]
+        for (key, value) in map.object("data").compactMapValues({ $0 as? String }) {
+            let names = variables(of: key, in: map)
+            if isMounted, Self.isScript(key, value) || Self.isConfiguration(key, value) {
+                data[key] = redactor.redact(value)
+            } else if !names.isEmpty {
+                data[key] = clean(value, ofVariables: names)
+            }
+        }
+        guard !data.isEmpty || prefixes[map.name] != nil else { return nil }
+        return map.merging(["data": data]) { $1 }
+    }
+
+    private static func isScript(_ name: String, _ text: String) -> Bool {
+        let firstLine = text.prefix { !$0.isNewline }
+        if firstLine.hasPrefix("#!") { return firstLine.contains("sh") }
+        return name.hasSuffix(".sh") || !name.contains(".") && (text.contains("-cli ") || text.contains("-server "))
+    }
+
+    /// A redis.conf or an ACL file: at least half of its lines begin with a directive.
+    private static func isConfiguration(_ name: String, _ text: String) -> Bool {
+        let lines = text.split(whereSeparator: \.isNewline).compactMap { line -> [Substring]? in
+            let words = line.drop(while: \.isWhitespace)
+            return words.isEmpty || words.first == "#" ? nil : words.split(maxSplits: 1, whereSeparator: \.isWhitespace)
+        }
+        guard !lines.isEmpty else { return name.hasSuffix(".conf") }
+        let directives = lines.count { $0.count > 1 && RedisDirective.named($0[0].lowercased()) != nil }
+        return 2 * directives >= lines.count
+    }
+}

@@ -1,0 +1,75 @@
+import Foundation
+import ModelFile
+import RedisCluster
+import SavedText
+import ScratchModels
+import SystemModel
+import Testing
+
+@testable import LiveModel
+
+@Suite("The allow-list of imported objects")
+struct ObjectFilterTests {
+    private func filtered(
+        _ items: [[String: Any]], selected: Set<String> = SharedNamespace.serverPods, members: Set<String> = []
+    ) throws -> String {
+        try #require(KubernetesObjects(items, selected: selected).text(members: members, password: nil))
+    }
+
+    private func model(_ objects: String) throws -> LoadedModel {
+        let folder = try ScratchModel()
+        try folder.write("apiVersion: rehearse/v1\nkind: Environment\nmetadata: {name: a}\n", to: "environment.yaml")
+        try folder.write(objects, to: KubernetesObjects.fileName)
+        try folder.write(SharedNamespace.clusterNodes, to: KubernetesObjects.listingName)
+        return try folder.read()
+    }
+
+    @Test("No secret is kept, of the servers or of other workloads")
+    func secrets() throws {
+        let text = try filtered(SharedNamespace.items())
+        #expect(text.matches(of: /leak[\w-]*/).map(\.output) == [])
+    }
+
+    @Test("The filtered objects give the same model as the whole dump")
+    func sameModel() throws {
+        let items = try SharedNamespace.items()
+        let dump = try JSONSerialization.data(withJSONObject: ["kind": "List", "items": items])
+        let (whole, kept) = (try model(String(decoding: dump, as: UTF8.self)), try model(filtered(items)))
+        // Only secrets differ, and the parts of another workload that the scheduler doesn't read.
+        let differences = ModelDifference.all(whole, kept).filter { difference in
+            let isOfOtherPod = difference.name.contains("web-1") && difference.name.contains(/image|variable/)
+            return !isOfOtherPod && difference.first?.contains("leak") != true
+        }
+        #expect(differences == [])
+        #expect(kept.understood.contains { $0.text.contains("cluster-node-timeout 7000") })
+        #expect(kept.readersFindings == whole.readersFindings)
+        #expect(kept.warnings.contains { $0.description.contains("healer sends CLUSTER MEET") })
+        #expect(kept.assumed.map(\.text) == whole.assumed.map(\.text))
+    }
+
+    @Test("A server's pod counts even if the selector misses it")
+    func narrowSelector() throws {
+        let items = try SharedNamespace.items()
+        #expect(try filtered(items, selected: ["cache-0"]) == filtered(items))
+        #expect(try filtered(items, selected: [], members: ["10.0.0.4"]) == filtered(items))
+    }
+
+    @Test("A second cluster in the namespace is not taken for the servers")
+    func secondCluster() throws {
+        let items = try SharedNamespace.items()
+        let data = try JSONSerialization.data(withJSONObject: items.filter { $0.kind == "StatefulSet" })
+        let renamed = String(decoding: data, as: UTF8.self).replacing("cache", with: "queue")
+        let second = try #require(JSONSerialization.jsonObject(with: Data(renamed.utf8)) as? [[String: Any]])
+        #expect(ModelDifference.all(try model(filtered(items)), try model(filtered(items + second))) == [])
+    }
+
+    @Test("The shipped Role grants list on the kinds that are imported, and nothing else")
+    func shippedRights() throws {
+        let package = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../..")
+        let text = try String(contentsOf: package.appending(path: "packaging/watch/kubernetes.yaml"), encoding: .utf8)
+        let granted = text.matches(of: /resources: \[(.*)\]/).flatMap { $0.1.split(separator: ", ") }
+        let listed = KubernetesObjects.namespacedKinds + KubernetesObjects.clusterKinds + ["cronjobs"]
+        #expect(granted.sorted() == listed.map { $0.prefix { $0 != "." } }.sorted())
+        #expect(Set(text.matches(of: /verbs: (.*)/).map(\.1)) == ["[list]"])
+    }
+}
