@@ -29,8 +29,9 @@ struct PodsMachineTests {
         }
     }
 
-    /// 30 to 45 s to Unknown, a pass of 5 s to the taint, 300 s of toleration; the grace is 10 s longer now.
-    @Test(arguments: [("1.17", 335.0), ("current", 345.0)])
+    /// In 1.17: 30 to 45 s until Unknown, 5 s until the taint, and 300 s of toleration. In 1.34 the grace period is
+    /// 10 s longer, and the taint comes at once.
+    @Test(arguments: [("1.17", 335.0), ("current", 340.0)])
     func evictsWhenTheReleaseSays(release: String, earliest: Double) throws {
         for seed in UInt64(1)...4 {
             let simulation = try PodsReference.simulation(
@@ -93,7 +94,7 @@ struct PodsMachineTests {
         let scenario = Scenario(
             name: "test", question: "", parameters: [], timeline: steps, horizon: 520 * PodsReference.second)
         let evictions = ClusterSimulation(model: model, scenario: scenario, seed: 1).tell(0).times("evicted")
-        #expect(evictions.count == 6 && evictions.allSatisfy { $0 > 440 }, "\(evictions)")
+        #expect(evictions.count == 6 && evictions.allSatisfy { $0 > 435 }, "\(evictions)")
     }
 
     /// When a worker returns, the timers of the other begin anew.

@@ -7,7 +7,7 @@ import Testing
 struct ReadinessTests {
     private static let file = "kubernetes/redis.yaml"
 
-    /// Seconds between the deletions of the first two pods of a rolling restart, if a pod is Ready 3 s after it is gone.
+    /// Seconds between the first two deletions of a rolling restart, if a pod is Ready 3 s after it is gone.
     private func turn(release: String, policy: String) throws -> Double {
         let replicas = "  replicas: 6\n"
         let fields = "  minReadySeconds: 10\n  podManagementPolicy: \(policy)\n"

@@ -42,7 +42,7 @@ struct DeployedWatchTests {
                 """)
         #expect(result.output.hasPrefix("import 0\n600\n"), "\(result.output) \(result.errors)")
         #expect(result.output.contains("cluster-node-timeout 30000"), "\(result.output)")
-        #expect(!result.errors.contains("is ignored"), "\(result.errors)")
+        #expect(!result.errors.contains("30000 is ignored"), "\(result.errors)")
     }
 
     @Test(

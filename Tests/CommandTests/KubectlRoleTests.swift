@@ -124,7 +124,8 @@ struct KubectlRoleTests {
         defer { withExtendedLifetime(scratch) {} }
         let folder = scratch.url.path
         _ = try scratch.write("objects", Self.objects + "\n" + Self.pods)
-        _ = try scratch.write("pod/valkey-cli", "#!/bin/sh\n[ \"$*\" != 'CLUSTER NODES' ] || echo '\(Self.nodes)'\n")
+        let nodes = Self.nodes.replacing(" master ", with: " myself,master ", maxReplacements: 1)
+        _ = try scratch.write("pod/valkey-cli", "#!/bin/sh\n[ \"$*\" != 'CLUSTER NODES' ] || echo '\(nodes)'\n")
         _ = try scratch.write(
             "kubectl",
             """

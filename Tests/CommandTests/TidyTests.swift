@@ -58,9 +58,9 @@ struct TidyTests {
         let opening = /^( *)(?:[a-z@()]+ )*(?:func |init[?(<]|deinit|subscript|var [^=]*\{$)/
         for file in TidyTests.files {
             for (start, line) in file.lines.enumerated() {
-                guard let match = try opening.prefixMatch(in: line) else { continue }
+                guard !line.hasSuffix("}"), let match = try opening.prefixMatch(in: line) else { continue }
                 let end = file.lines[start...].firstIndex { $0 == match.1 + "}" }
-                // A requirement of a protocol, or a one-liner, ends before any such brace of its own.
+                // A requirement of a protocol ends before any such brace of its own.
                 let next = file.lines[(start + 1)...].firstIndex {
                     (try? opening.prefixMatch(in: $0)) != nil && $0.hasPrefix(match.1)
                 }

@@ -46,7 +46,8 @@ struct WatchTests {
             DIR=$(mktemp -d); cd $DIR; NET=127.$((RANDOM % 254 + 1)).$((RANDOM % 254 + 1)); WEB=$NET.9:9720
             start() {
                 mkdir -p $1; redis-server --bind $NET.$1 --bind-source-addr $NET.$1 --port 6379 --save '' \\
-                    --cluster-enabled yes --cluster-node-timeout \(timeout) --dir $DIR/$1 --repl-diskless-sync-delay 0 \\
+                    --cluster-enabled yes --cluster-node-timeout \(timeout) --dir $DIR/$1 \\
+                    --repl-diskless-sync-delay 0 \\
                     --protected-mode no >>$1/log 2>&1 &
                 SERVER[$1]=$!
             }
@@ -65,7 +66,9 @@ struct WatchTests {
                 "$REHEARSE" watch $NET.${1:-2} -o kept --calm 8s --nice 0 --web.listen-address $WEB 2>>errors &
                 TOOL=$!
             }
-            get() { (exec 3<>/dev/tcp/${WEB%:*}/9720 && printf "GET $1 HTTP/1.0\\r\\n\\r\\n" >&3 && cat <&3) 2>/dev/null; }
+            get() {
+                (exec 3<>/dev/tcp/${WEB%:*}/9720 && printf "GET $1 HTTP/1.0\\r\\n\\r\\n" >&3 && cat <&3) 2>/dev/null
+            }
             has() { patiently "get /metrics | grep -qxF 'rehearse_$1'"; }
             \(lines)
             """)

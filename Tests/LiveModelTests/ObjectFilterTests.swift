@@ -38,7 +38,8 @@ struct ObjectFilterTests {
         // Only secrets differ, and the parts of another workload that the scheduler doesn't read.
         let differences = ModelDifference.all(whole, kept).filter { difference in
             let isOfOtherPod = difference.name.contains("web-1") && difference.name.contains(/image|variable/)
-            return !isOfOtherPod && difference.first?.contains("leak") != true
+            let hasSecret = difference.name.contains(/mountOptions|container exporter, (arguments|variable)/)
+            return !isOfOtherPod && !hasSecret && difference.first?.contains("leak") != true
         }
         #expect(differences == [])
         #expect(kept.understood.contains { $0.text.contains("cluster-node-timeout 7000") })

@@ -204,7 +204,8 @@ struct EngineTests {
         let known: [(String, String, Engine?)] = [
             ("redis", "6.2.5", .early("redis:6.2.7")), ("redis", "6.2.8", .redis62), ("redis", "7.0.15", .redis70),
             ("redis", "7.2.4", .early("redis:7.2.7")), ("redis", "7.2.8", .redis72),
-            ("redis", "6.0.5", .early("redis:6.0.5")),
+            ("redis", "6.0.5", .early("redis:6.0.5")), ("redis", "6.0.0", .early("redis:6.0.1")),
+            ("redis", "5.0.2", .early("redis:5.0.3")), ("redis", "5.0.4", .early("redis:5.0.9")),
             ("redis", "6.0.16", .early("redis:6.0")), ("redis", "5.0.14", .early("redis:5.0")),
             ("redis", "7.4.1", .redis74), ("valkey", "7.2.7", .valkey72), ("valkey", "8.0.1", .valkey80),
             ("valkey", "8.1.0", .valkey81), ("valkey", "9.0.0", .valkey90), ("valkey", "9.1.2", .valkey91),
@@ -218,10 +219,10 @@ struct EngineTests {
         }
     }
 
-    /// Some minor versions of Redis 8 have changed nothing that is simulated.
+    /// Redis 5.0.3 and some minor versions of Redis 8 have changed nothing that is simulated.
     @Test func eachHasItsOwnRules() {
         let changed = Engine.allCases.filter {
-            !["redis:8.2", "redis:8.4", "redis:8.8", "redis:8.10"].contains($0.rawValue)
+            !["redis:5.0.3", "redis:8.2", "redis:8.4", "redis:8.8", "redis:8.10"].contains($0.rawValue)
         }
         for (index, one) in changed.enumerated() {
             for other in changed[(index + 1)...] {

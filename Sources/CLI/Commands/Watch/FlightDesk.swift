@@ -181,8 +181,7 @@ final class FlightDesk: Sendable {
         case "/metrics":
             let text = MetricText(accepting: question.accept)
             return StatusAnswer(contentType: text.contentType, body: metrics(text))
-        case "/-/healthy": return StatusAnswer("ok")
-        case "/healthz":
+        case "/healthz", "/-/healthy":
             // Liveness covers only the recorder: restarting it because the cluster is unhealthy would lose the
             // incident.
             let isAlive = state.withLock { Instant.now - $0.turned < FlightDesk.longestSilence }

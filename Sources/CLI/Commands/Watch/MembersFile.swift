@@ -3,7 +3,7 @@ import RedisClient
 import RedisCluster
 import Synchronization
 
-/// `members.txt`: the cluster's members, so that a restarted recorder finds it although the given addresses are dead.
+/// The file `members` lists the cluster's nodes, so that a restarted recorder finds it if the seeds are dead.
 final class MembersFile: Sendable {
     private let path: String
     /// The first line. A file that was written for other seeds may describe another cluster, and is ignored.
@@ -12,7 +12,7 @@ final class MembersFile: Sendable {
     private let known: Mutex<[NodeName: ServerAddress]>
 
     init(folder: String, seeds: [ServerAddress], log: WatchLog) {
-        path = folder + "/members.txt"
+        path = folder + "/members"
         heading = "# The cluster of " + Set(seeds.map(\.description)).sorted().joined(separator: " ")
         self.log = log
         let lines = ((try? String(contentsOfFile: path, encoding: .utf8)) ?? "").split(separator: "\n")

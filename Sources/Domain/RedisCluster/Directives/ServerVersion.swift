@@ -17,12 +17,8 @@ package struct ServerVersion: Sendable, Hashable {
         (self.product, self.major, self.minor, self.lastRelease) = (product, major, minor, lastRelease)
     }
 
-    /// Minor versions whose rules changed between two releases.
-    private static let parted = [
-        ServerVersion(.redis, 5, 0, upTo: 9), ServerVersion(.redis, 6, 0, upTo: 5),
-        ServerVersion(.redis, 6, 2, upTo: 7),
-        ServerVersion(.redis, 7, 2, upTo: 7),
-    ]
+    /// The early releases of minor versions whose rules changed later, the oldest first.
+    private static let parted = EngineVersion.all.map(\.version).filter { $0.lastRelease != nil }
 
     /// Takes a product as INFO and images name it, and a version with two numbers at least: `redis` and `7.2.4`.
     package init?(product: String, version: String) {
