@@ -3,8 +3,8 @@ package import SystemModel
 
 /// What a system needs for a demand, computed by formulas. `LoadStudy` covers what needs simulation.
 package struct CapacityModel: Sendable {
-    package let model: SystemModel
-    package let directives: SizingDirectives
+    package private(set) var model: SystemModel
+    package private(set) var directives: SizingDirectives
     /// Bytes of each server's volume; nil if unknown.
     package let volumeBytes: Double?
     package let site: ClusterSite
@@ -33,6 +33,17 @@ package struct CapacityModel: Sendable {
             nodes: model.shape.nodes, nodeTimeout: Double(model.conf.nodeTimeout) / 1000,
             pingInterval: Double(model.conf.pingInterval) / 1000, gossipPercentage: model.conf.gossipPercentage,
             extensionBytes: model.engine.rules.pingExtensionBytes)
+    }
+
+    /// The same cluster, with a backlog and a limit for replicas' output buffers of at least these sizes.
+    func withAtLeast(backlog: Double, replicaBuffer: Double) -> CapacityModel {
+        var changed = self
+        changed.model.conf.replicationBacklogBytes = max(
+            model.conf.replicationBacklogBytes, Int64(min(backlog, 0x1p60)))
+        if directives.replicaBufferHard > 0 {
+            changed.directives.replicaBufferHard = max(directives.replicaBufferHard, replicaBuffer)
+        }
+        return changed
     }
 
     /// Each shard's share of the keys: proportional to its slots, with the busiest shard scaled up as the demand says.

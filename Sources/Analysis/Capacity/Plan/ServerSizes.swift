@@ -1,0 +1,67 @@
+import Glibc
+package import SystemModel
+
+/// The sizes that one server needs for a workload, with a margin and rounded up. Bytes and cores.
+///
+/// They hold for every server, because any replica may become the master of the busiest shard.
+package struct ServerSizes: Sendable, Equatable {
+    /// The peak memory use.
+    package let memoryRequest: Double
+    /// The peak of a server that has filled `maxMemory`, so that writes are refused before it is OOM-killed.
+    package let memoryLimit: Double
+    package let maxMemory: Double
+    /// `repl-backlog-size`, and the limit of a replica's output buffer; nil without replicas.
+    package let backlog: Double?
+    package let replicaBuffer: Double?
+    /// Nil if the server writes no files, or never rewrites its AOF.
+    package let volume: Double?
+    package let cores: Double
+    /// The state in which memory peaks.
+    package let peak: MemoryState
+
+    /// The backlog lets a replica continue after this many seconds, the default of `repl-timeout`.
+    package static let backlogSeconds = 60.0
+    /// Memory is sized for this multiple of the workload.
+    private static let memoryMargin = 1.05
+    private static let volumeMargin = 1.1
+    /// A full resync may take this many times as long as the forecast.
+    private static let resyncMargin = 2.0
+
+    /// The model's own backlog and buffer limit count as minimums.
+    ///
+    /// - Parameter amounts: the workload, spread over the model's shards.
+    package init(_ model: CapacityModel, for amounts: Demand) {
+        let padded = amounts.scaled(by: Self.memoryMargin)
+        var configured = model
+        if model.model.shape.isReplicated {
+            let uses = model.uses(amounts)
+            let backlog = Self.rounded(uses.largest(\.memory.streamPerSecond) * Self.backlogSeconds)
+            // A server ignores a buffer limit below its backlog.
+            let buffer = max(backlog, Self.rounded(uses.largest(\.memory.resyncBuffer) * Self.resyncMargin))
+            (self.backlog, replicaBuffer) = (backlog, buffer)
+            configured = model.withAtLeast(backlog: backlog, replicaBuffer: buffer)
+        } else {
+            (backlog, replicaBuffer) = (nil, nil)
+        }
+        let (uses, full) = (configured.uses(amounts), configured.uses(padded))
+        let used = full.largest(\.memory.used)
+        maxMemory = Self.rounded(used, steps: 64)
+        memoryRequest = Self.rounded(uses.largest(\.largest.resident))
+        memoryLimit = Self.rounded(full.largest(\.largest.resident) * maxMemory / max(used, 1))
+        peak = uses.max { $0.largest.resident < $1.largest.resident }?.largest.state ?? .steady
+        let files = uses.largest(\.files.peak)
+        volume = files > 0 && files.isFinite ? (files * Self.volumeMargin / 0x1p30).rounded(.up) * 0x1p30 : nil
+        cores = max(0.1, (uses.largest(\.thread) * 10).rounded(.up) / 10)
+    }
+
+    /// Rounds up to whole MiB, with this many steps between two powers of two.
+    package static func rounded(_ bytes: Double, steps: Double = 32) -> Double {
+        let step = max(0x1p20, exp2(floor(log2(max(bytes, 1)))) / steps)
+        return (max(bytes, 1) / step).rounded(.up) * step
+    }
+}
+
+extension [ServerUse] {
+    /// The largest value of any server; 0 without servers.
+    func largest(_ value: (ServerUse) -> Double) -> Double { map(value).max() ?? 0 }
+}
