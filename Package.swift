@@ -350,7 +350,7 @@ let package = Package(
             [
                 "Capacity", "LiveCapacity", "CapacityChecks", "Dataset", "ModelFile", "SavedText", "ScratchModels",
                 "SystemModel", "Kubernetes",
-                "DiscreteEvent", "RedisCluster", "RedisClient", "RESP", "Statistics",
+                "DiscreteEvent", "RedisCluster", "RedisClient", "RESP", "Statistics", "Randomness",
             ]),
         tests(
             "SurvivalTests",

@@ -63,10 +63,10 @@ struct PlanTests {
     func workerLost() throws {
         let model = try Self.model()
         // node2 has masters 1 and 2 and the replica of master 1.
-        let left = model.site.servers(without: 1)
+        let left = model.site.servers(without: [1])
         #expect(left.map(\.name) == ["redis-app-0", "redis-app-3", "redis-app-5"])
         #expect(left.map(\.isMaster) == [true, false, true])
-        #expect(model.site.shardsLost(without: 1) == 1)
+        #expect(model.site.shardsLost(without: [1]) == 1)
     }
 
     @Test("Pods of a lost worker come to another only where their volumes can follow")
@@ -77,7 +77,7 @@ struct PlanTests {
         /// Bytes that node2 gets of the pods of node1.
         func arriving() throws -> Double {
             let model = try Self.model(scratch.path)
-            let other = model.situations(model.demand, model.uses(model.demand), without: 0)[1]
+            let other = model.situations(model.demand, model.uses(model.demand), without: [0])[1]
             return other.largestWithAll - other.largest
         }
         #expect(try arriving() > 0)
@@ -103,7 +103,7 @@ struct PlanTests {
         try text.replacingOccurrences(of: place, with: "          \(apart)\n\(place)")
             .write(to: file, atomically: true, encoding: .utf8)
         let model = try Self.model(scratch.path)
-        let other = model.situations(model.demand, model.uses(model.demand), without: 0)[1]
+        let other = model.situations(model.demand, model.uses(model.demand), without: [0])[1]
         #expect(other.pods > 0 && other.largestWithAll == other.largest)
     }
 

@@ -1,4 +1,6 @@
 import Foundation
+import Reports
+import Results
 import Testing
 
 @Suite("rehearse capacity")
@@ -37,7 +39,7 @@ struct CapacityCommandTests {
         let page = try Tool.run(Self.command + ["-o", "markdown"])
         #expect(page.status == 0)
         #expect(page.output.hasPrefix("## two-nodes-six-pods: capacity\n"))
-        #expect(page.output.contains("\n| limit | used | of |"))
+        #expect(page.output.contains("\n| resource | today | needed |"))
         #expect(page.output.contains("\n| --- | ---: |"))
     }
 
@@ -81,6 +83,42 @@ struct CapacityCommandTests {
         #expect(!page.errors.contains("changes nothing"))
     }
 
+    @Test("The headline and --fail-on full answer for the time that was asked")
+    func horizon() throws {
+        let command = Self.command + ["--set", "maxmemory=32mb", "--fail-on", "full", "--in"]
+        let soon = try Tool.run(command + ["1month"])
+        #expect(soon.status == 0 && soon.output.contains("FITS for 1 month."), "\(soon.output)")
+        let later = try Tool.run(command + ["12months"])
+        #expect(later.status == 2 && later.output.contains("DOES NOT FIT for 12 months: the maxmemory"))
+        #expect(try Tool.run(command + ["12months", "-o", "junit"]).output.contains("<failure"))
+        #expect(try Tool.run(Self.command + ["--set", "maxmemory=32mb", "--in", "12months"]).status == 0)
+    }
+
+    @Test("The screen and the patch have the same sizes, and they last")
+    func patch() throws {
+        let scratch = try Scratch()
+        let folder = scratch.url.appending(path: "fix").path
+        let workload = ["--set", "demand.keys=20M", "--set", "demand.writes=60k", "--set", "demand.reads=0"]
+        let screen = try Tool.run(Self.command + workload + ["--patch", folder])
+        let patched = try Tool.run(Self.command + [folder, "-o", "json"] + workload).object()
+        let sizes = try #require(patched["sizes"] as? [[String: Any]])
+        let script = try String(contentsOfFile: folder + "/commands.sh", encoding: .utf8)
+        for resource in ["memory.request", "repl-backlog-size", "replica-buffer", "cpu.request", "volume"] {
+            let size = try #require(sizes.first { $0["resource"] as? String == resource })
+            let name = try #require(size["name"] as? String)
+            let row = try #require(screen.output.split(separator: "\n").first { $0.hasPrefix("  \(name)  ") })
+            let cells = row.dropFirst(name.count + 2).split(separator: " ")
+            #expect(cells[2] == "raise", "\(row)")
+            guard resource != "volume" else {
+                #expect(script.contains("volume to \(cells[1])"))
+                continue
+            }
+            let today = try #require(size["today"] as? Double)
+            #expect(KubernetesUnits.text(today, resource == "cpu.request" ? .cores : .bytes) == cells[1], "\(row)")
+            #expect(size["needed"] as? Double == today)
+        }
+    }
+
     @Test("Without a demand, and with a wrong one, it says what to do")
     func wrong() throws {
         let missing = try Tool.run("capacity", "models/six-processes")
@@ -112,7 +150,7 @@ struct CapacityCommandTests {
             silent.output.contains("NOT KNOWN whether it fits: the files don't say how much memory, cores and disk"))
         let ample = try size(", memory: 64GiB, cores: 16, disk: 1TB")
         #expect(ample.status == 0)
-        #expect(ample.output.contains("Each server needs") && !ample.output.contains("The manifest"))
+        #expect(ample.output.contains("memory per server") && !ample.output.contains("memory request"))
         #expect(!ample.output.contains("the the"))
         #expect(try size(", memory: 1MB, cores: 16, disk: 1TB").status == 2)
         #expect(try size(", memory: much, cores: 16, disk: 1TB").errors.contains("a size such as 64GiB is needed"))

@@ -136,7 +136,7 @@ struct ResultReportTests {
         for server in try reported.list("servers") {
             let memory = try #require(server["memory"] as? [String: Any])
             for state in try #require(memory["states"] as? [[String: Any]]) {
-                let size = Phrase.bytes(try #require(state["resident"] as? Double))
+                let size = KubernetesUnits.approximate(try #require(state["resident"] as? Double))
                 #expect(reported.page.contains("| \(size) |"), "\(size)")
                 #expect(terminal.contains(size), "\(size)")
             }

@@ -161,7 +161,7 @@ struct SweepCommandTests {
         "sweep": "table, wide, markdown, json, yaml, csv, junit",
         "check": "table, wide, markdown, json, yaml, sarif, junit", "place": "table, wide, markdown, json, yaml",
         "scenarios": "table, markdown, json, yaml", "advise": "table, wide, markdown, json, yaml",
-        "capacity": "table, wide, markdown, json, yaml", "timeline": "table, markdown, json, yaml",
+        "capacity": "table, wide, markdown, json, yaml, junit", "timeline": "table, markdown, json, yaml",
     ]
 
     @Test("Help lists the formats that a command has, and others are refused with those", arguments: known)

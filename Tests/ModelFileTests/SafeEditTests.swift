@@ -94,6 +94,18 @@ struct SafeEditTests {
         #expect(try edited(Self.timeout, text) == text.replacing("5000", with: "7000", maxReplacements: 1))
     }
 
+    @Test(arguments: [
+        "args: [--cluster-enabled, 'yes', --client-output-buffer-limit, 'slave 256mb 64mb 60', "
+            + "--client-output-buffer-limit, 'pubsub 256mb 64mb 60']",
+        "command: [sh, -c, 'redis-server --client-output-buffer-limit slave 256mb 64mb 60 --cluster-enabled yes "
+            + "--client-output-buffer-limit pubsub 256mb 64mb 60']",
+    ])
+    func onlyTheLimitOfOneClassOfClientsChanges(server: String) throws {
+        let (text, limit) = (Self.manifest(server), "replica 1gb 1gb 60")
+        let changed = try edited(FileChange([.directive(name: "client-output-buffer-limit", value: limit)]), text)
+        #expect(changed == text.replacing("slave 256mb 64mb 60", with: limit))
+    }
+
     @Test func aValueFromAVariableIsLeftToTheUser() throws {
         let server = "args: [--cluster-enabled, 'yes', --cluster-node-timeout, $(T)]\nenv: [{name: T, value: '5000'}]"
         let files = try apply(Self.timeout, to: Self.manifest(server)).files

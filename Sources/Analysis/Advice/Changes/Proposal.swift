@@ -46,9 +46,9 @@ package struct Proposal: Sendable {
         fileLines = files.lines(template: model.podTemplate)
     }
 
-    /// More memory, as `capacity` advises it.
-    package init(title: String, model: SystemModel, files: FileChange) {
-        self.init(kind: .moreMemory, title: title, model: model, files: files)
+    /// Larger sizes, as `capacity` advises them.
+    package init(title: String, model: SystemModel, files: FileChange, steps: [Step]) {
+        self.init(kind: .moreMemory, title: title, model: model, files: files, steps: steps)
     }
 
     /// Commands or YAML, as they are typed.

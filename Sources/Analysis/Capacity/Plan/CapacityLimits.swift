@@ -99,7 +99,7 @@ extension CapacityModel {
         var cores: [LimitUse] = []
         var wire: [LimitUse] = []
         let servers = site.isBare ? "processes" : "pods"
-        for (worker, load) in zip(site.workers, situations(amounts, now, without: nil)) where load.pods > 0 {
+        for (worker, load) in zip(site.workers, situations(amounts, now, without: [])) where load.pods > 0 {
             memory += memoryLimit(
                 "memory.worker", worker, load.largest, "memory of \(worker.name), all its \(servers) at their largest")
             if let limit = worker.cores {
@@ -120,7 +120,7 @@ extension CapacityModel {
         var wire: [LimitUse] = []
         for lost in usedWorkers(now) {
             let name = site.workers[lost].name
-            for (index, load) in situations(amounts, now, without: lost).enumerated() where index != lost {
+            for (index, load) in situations(amounts, now, without: [lost]).enumerated() where index != lost {
                 let worker = site.workers[index]
                 memory += memoryLimit(
                     "memory.workerLost", worker, load.largestWithAll,
@@ -136,13 +136,13 @@ extension CapacityModel {
     private func memoryLimit(
         _ name: String, _ worker: ClusterSite.Worker, _ use: Double, _ subject: String
     ) -> [LimitUse] {
-        guard let limit = worker.memoryBytes else { return [] }
+        guard let room = worker.room else { return [] }
         return [
             LimitUse(
                 name: name, subject: subject,
                 consequence: site.isBare
                     ? "a server is OOM-killed" : "pods are evicted, or a server is OOM-killed",
-                kind: .hard, unit: .bytes, use: use, capacity: max(1, limit - worker.requestedByOthers))
+                kind: .hard, unit: .bytes, use: use, capacity: room)
         ]
     }
 
@@ -184,7 +184,8 @@ extension CapacityModel {
         return worst(
             uses.map { use in
                 LimitUse(
-                    name: "storage.volume", subject: "volume of \(use.server.name) while its AOF is rewritten",
+                    name: "storage.volume",
+                    subject: "volume of \(use.server.name) (\(model.conf.appendOnly ? "AOF rewrite" : "snapshot"))",
                     consequence: site.onNFS
                         ? "nothing stops it on NFS, and the export's own disk fills" : withoutRoom,
                     kind: site.onNFS ? .agreed : .hard, unit: .bytes, use: use.files.peak, capacity: volume)

@@ -63,8 +63,8 @@ package struct CapacityModel: Sendable {
         return shares.indices.map { $0 == busiest ? largest : shares[$0] * scale }
     }
 
-    /// Every server's resource use at the given demand, with all workers or with one lost.
-    package func uses(_ amounts: Demand, without lost: Int? = nil) -> [ServerUse] {
+    /// Every server's resource use at the given demand, without the workers that are lost.
+    package func uses(_ amounts: Demand, without lost: Set<Int> = []) -> [ServerUse] {
         let (shares, loads) = (shardShares, loadShares)
         let servers = site.servers(without: lost)
         var replicas = [Int](repeating: 0, count: shares.count)
@@ -183,10 +183,9 @@ package struct CapacityModel: Sendable {
         return setup.housekeeping + writes * writeTime + requests
     }
 
-    /// The setup for a load simulation at the busiest surviving master.
-    package func loadSetup(_ amounts: Demand, without lost: Int? = nil, rewriting: Int = 0) -> LoadSetup? {
-        let shares = loadShares
-        let servers = site.servers(without: lost)
+    /// The setup for a load simulation at the busiest master.
+    package func loadSetup(_ amounts: Demand, rewriting: Int = 0) -> LoadSetup? {
+        let (shares, servers) = (loadShares, site.servers)
         let busiest = servers.filter(\.isMaster).max { shares[$0.shard] < shares[$1.shard] }
         guard let busiest else { return nil }
         let hasReplicas = servers.contains { !$0.isMaster }

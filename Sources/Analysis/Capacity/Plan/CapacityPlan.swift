@@ -1,5 +1,5 @@
 import Statistics
-import SystemModel
+package import SystemModel
 
 /// The complete sizing result for a system, from which the report is built.
 package struct CapacityPlan: Sendable {
@@ -61,26 +61,16 @@ package struct CapacityPlan: Sendable {
         }
         commitsPerSecond = model.commitsPerSecond(now)
         bytesToStorage = now.reduce(0) { $0 + $1.files.written }
-        unknown = Self.unknown(model, now)
+        unknown = model.unknown(at: demand)
     }
 
-    private static func unknown(_ model: CapacityModel, _ now: [ServerUse]) -> [Unknown] {
-        let machines = model.usedWorkers(now).map { model.site.workers[$0] }
-        var unknown: [Unknown] = []
-        // A pod always gets what it requested, whatever the size of the worker.
-        let memory = now.map(\.largest.resident).max() ?? 0
-        let cores = now.map(\.thread).max() ?? 0
-        if machines.contains(where: { $0.memoryBytes == nil }), memory > model.site.memoryRequest ?? 0 {
-            unknown.append(.memory)
-        }
-        if machines.contains(where: { $0.cores == nil }), cores > model.site.coreRequest ?? 0 { unknown.append(.cores) }
-        let hasFiles = model.site.isBare && !model.site.onNFS && now.contains { $0.files.peak > 0 }
-        if hasFiles, machines.contains(where: { $0.diskBytes == nil }) { unknown.append(.disk) }
-        return unknown
+    /// The earliest first. Limits without a date follow, the nearest first.
+    package var limitsByDate: [LimitForecast] {
+        limits.enumerated().sorted {
+            ($0.element.months ?? .infinity, $0.offset) < ($1.element.months ?? .infinity, $1.offset)
+        }.map(\.element)
     }
 
-    /// The first limit to be reached.
-    package var first: LimitForecast? { limits.first }
     /// False if a hard limit is exceeded today; nil if none is known to be, but some capacities are unknown.
     package var isEnough: Bool? {
         if limits.contains(where: { $0.limit.kind == .hard && $0.isExceeded }) { return false }
@@ -95,5 +85,23 @@ package struct CapacityPlan: Sendable {
             name: "expectation.latency", subject: "answers of the busiest master within the expectation (\(name))",
             consequence: "latency exceeds the expectation, or requests time out", kind: .hard, unit: .seconds,
             use: answers.expected.value / 1e9, capacity: expected.latency)
+    }
+}
+
+extension CapacityModel {
+    /// The properties of the machines that matter for this workload, and that the model does not state.
+    package func unknown(at amounts: Demand) -> [CapacityPlan.Unknown] {
+        let uses = uses(amounts)
+        let machines = usedWorkers(uses).map { site.workers[$0] }
+        var unknown: [CapacityPlan.Unknown] = []
+        // A pod always gets what it requested, whatever the size of the worker.
+        let (memory, cores) = (uses.largest(\.largest.resident), uses.largest(\.thread))
+        if machines.contains(where: { $0.memoryBytes == nil }), memory > site.memoryRequest ?? 0 {
+            unknown.append(.memory)
+        }
+        if machines.contains(where: { $0.cores == nil }), cores > site.coreRequest ?? 0 { unknown.append(.cores) }
+        let hasFiles = site.isBare && !site.onNFS && uses.contains { $0.files.peak > 0 }
+        if hasFiles, machines.contains(where: { $0.diskBytes == nil }) { unknown.append(.disk) }
+        return unknown
     }
 }

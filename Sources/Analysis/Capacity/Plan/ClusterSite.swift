@@ -12,6 +12,9 @@ package struct ClusterSite: Sendable {
         package var requestedByOthers: Double
         /// The size of the disk shared by its servers; nil if they have volumes, or if it is unknown.
         package var diskBytes: Double?
+
+        /// The memory that other pods leave for the servers.
+        package var room: Double? { memoryBytes.map { max(1, $0 - requestedByOthers) } }
     }
 
     package struct Server: Sendable, Equatable {
@@ -137,10 +140,10 @@ package struct ClusterSite: Sendable {
             cores: node.isAssumed ? nil : Double(node.allocatable.cpuMilli) / 1000, requestedByOthers: requested)
     }
 
-    /// The servers that survive the loss of a worker, with their roles after failover. All servers if `lost` is nil.
-    package func servers(without lost: Int?) -> [Server] {
-        guard let lost else { return servers }
-        var left = servers.filter { $0.worker != lost }
+    /// The servers that survive the loss of some workers, with their roles after failover.
+    package func servers(without lost: Set<Int>) -> [Server] {
+        guard !lost.isEmpty else { return servers }
+        var left = servers.filter { $0.worker.map(lost.contains) != true }
         var hasMaster = [Bool](repeating: false, count: shardShares.count)
         for server in left where server.isMaster { hasMaster[server.shard] = true }
         for index in left.indices where !hasMaster[left[index].shard] {
@@ -150,10 +153,10 @@ package struct ClusterSite: Sendable {
         return left
     }
 
-    /// The number of shards that lose all their servers with this worker.
-    package func shardsLost(without lost: Int) -> Int {
+    /// The number of shards that lose all their servers with these workers.
+    package func shardsLost(without lost: Set<Int>) -> Int {
         var isLeft = [Bool](repeating: false, count: shardShares.count)
-        for server in servers where server.worker != lost { isLeft[server.shard] = true }
+        for server in servers where server.worker.map(lost.contains) != true { isLeft[server.shard] = true }
         return isLeft.count { !$0 }
     }
 }

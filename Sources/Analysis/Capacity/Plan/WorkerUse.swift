@@ -16,6 +16,8 @@ extension CapacityPlan {
             /// The number of this worker's own pods.
             package let pods: Int
             package let masters: Int
+            /// `pods` plus the lost worker's pods that are recreated here.
+            package let podsWithAll: Int
             /// Resident bytes at rest, and with every pod in its largest state.
             package let steady: Double
             package let largest: Double
@@ -36,35 +38,46 @@ extension CapacityModel {
     ///
     /// - Parameters:
     ///   - now: every server's use with all workers there.
-    ///   - lost: a worker that is gone; nil for none. What it would carry itself means nothing.
-    func situations(_ amounts: Demand, _ now: [ServerUse], without lost: Int?) -> [CapacityPlan.WorkerUse.Situation] {
+    ///   - lost: the workers that are gone. Their own entries mean nothing.
+    func situations(_ amounts: Demand, _ now: [ServerUse], without lost: Set<Int>) -> [CapacityPlan.WorkerUse.Situation]
+    {
         var here = [[ServerUse]](repeating: [], count: site.workers.count)
-        for use in lost == nil ? now : uses(amounts, without: lost) {
+        for use in lost.isEmpty ? now : uses(amounts, without: lost) {
             if let worker = use.server.worker { here[worker].append(use) }
         }
-        let homeless = lost.map { lost in now.filter { $0.server.worker == lost } } ?? []
-        let shardsLost = lost.map(site.shardsLost) ?? 0
+        let homeless = now.filter { $0.server.worker.map(lost.contains) == true }
+        let shardsLost = lost.isEmpty ? 0 : site.shardsLost(without: lost)
         return here.enumerated().map { index, servers in
             let largest = servers.reduce(0) { $0 + $1.largest.resident }
             let toStorage = site.onNFS ? servers.reduce(0) { $0 + $1.files.written } : 0
+            let arrivals = arriving(homeless, at: index, without: lost)
             return CapacityPlan.WorkerUse.Situation(
-                lost: lost.map { site.workers[$0].name }, pods: servers.count,
-                masters: servers.count(where: \.server.isMaster), steady: servers.reduce(0) { $0 + $1.steady },
-                largest: largest, largestWithAll: largest + arriving(homeless, at: index),
+                lost: lost.min().map { site.workers[$0].name }, pods: servers.count,
+                masters: servers.count(where: \.server.isMaster), podsWithAll: servers.count + arrivals.count,
+                steady: servers.reduce(0) { $0 + $1.steady },
+                largest: largest, largestWithAll: largest + arrivals.reduce(0) { $0 + $1.largest.resident },
                 threads: servers.reduce(0) { $0 + $1.thread },
                 sent: servers.reduce(0) { $0 + $1.network.sent } + toStorage,
                 received: servers.reduce(0) { $0 + $1.network.received }, shardsLost: shardsLost)
         }
     }
 
-    /// Bytes of a lost worker's pods that are recreated on `worker`. Pods spread evenly over the workers that can take
+    /// The lost pods that are recreated on `worker`. Pods spread evenly over the workers that can take
     /// them. Unschedulable pods stay Pending and use no memory.
-    private func arriving(_ homeless: [ServerUse], at worker: Int) -> Double {
+    private func arriving(_ homeless: [ServerUse], at worker: Int, without lost: Set<Int>) -> ArraySlice<ServerUse> {
         let movable = homeless.filter { $0.server.refuges.contains(worker) }
-        let places = movable.map(\.server.refuges.count).min() ?? 1
+        let places = max(
+            1, movable.map { $0.server.refuges.count - lost.count(where: $0.server.refuges.contains) }.min() ?? 1)
         let fair = (movable.count + places - 1) / places
         let share = movable.contains(where: \.server.isApart) ? min(1, fair) : fair
-        return movable.prefix(share).reduce(0) { $0 + $1.largest.resident }
+        return movable.prefix(share)
+    }
+
+    /// The most servers that one worker runs, also after the loss of another.
+    func mostServersOnAWorker(_ amounts: Demand) -> Int {
+        let now = uses(amounts)
+        let losses = [Set<Int>()] + usedWorkers(now).map { [$0] }
+        return max(1, losses.flatMap { situations(amounts, now, without: $0).map(\.podsWithAll) }.max() ?? 1)
     }
 
     /// Workers that have a server.
@@ -77,7 +90,7 @@ extension CapacityModel {
     /// Every worker, with all there and with each other one lost.
     func workers(_ now: [ServerUse]) -> [CapacityPlan.WorkerUse] {
         let lost: [Int?] = [nil] + usedWorkers(now)
-        let all = lost.map { (lost: $0, workers: situations(demand, now, without: $0)) }
+        let all = lost.map { (lost: $0, workers: situations(demand, now, without: $0.map { [$0] } ?? [])) }
         return site.workers.indices.map { index in
             CapacityPlan.WorkerUse(
                 name: site.workers[index].name, memoryBytes: site.workers[index].memoryBytes,

@@ -1,4 +1,3 @@
-import Advice
 import ArgumentParser
 import Capacity
 import Findings
@@ -6,15 +5,16 @@ import Foundation
 import LiveCapacity
 import ModelFile
 import RedisClient
+import Results
 import SavedText
 import SystemModel
 import Wording
 
-/// Is it large enough, for how long, and what breaks first.
+/// Says whether a cluster is large enough, and which sizes it needs.
 struct CapacityCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "capacity",
-        abstract: "Size a system: what each pod, worker and the storage need, what is reached first, and when.",
+        abstract: "Size memory, CPU, volumes, shards and workers, and say when each is full.",
         discussion: """
               rehearse capacity cluster.yaml --set demand.keys=40M
               rehearse capacity models/two-nodes-six-pods
@@ -42,7 +42,7 @@ struct CapacityCommand: ParsableCommand {
             To keep the user across restarts, run ACL SAVE, or CONFIG REWRITE if no aclfile is configured.
 
             The exit status is 2 if the demand does not fit today, 3 if that is unknown because the machines' resources
-            are not given, and 0 otherwise.
+            are not given, and 0 otherwise. With --fail-on full the same holds for the whole time of --in.
             """.flowing)
 
     /// A hard limit is exceeded today.
@@ -66,15 +66,22 @@ struct CapacityCommand: ParsableCommand {
 
     @Option(
         name: .customLong("in"),
-        help: ArgumentHelp("What to buy for the demand after this time, such as 12months or 2y.", valueName: "time"))
+        help: ArgumentHelp("Size for the workload after this time, such as 12months or 2y.", valueName: "time"))
     var later: String?
+
+    enum Condition: String, ExpressibleByArgument, CaseIterable { case full }
+
+    @Option(
+        name: .customLong("fail-on"),
+        help: ArgumentHelp("Exit with 2 if anything fills within --in.", valueName: "condition"))
+    var failOn: Condition?
 
     @Option(help: "Independent simulations of load, 2 to 1000.")
     var replications = 8
 
     @OptionGroup var random: RandomOptions
 
-    @OptionGroup var output: AnswerOptions<DetailedFormats>
+    @OptionGroup var output: AnswerOptions<GateFormats>
 
     @OptionGroup var connection: ConnectionArguments
 
@@ -103,21 +110,28 @@ struct CapacityCommand: ParsableCommand {
         Interruption.install()
         let plan = CapacityPlan(
             model, seed: UInt64(random.seed), replications: replications, shouldStop: { Interruption.isRequested })
-        let provision = later.flatMap(MonthsArgument.init).flatMap { Provision(model, months: $0.months) }
-        if later != nil, provision == nil {
-            Console.error(
-                "warning: no sizing for --in: there is no demand, or 1,000 shards are not enough for it")
-        }
+        let months = later.flatMap(MonthsArgument.init)?.months ?? 0
+        let sizing = Sizing(model, limits: plan.limitsByDate, months: months)
+        if sizing == nil { Console.error("warning: no sizes: there is no workload, or 1,000 shards are not enough") }
         let report = CapacityReport(
-            plan: plan, later: provision, modelPath: system.paths, overrides: system.overrides, arguments: arguments,
-            inputs: files, loaded: loaded)
-        try output.give(report.result)
-        let fix = report.remedy.map { Proposal(title: $0.title, model: loaded.model, files: $0.files) }
-        try patch.write([fix].compactMap(\.self), of: loaded, from: system)
+            plan: plan, months: months, sizing: sizing, modelPath: system.paths, overrides: system.overrides,
+            arguments: arguments, inputs: files, loaded: loaded)
+        var result = report.result
+        let conditions = report.headline.conditions
+        if failOn != nil {
+            result.gate = .init(passed: conditions.allSatisfy { $0.verdict == .passed }, conditions: conditions)
+        }
+        result.patch = patch.folder
+        try output.give(result) { _, stream in stream.write(JUnit.text(of: conditions)) }
+        try patch.write([report.resizing?.proposal].compactMap(\.self), of: loaded, from: system)
         if !plan.isComplete {
             Console.error("interrupted: the results under load and for the largest load are incomplete")
             throw ExitCode(Interruption.exitStatus)
         }
+        for condition in result.gate?.conditions ?? [] where condition.verdict != .passed {
+            Console.error("--fail-on full: \(condition.verdict.rawValue): \(condition.found)")
+        }
+        try Gate.check(result.gate?.conditions ?? [])
         switch plan.isEnough {
         case true?: return
         case false?: throw ExitCode(CapacityCommand.doesNotFit)

@@ -22,7 +22,33 @@ struct DirectiveText {
     /// A directive may be written under its older name.
     var names: [String] { RedisDirective.named(name).map { [$0.name] + [$0.alias].compactMap(\.self) } ?? [name] }
 
-    private static func occurrences(of names: [String], in line: String) -> [Occurrence] {
+    /// `client-output-buffer-limit` is set once for each class of clients: a class and three numbers.
+    private var classes: [String]? {
+        guard name == "client-output-buffer-limit", let first = words.first else { return nil }
+        return ["replica", "slave"].contains(first) ? ["replica", "slave"] : [first]
+    }
+
+    private var words: [String] { value.split(separator: " ").map(String.init) }
+
+    /// Whether this text, which follows the directive's name, is about the same class.
+    private func isOwn(_ rest: some StringProtocol) -> Bool {
+        classes?.contains(rest.drop { "\\\"'".contains($0) }.prefix(while: \.isLetter).lowercased()) ?? true
+    }
+
+    /// As many plain words as the value has; empty if there are fewer.
+    private func plainWords(atStartOf text: Substring) -> Substring {
+        var end = text.startIndex
+        for index in words.indices {
+            let word = text[end...].drop { index > 0 && $0 == " " }.prefix {
+                $0.isASCII && ($0.isLetter || $0.isNumber)
+            }
+            guard !word.isEmpty else { return text.prefix(0) }
+            end = word.endIndex
+        }
+        return text[..<end]
+    }
+
+    private func occurrences(in line: String) -> [Occurrence] {
         guard line.first(where: { !$0.isWhitespace }) != "#" else { return [] }
         var found: [Occurrence] = []
         for name in names {
@@ -30,11 +56,13 @@ struct DirectiveText {
             while let range = line.range(of: name, options: .caseInsensitive, range: start..<line.endIndex) {
                 start = range.upperBound
                 let rest = line[start...].drop { $0 == " " || $0 == "\t" }
-                guard rest.startIndex > start, !rest.isEmpty, let style = style(after: line[..<range.lowerBound]) else {
+                guard rest.startIndex > start, !rest.isEmpty, isOwn(rest),
+                    let style = Self.style(after: line[..<range.lowerBound])
+                else {
                     continue
                 }
                 let quote = ["\\\"", "\"", "'"].first(where: rest.hasPrefix) ?? ""
-                var word = rest.dropFirst(quote.count).prefix { $0.isASCII && ($0.isLetter || $0.isNumber) }
+                var word = plainWords(atStartOf: rest.dropFirst(quote.count))
                 let after = line[word.endIndex...]
                 if after.first == "$" || !after.hasPrefix(quote) { word = word.prefix(0) }
                 let end = after.hasPrefix(quote) ? after.dropFirst(quote.count).startIndex : after.startIndex
@@ -57,20 +85,26 @@ struct DirectiveText {
     /// How often the texts set the directive, and how often as an option.
     func count(in fragment: Fragment) -> (all: Int, options: Int) {
         let texts = fragment.texts
-        let styles = texts.filter(mentions).flatMap(Self.lines).flatMap { Self.occurrences(of: names, in: $0) }.map(
+        let styles = texts.filter(mentions).flatMap(Self.lines).flatMap { occurrences(in: $0) }.map(
             \.style)
-        let words = texts.count(where: isOption)
-        return (styles.count + words, styles.count { $0 == .option } + words)
+        let options = zip(texts, texts.dropFirst()).count { isOption($0) && isOwn($1) }
+        return (styles.count + options, styles.count { $0 == .option } + options)
     }
 
     /// With every occurrence set to the value; nil if one of them takes its value from a variable.
     func replacing(in fragment: Fragment) -> Fragment? {
         if var items = fragment.items {
             for index in items.indices {
-                let isValue = index > 0 && items[index - 1].text.map(isOption) == true
-                if isValue, items[index].text?.contains("$") != false { return nil }
-                guard let item = isValue ? .string(value) : replacing(in: items[index]) else { return nil }
-                items[index] = item
+                guard index > 0, items[index - 1].text.map(isOption) == true, isOwn(items[index].text ?? "") else {
+                    guard let item = replacing(in: items[index]) else { return nil }
+                    items[index] = item
+                    continue
+                }
+                // The words of a value are one argument, or one argument each.
+                let new = items[index].text?.contains(" ") == true ? [value] : words
+                let old = items[index...].prefix(new.count)
+                guard old.count == new.count, old.allSatisfy({ $0.text?.contains("$") == false }) else { return nil }
+                items.replaceSubrange(old.indices, with: new.map { .string($0) })
             }
             return .list(items)
         }
@@ -82,7 +116,7 @@ struct DirectiveText {
         guard let text = fragment.text, mentions(text) else { return fragment }
         var lines = Self.lines(of: text)
         for index in lines.indices {
-            for occurrence in Self.occurrences(of: names, in: lines[index]).reversed() {
+            for occurrence in occurrences(in: lines[index]).reversed() {
                 guard !occurrence.value.isEmpty else { return nil }
                 lines[index].replaceSubrange(occurrence.value, with: value)
             }
@@ -101,8 +135,8 @@ struct DirectiveText {
     /// A command or a script with the directive after `cluster-enabled`, in the same style; nil if that has no room.
     func inserted(in fragment: Fragment) -> Fragment? {
         if var items = fragment.items {
-            if let index = items.firstIndex(where: { $0.text == "--\(Self.anchor)" }), index + 1 < items.count {
-                return .list(items + [.string("--\(name)"), .string(value)])
+            if let index = items.firstIndex(where: { $0.text == "--\(Self.anchor.name)" }), index + 1 < items.count {
+                return .list(items + (["--\(name)"] + words).map { .string($0) })
             }
             for index in items.indices {
                 guard let item = inserted(in: items[index]) else { continue }
@@ -110,10 +144,10 @@ struct DirectiveText {
                 return .list(items)
             }
         }
-        guard let text = fragment.text, text.contains(Self.anchor) else { return nil }
+        guard let text = fragment.text, text.contains(Self.anchor.name) else { return nil }
         var lines = Self.lines(of: text)
         for (index, line) in lines.enumerated() {
-            guard let found = Self.occurrences(of: [Self.anchor], in: line).first, !found.value.isEmpty else {
+            guard let found = Self.anchor.occurrences(in: line).first, !found.value.isEmpty else {
                 continue
             }
             let (head, tail) = (line[..<found.whole.upperBound], line[found.whole.upperBound...])
@@ -133,10 +167,10 @@ struct DirectiveText {
 
     /// Whether a text turns on cluster mode.
     static func configuresCluster(_ text: String) -> Bool {
-        lines(of: text).contains { $0.contains(anchor) && occurrences(of: [anchor], in: $0).first?.style == .line }
+        lines(of: text).contains { $0.contains(anchor.name) && anchor.occurrences(in: $0).first?.style == .line }
     }
 
-    private static let anchor = "cluster-enabled"
+    private static let anchor = DirectiveText(name: "cluster-enabled", value: "yes")
 
     private func isOption(_ word: String) -> Bool {
         word.hasPrefix("--") && names.contains(word.dropFirst(2).lowercased())

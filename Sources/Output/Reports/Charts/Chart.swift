@@ -66,7 +66,8 @@ package struct Chart: Sendable, Equatable {
         marks.compactMap { mark in
             switch mark {
             case .line(_, let ink, _, let name?), .points(_, let ink, let name?), .boxes(_, let ink, _, let name?),
-                .horizontalBars(_, let ink, let name?), .verticalBars(_, let ink, let name?):
+                .horizontalBars(_, let ink, let name?), .verticalBars(_, let ink, let name?),
+                .band(_, let ink, let name?):
                 (ink, name)
             default: nil
             }
@@ -149,6 +150,8 @@ package struct Chart: Sendable, Equatable {
         case horizontalBars([Bar], Ink, name: String?)
         /// From low to high at a position, with a point at the value.
         case verticalBars([Bar], Ink, name: String?)
+        /// A faint area between the low and high ends.
+        case band([Bar], Ink, name: String?)
         case text(String, at: Point, Anchor, Ink)
         /// A line from edge to edge, with a text at its end.
         case verticalRule(Double, String, Ink)

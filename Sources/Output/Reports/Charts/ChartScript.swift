@@ -83,7 +83,7 @@ struct ChartScript {
             case .horizontalBars(let bars, _, _):
                 x += bars.flatMap { [$0.low, $0.value, $0.high] }
                 y += bars.map(\.at)
-            case .verticalBars(let bars, _, _):
+            case .verticalBars(let bars, _, _), .band(let bars, _, _):
                 x += bars.map(\.at)
                 y += bars.flatMap { [$0.low, $0.value, $0.high] }
             case .text, .verticalRule, .horizontalRule:
@@ -118,7 +118,7 @@ struct ChartScript {
             case .horizontalRule(let y, let text, let ink):
                 rules.append("from graph 0,first \(number(y)) to graph 1,first \(number(y)) nohead \(colour(ink))")
                 lines.append(label(text, "graph 0.99,first \(number(y)) offset 0,0.6", .right, ink))
-            case .line, .points, .boxes, .horizontalBars, .verticalBars:
+            case .line, .points, .boxes, .horizontalBars, .verticalBars, .band:
                 break
             }
         }
@@ -163,6 +163,9 @@ struct ChartScript {
         case .verticalBars(let bars, let ink, _):
             rows = bars.map { [$0.at, $0.value, $0.low, $0.high] }
             style = "using 1:2:3:4 with yerrorbars pointtype 7 pointsize 0.7 linewidth 2 \(colour(ink))"
+        case .band(let bars, let ink, _):
+            rows = bars.map { [$0.at, $0.low, $0.high] }
+            style = "using 1:2:3 with filledcurves fillstyle transparent solid 0.3 noborder \(colour(ink))"
         case .text, .verticalRule, .horizontalRule:
             return nil
         }

@@ -27,14 +27,14 @@ struct CapacityFigures {
             }
         }
         return Report.Picture(
-            title: "At how many times today's demand each limit is reached",
+            title: "At how many times today's workload each limit is reached",
             description:
                 "The nearest first; 1 is today. \(first.name) is reached at \(Phrase.factor(first.factor)) times "
                 + "today's keys, reads and writes.",
             chart: .rows(
                 rows.map(\.name),
                 x: Chart.Axis(
-                    "times today's demand", low: low, high: high, isLogarithmic: true,
+                    "times today's workload", low: low, high: high, isLogarithmic: true,
                     ticks: [0.01, 0.1, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1e3, 1e4, 1e5, 1e6].filter {
                         (low...high).contains($0)
                     }.map { Chart.Tick($0, Digits.shortest($0, 2)) }),
@@ -110,7 +110,7 @@ struct CapacityFigures {
         if !limits.isEmpty { marks.append(.boxes(limits, .alert, faint: false, name: mark)) }
         return Report.Picture(
             title: title, description: "\(description)\(limits.isEmpty ? "" : "; the mark is \(mark)").",
-            chart: .rows(rows.map(\.name), x: Chart.Axis("MiB", low: 0), marks: marks, rightMargin: 0.05),
+            chart: .rows(rows.map(\.name), x: Chart.Axis("Mi", low: 0), marks: marks, rightMargin: 0.05),
             numbers: Report.Table(
                 header: ["Server", "Part", "size"],
                 rows: stacks.flatMap { stack in

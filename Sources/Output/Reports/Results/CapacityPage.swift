@@ -15,32 +15,37 @@ package struct CapacityPage {
     var report: Report {
         let verdict = result.verdict
         var report = Report(
-            title: "\(result.model): capacity",
-            question: "Does the demand fit, which limit comes first and when, and how much memory should be requested?",
-            answer: [verdict] + enforced + memoryInWords)
+            title: "\(result.model): capacity", question: "Does the workload fit, and which sizes does it need?",
+            answer: [verdict])
         report.caption = demand
         Envelope(
             result.header, result.provenance, seed: result.seed, replications: result.replications,
             engine: result.engine, settings: result.set, advice: result.advice
         ).fill(&report)
         report.opening = [Report.Section(report.title, [.paragraph(verdict), .paragraph(demand)])]
+        let sizes = SizeSections(result: result)
         guard room != .narrow else {
-            report.sections = [LaterSection(result: result).section, reached].filter { !$0.isEmpty }
-            report.closing = [.paragraph("Details of each server, its files and its traffic: -o wide")]
+            // Results of earlier releases have no sizes, and show their nearest limits instead.
+            report.sections = [sizes.table, result.sizes == nil ? reached : unsolved].filter { !$0.isEmpty }
+            if result.sizes != nil { report.change = [] }
+            report.closing = (patchHint + ["All limits, and each server in detail: -o wide"]).map {
+                .line($0)
+            }
             return report
         }
-        report.sections = [
-            LaterSection(result: result).section, reached, memory, largest, workers, files, answers, network, fit,
-            checks,
-        ].filter {
-            !$0.isEmpty
-        }
+        let answer = [sizes.table, unsolved] + (room == .file ? [sizes.trends] : []) + sizes.losses
+        let details = [reached, memory, largest, workers, files, answers, network, fit, checks]
+        report.sections = (answer + details).filter { !$0.isEmpty }
         report.isBasisTold = true
         return report
     }
 
+    private var patchHint: [String] {
+        result.sizes != nil && result.advice.bestChange != nil ? [OverviewScreen.whereFilesAre(result.patch)] : []
+    }
+
     private func bytes(_ value: Double?, unknown: String = "-") -> String {
-        value.map(Phrase.bytes) ?? unknown
+        value.map(KubernetesUnits.approximate) ?? unknown
     }
 
     // MARK: The answer
@@ -48,40 +53,17 @@ package struct CapacityPage {
     private var demand: String {
         let demand = result.demand
         let shards = Set(servers.map(\.shard)).count
-        return "The demand\(demand.asOf.map { " as of \($0)" } ?? ""): \(Phrase.amount(demand.keys)) keys, "
+        return "The workload\(demand.asOf.map { " as of \($0)" } ?? ""): \(Phrase.amount(demand.keys)) keys, "
             + "\(Phrase.amount(demand.readsPerSecond)) reads and \(Phrase.amount(demand.writesPerSecond)) writes "
             + "a second over \(shards) shards, \(Phrase.amount(demand.connectionsPerServer)) connections to each of "
             + "\(servers.count) servers."
     }
 
-    /// The first limit that stops something, where the answer is about one that nothing enforces.
-    private var enforced: [String] {
-        guard limits.first?.kind == .agreed, let hard = limits.first(where: { $0.kind == .hard }),
-            let factor = hard.factor
-        else { return [] }
-        return [
-            "The first hard limit: \(hard.subject), at \(Phrase.factor(factor)) "
-                + "times today's demand; then \(hard.consequence)."
-        ]
-    }
-
-    /// What a request and a limit do, and what they should be.
-    private var memoryInWords: [String] {
-        guard let needed = result.memoryNeeded else { return [] }
-        let stated = servers.first { $0.name == needed.server }?.memory
-        let has = [
-            stated?.request.map { "requests \(Phrase.bytes($0))" } ?? "sets no request",
-            stated?.limit.map { "limits it to \(Phrase.bytes($0))" } ?? "sets no limit",
-        ]
-        let use =
-            "Memory: \(needed.server) has \(Phrase.bytes(needed.request)) in use at its largest (\(needed.state))."
-        if isBare { return [use] }
-        return [
-            "\(use) Request that much: it reserves room on the worker and protects the pod from eviction. A "
-                + "limit causes an OOM kill when the server needs more, so set no limit, or "
-                + "\(Phrase.bytes(needed.limit)), which is enough even if a fork copies every page. The manifest "
-                + "\(has.joined(separator: " and "))."
-        ]
+    private var unsolved: Report.Section {
+        let lines = limits.filter { result.unsolved?.contains($0.name) == true }.map { limit in
+            "\(limit.subject.capitalizedFirst): reached \(when(limit)). Then \(limit.consequence)."
+        }
+        return Report.Section("Limits that these sizes don't lift", lines.isEmpty ? [] : [.list(lines)])
     }
 
     // MARK: Limits
@@ -134,16 +116,14 @@ package struct CapacityPage {
     }
 
     private func when(_ limit: CapacityLimit) -> String {
-        guard let months = limit.months else { return "never" }
-        if months <= 0 { return "now" }
-        return limit.date ?? "in \(Digits.shortest(months, 1)) months"
+        limit.months == nil ? "never" : SizeSections.when(limit.months, date: limit.date)
     }
 
     package static func amount(_ value: Double?, _ unit: CapacityLimit.Unit) -> String {
         guard let value else { return "-" }
         switch unit {
-        case .bytes: return Phrase.bytes(value)
-        case .bytesPerSecond: return "\(Phrase.bytes(value))/s"
+        case .bytes: return KubernetesUnits.approximate(value)
+        case .bytesPerSecond: return "\(KubernetesUnits.approximate(value))/s"
         case .share: return Phrase.use(value)
         case .seconds: return Amounts.duration(value * 1e3)
         }
@@ -164,19 +144,8 @@ package struct CapacityPage {
         return Report.Section(
             "Memory of each server (resident)",
             [CapacityFigures(result: result).memory].compact + [
-                .table(["server", "role", "keys"] + CapacityPage.states, rows, left: [0, 1]), .paragraph(statedMemory),
+                .table(["server", "role", "keys"] + CapacityPage.states, rows, left: [0, 1])
             ])
-    }
-
-    /// What manifests and redis.conf say of memory.
-    private var statedMemory: String {
-        let memory = servers.first?.memory
-        let bound = "maxmemory: \(bytes(memory?.maxmemory, unknown: "not set"))."
-        guard !isBare else { return "redis.conf: \(bound)" }
-        let stated = [("request", memory?.request), ("limit", memory?.limit)].map { name, bytes in
-            bytes.map { "\(name) \(Phrase.bytes($0))" } ?? "no \(name)"
-        }
-        return "The manifest: \(stated.joined(separator: ", ")); \(bound)"
     }
 
     private var largest: Report.Section {

@@ -175,6 +175,15 @@ package struct CapacityResult: CommandResult {
     /// The CPU limit, if it is low enough to stall a server while its child runs.
     @OmittedIfNil package var coreLimit: Double?
     @OmittedIfNil package var later: FutureCapacity?
+    /// These three are for the time of `later`, or for today without it.
+    @OmittedIfNil package var sizes: [ResourceSize]?
+    @OmittedIfNil package var trends: [ResourceTrend]?
+    @OmittedIfNil package var losses: [LoadAfterLoss]?
+    /// The names of the limits that are reached by then, and that no size lifts.
+    @OmittedIfNil package var unsolved: [String]?
+    @OmittedIfNil package var gate: OverviewResult.Gate?
+    /// The folder of `--patch`.
+    @OmittedIfNil package var patch: String?
     @Inline package var provenance: ResultProvenance
 
     package init(

@@ -10,34 +10,66 @@ extension CapacityReport {
         let storage = CapacityResult.Storage(
             nfs: plan.model.site.onNFS, commitsPerSecond: number(plan.commitsPerSecond, 3),
             writtenPerSecond: number(plan.bytesToStorage))
-        return CapacityResult(
+        var result = CapacityResult(
             header: envelope.header, model: plan.model.model.name, path: modelPath.joined(separator: " "),
             set: overrides,
             engine: plan.model.model.engine.rawValue, seed: UInt64(plan.seed), replications: plan.replications,
-            verdict: verdict, fits: plan.isEnough, unknown: plan.unknown.map(\.rawValue), memoryNeeded: memoryNeeded,
+            verdict: headline.text, fits: plan.isEnough, unknown: plan.unknown.map(\.rawValue),
+            memoryNeeded: memoryNeeded,
             demand: workload, limits: plan.limits.map(limit), servers: plan.now.map(usage(ofServer:)),
             workers: plan.workers.map(usage(ofWorker:)), storage: storage, answers: plan.answers.map(responseTimes),
             pods: plan.fits.map(podFit), checkedAgainst: checks.server, checks: checks.checks.map(formulaCheck),
             advice: envelope.advice(ending.change),
-            coreLimit: plan.model.site.coreLimit.flatMap { $0 < 2 ? number($0, 3) : nil }, later: later.map(future),
+            coreLimit: plan.model.site.coreLimit.flatMap { $0 < 2 ? number($0, 3) : nil },
+            later: months > 0 ? sizing.map(future) : nil,
             provenance: envelope.provenance)
+        if let sizing {
+            result.sizes = SizeRows(sizing: sizing, model: plan.model).rows
+            result.trends = UsageTrend.all(of: plan.model, sizing: sizing).map(trend)
+            result.losses = LossLoad.worst(of: plan.model, sizing: sizing).map(load)
+            result.unsolved = sizing.unsolved.map(\.limit.name)
+        }
+        return result
     }
 
     private func number(_ value: Double?, _ decimals: Int = 0) -> Double? { value?.finite(decimals: decimals) }
 
     private func date(in months: Double) -> String? { demand.asOf.map { "\($0.adding(months: months))" } }
 
-    private func future(_ later: Provision) -> FutureCapacity {
-        FutureCapacity(
-            months: later.months.rounded(decimals: 2), date: date(in: later.months),
-            keys: number(later.demand.keys.value),
-            readsPerSecond: number(later.demand.reads.value, 3), writesPerSecond: number(later.demand.writes.value, 3),
-            shards: later.shards, servers: later.servers,
+    private func future(_ sizing: Sizing) -> FutureCapacity {
+        func needed(_ resource: Sizing.Resource) -> Double? { sizing[resource]?.needed }
+        let then = demand.after(months: months)
+        return FutureCapacity(
+            months: months.rounded(decimals: 2), date: date(in: months), keys: number(then.keys.value),
+            readsPerSecond: number(then.reads.value, 3), writesPerSecond: number(then.writes.value, 3),
+            shards: Int(needed(.shards) ?? 0), servers: sizing.servers,
             server: FutureCapacity.Server(
-                memoryRequest: number(later.memoryRequest), memoryLimit: number(later.memoryLimit),
-                maxmemory: number(later.maxMemory), volume: number(later.volume), cores: number(later.cores, 1)),
+                memoryRequest: needed(.memoryRequest) ?? needed(.memoryLimit), memoryLimit: needed(.memoryLimit),
+                maxmemory: needed(.maxMemory), volume: needed(.volume), cores: needed(.cpuRequest)),
             worker: FutureCapacity.Worker(
-                count: later.workers, memory: number(later.workerMemory), cores: number(later.workerCores, 1)))
+                count: Int(needed(.workers) ?? 0), memory: needed(.workerMemory), cores: needed(.workerCores)))
+    }
+
+    private func trend(_ trend: UsageTrend) -> ResourceTrend {
+        let decimals = trend.resource == .cpuRequest ? 4 : 0
+        let points = trend.points.map { point in
+            ResourceTrend.Point(
+                months: point.months.rounded(decimals: 3), use: point.use.rounded(decimals: decimals),
+                low: point.range.lowerBound.rounded(decimals: decimals),
+                high: point.range.upperBound.rounded(decimals: decimals), limit: number(point.limit, decimals))
+        }
+        return ResourceTrend(resource: trend.resource.rawValue, points: points)
+    }
+
+    private func load(after loss: LossLoad) -> LoadAfterLoss {
+        let workers = loss.workers.map { worker, load in
+            LoadAfterLoss.Worker(
+                name: worker.name, pods: load.pods, largest: load.largest.rounded(), podsWithAll: load.podsWithAll,
+                largestWithAll: load.largestWithAll.rounded(), room: number(worker.room))
+        }
+        return LoadAfterLoss(
+            kind: loss.kind.rawValue, name: loss.name, workers: workers, podsWithoutWorker: loss.homeless,
+            shardsLost: loss.shardsLost)
     }
 
     private var workload: CapacityResult.Workload {

@@ -1,0 +1,100 @@
+import SystemModel
+
+/// How the use of one resource grows in the cluster as it is today.
+package struct UsageTrend: Sendable {
+    package struct Point: Sendable {
+        package let months: Double
+        package let use: Double
+        /// The use if the workload grows more slowly or faster than stated.
+        package let range: ClosedRange<Double>
+        package let limit: Double?
+    }
+
+    package let resource: Sizing.Resource
+    package let points: [Point]
+
+    /// The band of a trend: these multiples of the stated growth rate.
+    package static let growthRange = 0.5...1.5
+    private static let steps = 12
+
+    /// From today until a quarter beyond the time that was asked, or for a year. Empty if nothing grows.
+    package static func all(of model: CapacityModel, sizing: Sizing) -> [UsageTrend] {
+        guard model.demand.grows else { return [] }
+        let span = sizing.months > 0 ? sizing.months * 1.25 : 12
+        let times = (0...steps).map { span * Double($0) / Double(steps) }
+        let readings = times.map { time in
+            [1, growthRange.lowerBound, growthRange.upperBound].map { rate in
+                reading(of: model, at: model.demand.after(months: time * rate))
+            }
+        }
+        return sizing.sizes.compactMap { size in
+            let points = zip(times, readings).compactMap { time, readings -> Point? in
+                let uses = readings.compactMap { $0[size.resource]?.use }
+                guard let use = uses.first, let low = uses.min(), let high = uses.max(), high.isFinite else {
+                    return nil
+                }
+                return Point(months: time, use: use, range: low...high, limit: readings[0][size.resource]?.limit)
+            }
+            return points.contains { $0.use > 0 } ? UsageTrend(resource: size.resource, points: points) : nil
+        }
+    }
+
+    /// The busiest server's or worker's use of each resource that can fill.
+    private static func reading(
+        of model: CapacityModel, at amounts: Demand
+    ) -> [Sizing.Resource: (use: Double, limit: Double?)] {
+        let (uses, limits) = (model.uses(amounts), model.limits(amounts))
+        func tightest(_ names: String...) -> (use: Double, limit: Double?)? {
+            limits.filter { names.contains($0.name) }.max { $0.ratio < $1.ratio }.map { ($0.use, $0.capacity) }
+        }
+        let readings: [Sizing.Resource: (use: Double, limit: Double?)?] = [
+            .memoryLimit: tightest("memory.limit") ?? (uses.largest(\.largest.resident), nil),
+            .maxMemory: tightest("memory.maxmemory"), .replicaBuffer: tightest("resync.buffer"),
+            .cpuRequest: tightest("cpu.thread"),
+            .volume: tightest("storage.volume") ?? (uses.largest(\.files.peak), nil),
+            .workerMemory: tightest("memory.worker", "memory.workerLost"), .workerDisk: tightest("storage.disk"),
+        ]
+        return readings.compactMapValues(\.self)
+    }
+}
+
+/// The load on the remaining workers after one worker or one zone is lost.
+package struct LossLoad: Sendable {
+    package enum Kind: String, Sendable { case worker, zone }
+
+    package let kind: Kind
+    package let name: String
+    package let workers: [(worker: ClusterSite.Worker, load: CapacityPlan.WorkerUse.Situation)]
+    /// The lost servers that no other worker can take.
+    package let homeless: Int
+    package let shardsLost: Int
+
+    /// The worker and the zone whose loss leaves another worker fullest.
+    package static func worst(of model: CapacityModel, sizing: Sizing) -> [LossLoad] {
+        let (site, uses) = (model.site, model.uses(sizing.demand))
+        let used = model.usedWorkers(uses)
+        let workers = used.map { (name: site.workers[$0].name, lost: Set([$0])) }
+        let zones = model.model.zones.map { zone in
+            (name: zone.name, lost: Set(site.workers.indices.filter { zone.machines.contains(site.workers[$0].name) }))
+        }.filter { !$0.lost.isDisjoint(with: used) }
+        return [(Kind.worker, workers), (.zone, zones)].compactMap { kind, candidates in
+            let loads = candidates.map { LossLoad(kind, $0.name, without: $0.lost, model, sizing.demand, uses) }
+            return loads.filter { !$0.workers.isEmpty }.max { $0.fullness < $1.fullness }
+        }
+    }
+
+    private init(
+        _ kind: Kind, _ name: String, without lost: Set<Int>, _ model: CapacityModel, _ amounts: Demand,
+        _ uses: [ServerUse]
+    ) {
+        (self.kind, self.name) = (kind, name)
+        let loads = model.situations(amounts, uses, without: lost)
+        workers = loads.indices.filter { !lost.contains($0) && loads[$0].podsWithAll > 0 }.map {
+            (model.site.workers[$0], loads[$0])
+        }
+        homeless = model.site.servers.count { $0.worker.map(lost.contains) == true && $0.refuges.isSubset(of: lost) }
+        shardsLost = model.site.shardsLost(without: lost)
+    }
+
+    private var fullness: Double { workers.map { $0.load.largestWithAll / ($0.worker.room ?? 1) }.max() ?? 0 }
+}

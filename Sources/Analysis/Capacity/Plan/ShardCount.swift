@@ -1,0 +1,44 @@
+import SystemModel
+
+/// The number of shards that a workload needs. Today's number stays unless a server's thread or size forbids it.
+struct ShardCount {
+    let today: Int
+    let needed: Int
+    /// The workload under which today's shards carry what each of the needed ones will.
+    let amounts: Demand
+    /// The names of the limits that more shards lift.
+    let limitNames: [String]
+
+    /// Above this thread utilisation, clients notice the queueing.
+    static let busiestThread = 0.7
+    /// A larger server stops for 0.4 s whenever it forks, and needs minutes for each full resync.
+    private static let largestServer = 32 * 0x1p30
+    private static let mostShards = 1000
+
+    /// Nil if no number is enough.
+    init?(_ model: CapacityModel, for demand: Demand, reached: [LimitForecast]) {
+        today = model.site.shardShares.count
+        guard today > 0 else { return nil }
+        var uses = model.uses(demand)
+        let thread = uses.largest(\.thread)
+        // Slow answers of a thread that is mostly idle come from the storage, and more shards don't help.
+        let isQueueing = thread > Self.busiestThread && reached.contains { $0.limit.name == "expectation.latency" }
+        limitNames = (model.site.coreShare >= 1 ? ["cpu.thread"] : []) + (isQueueing ? ["expectation.latency"] : [])
+        // Servers may stay as large as the user has already made them.
+        let largest = max(Self.largestServer, model.site.memoryLimit ?? 0, model.site.memoryRequest ?? 0)
+        var (shards, amounts) = (today, demand)
+        if thread > 1 || isQueueing || uses.largest(\.largest.resident) > largest {
+            // A server's base needs don't shrink with its share, so one step may not be enough.
+            while case let excess = max(
+                uses.largest(\.thread) / Self.busiestThread, uses.largest(\.largest.resident) / largest), excess > 1
+            {
+                let wanted = (Double(shards) * excess).rounded(.up)
+                guard wanted <= Double(Self.mostShards), shards < Self.mostShards else { return nil }
+                shards = max(shards + 1, Int(wanted))
+                amounts = demand.scaled(by: Double(today) / Double(shards))
+                uses = model.uses(amounts)
+            }
+        }
+        (needed, self.amounts) = (shards, amounts)
+    }
+}

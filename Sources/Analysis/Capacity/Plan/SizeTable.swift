@@ -1,0 +1,155 @@
+import RedisCluster
+import SystemModel
+
+/// Builds the rows of a `Sizing`.
+struct SizeTable {
+    private(set) var sizes: [Sizing.Size] = []
+    let wanted: ServerSizes
+    private let shards: ShardCount
+    private let limits: [LimitForecast]
+    private let months: Double
+    private let model: CapacityModel
+    /// The model with the needed backlog and replica buffer, and its servers under the workload.
+    private let resized: CapacityModel
+    private let uses: [ServerUse]
+
+    /// Above these sizes, workers are added instead of enlarged.
+    private static let largestWorker = (memory: 256 * 0x1p30, cores: 32.0)
+
+    /// - Parameter limits: the earliest first.
+    init(_ model: CapacityModel, shards: ShardCount, limits: [LimitForecast], months: Double) {
+        (self.model, self.shards, self.limits, self.months) = (model, shards, limits, months)
+        wanted = ServerSizes(model, for: shards.amounts)
+        resized = model.withAtLeast(backlog: wanted.backlog ?? 0, replicaBuffer: wanted.replicaBuffer ?? 0)
+        uses = resized.uses(shards.amounts)
+    }
+
+    var servers: Int { (shards.needed * uses.count + shards.today - 1) / shards.today }
+
+    /// Today's size is enough if it holds the use, even without a margin.
+    ///
+    /// - Parameters:
+    ///   - use: in the resized cluster.
+    ///   - wanted: the use with a margin.
+    ///   - names: of the limits that today's size sets.
+    private mutating func add(
+        _ resource: Sizing.Resource, today: Double?, use: Double, wanted: Double, limits names: [String] = []
+    ) {
+        let needed = today.map { use <= $0 ? min($0, wanted) : wanted } ?? wanted
+        let own = limits.filter { names.contains($0.limit.name) }
+        let (fills, isShort) = (own.contains { $0.isReached(within: months) }, needed > today ?? .infinity)
+        let cause: Sizing.Cause? =
+            switch (fills, isShort) {
+            case (true, false): .moreShards
+            case (false, true): [.backlog, .cpuRequest, .shards].contains(resource) ? .advice : .otherSizes
+            default: nil
+            }
+        sizes.append(Sizing.Size(resource: resource, today: today, needed: needed, limits: own, cause: cause))
+    }
+
+    private func needed(_ resource: Sizing.Resource) -> Double? { sizes.first { $0.resource == resource }?.needed }
+
+    // MARK: Each server
+
+    mutating func addServerSizes() {
+        let (site, directives) = (model.site, model.directives)
+        let peak = uses.largest(\.largest.resident)
+        add(.memoryLimit, today: site.memoryLimit, use: peak, wanted: wanted.memoryLimit, limits: ["memory.limit"])
+        let limit = needed(.memoryLimit) ?? .infinity
+        if !site.isBare {
+            let request = min(wanted.memoryRequest, limit)
+            add(.memoryRequest, today: site.memoryRequest, use: peak, wanted: request, limits: ["memory.request"])
+            sizes.swapAt(0, 1)
+        }
+        add(
+            .maxMemory, today: directives.maxMemory > 0 ? directives.maxMemory : nil, use: uses.largest(\.memory.used),
+            wanted: min(wanted.maxMemory, limit), limits: ["memory.maxmemory"])
+        addReplicationSizes()
+        addProcessorSizes()
+        if let volume = wanted.volume {
+            let files = uses.largest(\.files.peak)
+            add(.volume, today: model.volumeBytes, use: files, wanted: volume, limits: ["storage.volume"])
+        }
+    }
+
+    private mutating func addReplicationSizes() {
+        guard let backlog = wanted.backlog, let buffer = wanted.replicaBuffer else { return }
+        // Neither is ever lowered: bursts of writes are larger than the average.
+        let kept = Double(model.model.conf.replicationBacklogBytes)
+        let stream = uses.largest(\.memory.streamPerSecond) * ServerSizes.backlogSeconds
+        add(.backlog, today: kept, use: min(stream, backlog), wanted: max(backlog, kept))
+        guard let limit = model.limits(shards.amounts, .server).first(where: { $0.name == "resync.buffer" }) else {
+            return
+        }
+        // A long resync may exceed the soft limit although it stays below the hard one.
+        let (hard, soft) = (model.directives.replicaBufferHard, model.directives.replicaBufferSoft)
+        let isSoft = hard == 0 || limit.ratio > 1 && limit.use <= hard
+        let today = isSoft ? soft : hard
+        add(
+            .replicaBuffer, today: today, use: today * limit.ratio, wanted: max(buffer, today),
+            limits: ["resync.buffer"])
+    }
+
+    private mutating func addProcessorSizes() {
+        let (site, thread) = (model.site, uses.largest(\.thread))
+        let roomy = (thread / ShardCount.busiestThread * 10).rounded(.up) / 10
+        let limit = site.coreLimit.map { thread <= $0 ? $0 : roomy }
+        add(.cpuRequest, today: site.coreRequest, use: thread, wanted: min(wanted.cores, limit ?? .infinity))
+        // A limit is never lowered: a child process that writes a snapshot uses what the server leaves.
+        guard let today = site.coreLimit, let limit else { return }
+        let isBinding = today < 1 && site.coreShare >= today
+        add(.cpuLimit, today: today, use: thread, wanted: limit, limits: isBinding ? ["cpu.thread"] : [])
+    }
+
+    mutating func addShards() {
+        let needed = Double(shards.needed)
+        add(.shards, today: Double(shards.today), use: needed, wanted: needed, limits: shards.limitNames)
+    }
+
+    // MARK: Workers
+
+    /// Workers grow with their servers, and new shards get new workers. Returns the most servers on one worker.
+    mutating func addWorkerSizes() -> Int {
+        let (site, today) = (model.site, max(1, model.usedWorkers(uses).count))
+        let memory = needed(site.isBare ? .memoryLimit : .memoryRequest) ?? 0
+        let cores = needed(.cpuRequest) ?? 0
+        let proportional = (today * shards.needed + shards.today - 1) / shards.today
+        var (workers, crowd) = (proportional, resized.mostServersOnAWorker(shards.amounts))
+        let largest = max(Self.largestWorker.memory, site.workers.compactMap(\.memoryBytes).max() ?? 0)
+        while crowd > 1, Double(crowd) * memory > largest || Double(crowd) * cores > Self.largestWorker.cores {
+            workers += 1
+            crowd = (servers + workers - 2) / (workers - 1)
+        }
+        add(.workers, today: Double(today), use: Double(workers), wanted: Double(workers))
+        let found = [CapacityModel.LimitGroup.worker, .workerLost, .storage].flatMap {
+            resized.limits(shards.amounts, $0)
+        }
+        func addRow(_ resource: Sizing.Resource, _ names: [String], wanted: Double, requested: [(Double, Double)] = [])
+        {
+            let pairs = found.filter { names.contains($0.name) }.map { ($0.use, $0.capacity) } + requested
+            let tightest = pairs.max { $0.0 / $0.1 < $1.0 / $1.1 }
+            // Today's loads say nothing about a cluster that is spread differently.
+            let use = workers == proportional ? tightest?.0 ?? wanted : wanted
+            add(resource, today: tightest?.1, use: use, wanted: max(wanted, use.rounded(.up)), limits: names)
+        }
+        let step = memory * Double(crowd) < 0x1p30 ? 0x1p20 : 0x1p30
+        addRow(
+            .workerMemory, ["memory.worker", "memory.workerLost"],
+            wanted: (Double(crowd) * memory / step).rounded(.up) * step, requested: requestedMemory)
+        // One more core is for a child process that writes a snapshot.
+        addRow(.workerCores, ["cpu.worker"], wanted: (Double(crowd) * cores).rounded(.up) + 1)
+        if site.isBare, !site.onNFS, let volume = wanted.volume {
+            addRow(.workerDisk, ["storage.disk"], wanted: Double(crowd) * volume)
+        }
+        return crowd
+    }
+
+    /// For each worker, the larger requests of its pods and its room for them. Pods that don't fit stay Pending.
+    private var requestedMemory: [(Double, Double)] {
+        guard let request = needed(.memoryRequest), request > model.site.memoryRequest ?? 0 else { return [] }
+        return model.site.workers.enumerated().compactMap { index, worker in
+            let pods = model.site.servers.count { $0.worker == index }
+            return worker.room.flatMap { pods > 0 ? (Double(pods) * request, $0) : nil }
+        }
+    }
+}

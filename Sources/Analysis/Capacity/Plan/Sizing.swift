@@ -1,0 +1,93 @@
+package import SystemModel
+
+/// The size of each resource today, and the size that lasts for a given time. Bytes, cores and counts.
+///
+/// A resource needs more than it has exactly if it fills within that time, unless its `cause` says otherwise.
+package struct Sizing: Sendable {
+    package enum Resource: String, Sendable, CaseIterable {
+        case memoryRequest = "memory.request"
+        case memoryLimit = "memory.limit"
+        case maxMemory = "maxmemory"
+        case backlog = "repl-backlog-size"
+        case replicaBuffer = "replica-buffer"
+        case cpuRequest = "cpu.request"
+        case cpuLimit = "cpu.limit"
+        case volume, shards, workers
+        case workerMemory = "worker.memory"
+        case workerCores = "worker.cpu"
+        case workerDisk = "worker.disk"
+    }
+
+    /// What decides a size, if it is not the date on which the resource fills.
+    package enum Cause: Sendable, Equatable {
+        /// It never fills, but the cluster is safer with more.
+        case advice
+        /// It would fill, but more shards relieve it.
+        case moreShards
+        /// It would last, but has to make room for other sizes that grow.
+        case otherSizes
+    }
+
+    package struct Size: Sendable {
+        package let resource: Resource
+        /// Nil if it is not set, or not known.
+        package let today: Double?
+        package let needed: Double
+        /// The limits that today's size sets, the earliest first.
+        package let limits: [LimitForecast]
+        package let cause: Cause?
+
+        package var isShort: Bool { today.map { needed > $0 } ?? false }
+    }
+
+    package let months: Double
+    /// The workload at its largest within that time.
+    package let demand: Demand
+    package let sizes: [Size]
+    package let servers: Int
+    /// The state in which a server's memory peaks.
+    package let peak: MemoryState
+    /// The most servers on one worker, also after another worker is lost.
+    package let serversPerWorker: Int
+    /// The limits that are reached within that time, the earliest first.
+    package let reached: [LimitForecast]
+
+    package subscript(resource: Resource) -> Size? { sizes.first { $0.resource == resource } }
+
+    /// The reached limits that no size in the table lifts, such as the bandwidth of the storage.
+    package var unsolved: [LimitForecast] {
+        let solved = Set(sizes.flatMap(\.limits).map(\.limit.name))
+        return reached.filter { !solved.contains($0.limit.name) }
+    }
+
+    /// Nil without a workload, or if no number of shards is enough.
+    ///
+    /// - Parameter limits: all of the model's, the earliest first.
+    package init?(_ model: CapacityModel, limits: [LimitForecast], months: Double) {
+        let demand = model.demand.largest(within: months)
+        guard demand.keys.value > 0 || demand.reads.value + demand.writes.value > 0 else { return nil }
+        let reached = limits.filter { $0.isReached(within: months) }
+        guard let shards = ShardCount(model, for: demand, reached: reached) else { return nil }
+        var table = SizeTable(model, shards: shards, limits: limits, months: months)
+        table.addServerSizes()
+        table.addShards()
+        serversPerWorker = table.addWorkerSizes()
+        (self.months, self.demand, self.reached) = (months, demand, reached)
+        (sizes, servers, peak) = (table.sizes, table.servers, table.wanted.peak)
+    }
+}
+
+extension LimitForecast {
+    package func isReached(within months: Double) -> Bool { self.months.map { $0 <= months } ?? false }
+}
+
+extension Demand {
+    /// Each amount at its largest between now and then. Some may shrink.
+    package func largest(within months: Double) -> Demand {
+        var largest = after(months: months)
+        for amount in [\Demand.keys, \.reads, \.writes, \.connections] {
+            largest[keyPath: amount].value = max(largest[keyPath: amount].value, self[keyPath: amount].value)
+        }
+        return largest
+    }
+}

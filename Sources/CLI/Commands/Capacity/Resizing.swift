@@ -1,0 +1,98 @@
+import Advice
+import Capacity
+import Reports
+import Results
+import Runbook
+import SystemModel
+import Wording
+
+/// The change that raises each resource that is too small to its size in the table. It lowers none.
+struct Resizing {
+    private let sizing: Sizing
+    private let model: CapacityModel
+    private let rows: [ResourceSize]
+
+    /// Nil if nothing has to change.
+    init?(_ sizing: Sizing, of model: CapacityModel) {
+        (self.sizing, self.model) = (sizing, model)
+        // A pod without a request is evicted first. An unset limit or maxmemory stays unset: the workload is a forecast.
+        rows = SizeRows(sizing: sizing, model: model).rows.filter {
+            $0.isShort || $0.today == nil && $0.resource == Sizing.Resource.memoryRequest.rawValue
+        }
+        if rows.isEmpty { return nil }
+    }
+
+    private func row(_ resource: Sizing.Resource) -> ResourceSize? { rows.first { $0.resource == resource.rawValue } }
+
+    private func text(_ resource: Sizing.Resource) -> String? {
+        row(resource).map { KubernetesUnits.text($0.needed, $0.unit) }
+    }
+
+    private static func words(_ row: ResourceSize) -> String {
+        "\(row.name) \(KubernetesUnits.text(row.needed, row.unit))"
+    }
+
+    var title: String { "Raise to " + Phrase.list(rows.map(Self.words)) }
+
+    /// The servers get the directives last, when their containers have room for them.
+    var proposal: Proposal {
+        let (shell, cli) = (ServerShell(model.model), RedisCLI(model.model))
+        let settings = (0..<model.model.shape.nodes).flatMap { server in
+            directives.map { shell.configure(server, $0.name, $0.value) }
+        }
+        let edits =
+            containerEdits + directives.map { .directive(name: cli.name(ofDirective: $0.name), value: $0.value) }
+        return Proposal(
+            title: title, model: model.model, files: FileChange(edits), steps: manualSteps + [.applyingFiles] + settings
+        )
+    }
+
+    private var containerEdits: [FileChange.Edit] {
+        func entries(cpu: Sizing.Resource, memory: Sizing.Resource) -> [Fragment.Entry] {
+            [("cpu", cpu), ("memory", memory)].compactMap { key, resource in
+                text(resource).map { Fragment.Entry(key, .string($0)) }
+            }
+        }
+        let groups = [
+            ("requests", entries(cpu: .cpuRequest, memory: .memoryRequest)),
+            ("limits", entries(cpu: .cpuLimit, memory: .memoryLimit)),
+        ]
+        let resources = groups.filter { !$0.1.isEmpty }.map { Fragment.Entry($0.0, .map($0.1)) }
+        return resources.isEmpty ? [] : [.container([.init("resources", .map(resources))])]
+    }
+
+    private var directives: [(name: String, value: String)] {
+        // In redis.conf, gb and mb are powers of 1024 too.
+        func amount(_ bytes: Double) -> String {
+            let mebibytes = Int((bytes / 0x1p20).rounded(.up))
+            return mebibytes.isMultiple(of: 1024) ? "\(mebibytes / 1024)gb" : "\(mebibytes)mb"
+        }
+        var directives = [Sizing.Resource.maxMemory, .backlog].compactMap { resource in
+            row(resource).map { (name: resource.rawValue, value: amount($0.needed)) }
+        }
+        if let buffer = row(.replicaBuffer)?.needed {
+            let hard = model.directives.replicaBufferHard
+            let limits = "\(hard > 0 ? amount(max(hard, buffer)) : "0") \(amount(buffer)) 60"
+            // Redis 4 knows only the older name of the class.
+            let replica = RedisCLI(model.model).isRedis4 ? "slave" : "replica"
+            directives.append(("client-output-buffer-limit", "\(replica) \(limits)"))
+        }
+        return directives
+    }
+
+    /// Hardware and shards can't be added by a patch.
+    private var manualSteps: [Step] {
+        let machines = [Sizing.Resource.workers, .workerMemory, .workerCores, .workerDisk].compactMap(row)
+        let volume = text(.volume).map {
+            "expand each server's volume to \($0): set spec.resources.requests.storage in its PersistentVolumeClaim, "
+                + "which needs a StorageClass with allowVolumeExpansion"
+        }
+        let texts = [
+            machines.isEmpty ? nil : "provide this for the servers: \(Phrase.list(machines.map(Self.words)))", volume,
+            text(.shards).map {
+                "add servers and move slots until there are \($0) shards; the other sizes assume that"
+            },
+        ]
+        return texts.compactMap(\.self).map { Step.manual($0) }
+    }
+}

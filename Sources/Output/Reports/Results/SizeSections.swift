@@ -1,0 +1,173 @@
+import Results
+import Wording
+
+/// The answer of a capacity report: the table of sizes, their use over time, and the load after a loss.
+struct SizeSections {
+    let result: CapacityResult
+
+    private var months: Double { result.later?.months ?? 0 }
+    private var isBare: Bool { result.pods.isEmpty }
+
+    /// Results of earlier releases have no `sizes`, but may have `later`.
+    private var sizes: [ResourceSize] {
+        guard result.sizes == nil, let later = result.later else { return result.sizes ?? [] }
+        let (server, worker) = (later.server, later.worker)
+        let rows: [(String, ResourceSize.Unit, Double?)] = [
+            ("memory request", .bytes, server.memoryRequest), ("memory limit", .bytes, server.memoryLimit),
+            ("maxmemory", .bytes, server.maxmemory), ("CPU request", .cores, server.cores),
+            ("volume", .bytes, server.volume), ("shards", .count, Double(later.shards)),
+            ("workers", .count, Double(worker.count)), ("memory per worker", .bytes, worker.memory),
+            ("CPU per worker", .cores, worker.cores),
+        ]
+        return rows.compactMap { name, unit, needed in
+            needed.map {
+                ResourceSize(
+                    resource: name, name: name, unit: unit, today: nil, needed: $0, months: nil, date: nil, reason: "")
+            }
+        }
+    }
+
+    // MARK: The table
+
+    var table: Report.Section {
+        let rows = sizes.map { size in
+            [
+                size.name, size.today.map { KubernetesUnits.text($0, size.unit) } ?? "-",
+                KubernetesUnits.text(size.needed, size.unit), size.isShort ? "raise" : "",
+                Self.when(size.months, date: size.date), size.reason,
+            ]
+        }
+        let table = Report.Table(
+            header: ["resource", "today", "needed", "", "full", "reason"], rows: rows, left: [0, 3, 4, 5])
+        guard let later = result.later else { return Report.Section("Sizes for today's workload", [.table(table)]) }
+        let amounts = [later.keys, later.readsPerSecond, later.writesPerSecond].map { $0.map(Phrase.amount) ?? "?" }
+        return Report.Section(
+            "Sizes for \(Self.span(months))" + (later.date.map { ", until \($0)" } ?? ""),
+            [
+                .table(table),
+                .paragraph("By then: \(amounts[0]) keys, \(amounts[1]) reads and \(amounts[2]) writes a second."),
+            ])
+    }
+
+    static func span(_ months: Double) -> String { "\(Digits.shortest(months, 1)) month\(months == 1 ? "" : "s")" }
+
+    static func when(_ months: Double?, date: String?) -> String {
+        guard let months else { return "-" }
+        return months <= 0 ? "now" : date ?? "in \(span(months))"
+    }
+
+    // MARK: Over time
+
+    var trends: Report.Section {
+        let pictures = (result.trends ?? []).compactMap { trend in
+            sizes.first { $0.resource == trend.resource }.map { picture(of: trend, $0) }
+        }
+        return Report.Section("Use over time, with today's sizes", pictures.map { .figure($0) })
+    }
+
+    private func title(of size: ResourceSize) -> String {
+        let server = isBare ? "server" : "pod"
+        return switch size.resource {
+        case "memory.limit": "Peak memory of the largest \(server)"
+        case "maxmemory": "Used memory against maxmemory"
+        case "replica-buffer": "Replica buffer during a full resync"
+        case "cpu.request": "The thread of the busiest server"
+        case "volume": "Files of the largest \(server) at their peak"
+        default: size.name.capitalizedFirst
+        }
+    }
+
+    private func picture(of trend: ResourceTrend, _ size: ResourceSize) -> Report.Picture {
+        let top = trend.points.map { max($0.high, $0.limit ?? 0) }.max() ?? 0
+        let (unit, scale): (String, Double) =
+            size.unit == .cores ? ("cores", 1) : top >= 0x1p31 ? ("Gi", 0x1p30) : ("Mi", 0x1p20)
+        let band = trend.points.map {
+            Chart.Bar(at: $0.months, value: $0.use / scale, low: $0.low / scale, high: $0.high / scale)
+        }
+        let limit = trend.points.compactMap { point in point.limit.map { Chart.Point(point.months, $0 / scale) } }
+        var marks: [Chart.Mark] = [
+            .band(band, .second, name: "at 0.5 to 1.5 times the stated growth rate"),
+            .line(band.map { Chart.Point($0.at, $0.value) }, .first, dashed: false, name: "use"),
+        ]
+        if !limit.isEmpty { marks.append(.line(limit, .alert, dashed: false, name: "today's limit")) }
+        if size.isShort, size.unit == .bytes {
+            marks.append(.horizontalRule(size.needed / scale, "needed: \(KubernetesUnits.bytes(size.needed))", .text))
+        }
+        if months > 0 { marks.append(.verticalRule(months, "", .muted)) }
+        func text(_ value: Double?) -> String {
+            value.map { size.unit == .cores ? Digits.shortest($0, 2) : KubernetesUnits.approximate($0) } ?? "-"
+        }
+        let full = size.months.map { "Today's size is full \($0 > 0 ? "in \(Self.span($0))" : "now")." }
+        return Report.Picture(
+            title: title(of: size),
+            description: "It grows from \(text(trend.points.first?.use)) to \(text(trend.points.last?.use)) in "
+                + "\(Self.span(trend.points.last?.months ?? 0))." + (full.map { " \($0)" } ?? ""),
+            chart: Chart(
+                height: 240, x: Chart.Axis("months from today", low: 0, high: trend.points.last?.months),
+                y: Chart.Axis(unit, low: 0, high: max(top, size.isShort ? size.needed : 0) * 1.12 / scale), marks: marks
+            ),
+            numbers: Report.Table(
+                header: ["months", "use", "slower growth", "faster growth", "limit"],
+                rows: trend.points.map {
+                    [Digits.shortest($0.months, 1)] + [$0.use, $0.low, $0.high, $0.limit].map(text)
+                }))
+    }
+
+    // MARK: After a loss
+
+    var losses: [Report.Section] {
+        (result.losses ?? []).map { loss in
+            let kind = isBare && loss.kind == "worker" ? "host" : loss.kind
+            let heading = "Memory with \(kind) \(loss.name) lost" + (months > 0 ? ", in \(Self.span(months))" : "")
+            return Report.Section(heading, [.figure(picture(of: loss, title: heading)), .paragraph(remarks(on: loss))])
+        }
+    }
+
+    private func remarks(on loss: LoadAfterLoss) -> String {
+        let (homeless, shards) = (loss.podsWithoutWorker, loss.shardsLost)
+        let pending = isBare ? "Servers that stay down: \(homeless)." : "Pods that stay Pending: \(homeless)."
+        let sentences = [
+            homeless > 0 ? pending : nil, shards > 0 ? "Shards that lose all their servers: \(shards)." : nil,
+            "This is only the load. To see whether writes resume, run rehearse with the same files.",
+        ]
+        return sentences.compactMap(\.self).joined(separator: " ")
+    }
+
+    /// More rows would not be read.
+    private static let mostRows = 12
+
+    private func picture(of loss: LoadAfterLoss, title: String) -> Report.Picture {
+        func fullness(_ worker: LoadAfterLoss.Worker) -> Double { worker.largestWithAll / (worker.room ?? 1) }
+        let workers = Array(loss.workers.sorted { fullness($0) > fullness($1) }.prefix(Self.mostRows))
+        let top = workers.map { max($0.largestWithAll, $0.room ?? 0) }.max() ?? 0
+        let (unit, scale): (String, Double) = top >= 0x1p31 ? ("Gi", 0x1p30) : ("Mi", 0x1p20)
+        func mark(_ name: String, _ ink: Chart.Ink, _ span: (LoadAfterLoss.Worker) -> (Double, Double)?) -> Chart.Mark?
+        {
+            let boxes = workers.reversed().enumerated().compactMap { index, worker -> Chart.Box? in
+                guard let (from, to) = span(worker), to > from else { return nil }
+                return Chart.Box(x: from / scale...to / scale, y: (Double(index) + 0.7)...(Double(index) + 1.3))
+            }
+            return boxes.isEmpty ? nil : .boxes(boxes, ink, faint: false, name: name)
+        }
+        let servers = isBare ? "servers" : "pods"
+        let marks = [
+            mark("its own \(servers)", .first) { (0, $0.largest) },
+            mark("the pods that it takes over", .second) { ($0.largest, $0.largestWithAll) },
+            mark("its memory today", .alert) { $0.room.map { ($0, $0 + top * 0.005) } },
+        ]
+        let numbers = Report.Table(
+            header: [isBare ? "host" : "worker", servers, "peak memory", "of"],
+            rows: workers.map { worker in
+                [
+                    worker.name, "\(worker.podsWithAll)", KubernetesUnits.approximate(worker.largestWithAll),
+                    worker.room.map(KubernetesUnits.approximate) ?? "unknown",
+                ]
+            })
+        return Report.Picture(
+            title: title,
+            description: "The peak memory of the \(servers) on each remaining machine, the fullest first.",
+            chart: .rows(
+                workers.reversed().map(\.name), x: Chart.Axis(unit, low: 0), marks: marks.compactMap(\.self),
+                rightMargin: 0.05), numbers: numbers, standIn: [.table(numbers)])
+    }
+}

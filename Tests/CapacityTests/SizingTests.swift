@@ -1,0 +1,130 @@
+import Foundation
+import Kubernetes
+import ModelFile
+import Randomness
+import RedisCluster
+import SystemModel
+import Testing
+
+@testable import Capacity
+
+@Suite("The table of sizes")
+struct SizingTests {
+    private func sizing(_ model: CapacityModel, months: Double) -> Sizing? {
+        let limits = LimitForecast.all(of: model).sorted { $0.months ?? .infinity < $1.months ?? .infinity }
+        return Sizing(model, limits: limits, months: months)
+    }
+
+    /// The model with other sizes. A resource without one stays as it is.
+    private func resized(_ model: CapacityModel, _ sizes: [Sizing.Resource: Double]) throws -> CapacityModel {
+        var (system, directives) = (model.model, model.directives)
+        guard case .kubernetes(var deployment) = system.deployment else { throw CancellationError() }
+        for index in deployment.containers.indices {
+            if let size = sizes[.memoryRequest] { deployment.containers[index].requests.memoryBytes = Int(size) }
+            if let size = sizes[.memoryLimit] { deployment.containers[index].limits.memoryBytes = Int(size) }
+        }
+        for index in deployment.objects.nodes.indices {
+            if let size = sizes[.workerMemory] { deployment.objects.nodes[index].allocatable.memoryBytes = Int(size) }
+            if let size = sizes[.workerCores] {
+                deployment.objects.nodes[index].allocatable.cpuMilli = Int(size * 1000)
+            }
+        }
+        system.deployment = .kubernetes(deployment)
+        if let size = sizes[.backlog] { system.conf.replicationBacklogBytes = Int64(size) }
+        if let size = sizes[.replicaBuffer] {
+            (directives.replicaBufferHard, directives.replicaBufferSoft) = (
+                max(size, directives.replicaBufferHard), size
+            )
+        }
+        directives.maxMemory = sizes[.maxMemory] ?? directives.maxMemory
+        let volume = sizes[.volume] ?? model.volumeBytes
+        return CapacityModel(system, directives: directives, volumeBytes: volume.map { Int($0) }, demand: model.demand)
+    }
+
+    @Test("A size is raised exactly if it fills in time, and with the table's sizes nothing fills", arguments: 0..<40)
+    func datesAgreeWithSizes(seed: UInt64) throws {
+        var random = RandomStream(key: seed)
+        func draw(_ low: Double, _ high: Double) -> Double { low * pow(high / low, random.uniform()) }
+        let growth = Demand.Growth.compound(perMonth: draw(1.001, 1.15) - 1.02)
+        let base = try PlanTests.model { demand in
+            demand.keys = .init(draw(1e5, 3e7), growth: growth)
+            demand.writes = .init(draw(10, 1e5), growth: growth)
+        }
+        let uses = base.uses(base.demand)
+        let peak = uses.largest(\.largest.resident)
+        let limit = (peak * draw(0.8, 3)).rounded()
+        let model = try resized(
+            base,
+            [
+                .memoryLimit: limit, .memoryRequest: (limit * draw(0.5, 1)).rounded(),
+                .maxMemory: (limit * draw(0.3, 0.9)).rounded(), .workerMemory: (peak * draw(5, 20)).rounded(),
+                .volume: (uses.largest(\.files.peak) * draw(0.8, 3)).rounded(),
+            ])
+        let months = seed.isMultiple(of: 5) ? 0 : draw(1, 18)
+        let sizing = try #require(sizing(model, months: months))
+        func isShort(_ resources: Sizing.Resource...) -> Bool { resources.contains { sizing[$0]?.isShort == true } }
+        for size in sizing.sizes {
+            let fills = size.limits.contains { $0.isReached(within: months) }
+            switch size.cause {
+            case nil: #expect(fills == size.isShort, "\(size)")
+            case .advice: #expect(size.isShort && [.backlog, .cpuRequest, .shards].contains(size.resource))
+            case .moreShards: #expect(isShort(.shards, .workers), "\(size)")
+            case .otherSizes: #expect(isShort(.backlog, .replicaBuffer, .memoryRequest, .shards), "\(size)")
+            }
+        }
+        let needed = Dictionary(uniqueKeysWithValues: sizing.sizes.map { ($0.resource, $0.needed) })
+        #expect(try #require(needed[.memoryRequest]) <= #require(needed[.memoryLimit]))
+        #expect(try #require(needed[.maxMemory]) <= #require(needed[.memoryLimit]))
+        // As with --patch, a buffer that is large enough stays as it is.
+        let bought = try resized(model, needed.filter { $0.key != .replicaBuffer || isShort(.replicaBuffer) })
+        let (shards, workers) = (try #require(needed[.shards]), try #require(needed[.workers]))
+        let isSpreadAlike = workers == (2 * shards / 3).rounded(.up)
+        let solved = Set(sizing.sizes.flatMap(\.limits).map(\.limit.name))
+        for limit in bought.limits(sizing.demand.scaled(by: 3 / shards))
+        where solved.contains(limit.name) && (isSpreadAlike || !limit.name.contains("worker")) {
+            #expect(limit.ratio <= 1, "\(limit.name): \(limit.use) of \(limit.capacity)")
+        }
+    }
+
+    @Test("Shards are added for a thread or a server that would be too large")
+    func shards() throws {
+        let large = try #require(sizing(try PlanTests.model { $0.keys = .init(2e9) }, months: 1))
+        #expect(try #require(large[.shards]).needed > 10 && #require(large[.memoryRequest]).needed <= 36 * 0x1p30)
+        #expect(try Double(large.servers) == 2 * #require(large[.shards]).needed)
+        let busy = try #require(sizing(try PlanTests.model { $0.writes = .init(500_000) }, months: 1))
+        #expect(try #require(busy[.shards]).needed > 6)
+        let empty = try PlanTests.model { demand in
+            demand.keys = .init(0)
+            PlanTests.quiet(&demand)
+        }
+        #expect(sizing(empty, months: 1) == nil)
+    }
+
+    @Test("A trend starts at today's use, and its band holds it")
+    func trends() throws {
+        let model = try PlanTests.model()
+        let trends = UsageTrend.all(of: model, sizing: try #require(sizing(model, months: 12)))
+        let volume = try #require(trends.first { $0.resource == .volume })
+        #expect(volume.points.first?.use == model.uses(model.demand).largest(\.files.peak))
+        #expect(volume.points.last?.months == 15 && volume.points.last?.limit == 200e6)
+        #expect(trends.flatMap(\.points).allSatisfy { $0.range.contains($0.use) })
+        #expect(try #require(volume.points.last).range.upperBound > #require(volume.points.last).use)
+    }
+
+    @Test("The worker that remains takes all six pods")
+    func losses() throws {
+        let model = try PlanTests.model()
+        let losses = LossLoad.worst(of: model, sizing: try #require(sizing(model, months: 0)))
+        #expect(losses.map(\.kind) == [.worker])
+        #expect(losses.first?.workers.map(\.load.podsWithAll) == [6] && losses.first?.homeless == 0)
+    }
+
+    @Test("demand.growth is that of all amounts, wherever it stands among the settings")
+    func growth() throws {
+        let settings = ["demand.growth=5%/month", "demand.keys=2M", "demand.writes=100"]
+        let demand = try DemandReader.read(overrides: settings)
+        #expect(demand.keys.value == 2_000_000)
+        #expect((demand.keys.after(months: 1) - 2_100_000).magnitude < 1)
+        #expect(demand.writes.growth == demand.keys.growth && demand.reads.value == 0)
+    }
+}
