@@ -4,7 +4,7 @@ package import SystemModel
 
 /// The one change that helps a question's figure most: tried, with the figure before and after.
 package struct BestChange: Sendable {
-    /// What to do, as a headline.
+    /// The recommendation, as a headline.
     package internal(set) var title: String
     /// The figure that the question is about.
     package let measure: Measure
@@ -14,7 +14,7 @@ package struct BestChange: Sendable {
     package let command: String?
     /// Set if the change was simulated on the question's own scenario.
     package var trial: Trial?
-    /// What is worse with it.
+    /// The measure that the change makes worse.
     package var price: Measure?
     /// The change itself, where it is one of the model's.
     package var proposal: Proposal?

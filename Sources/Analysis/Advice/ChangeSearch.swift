@@ -8,7 +8,7 @@ package import SystemModel
 
 /// Finds the change that improves a scenario's figure most, using the forecast's random numbers.
 package struct ChangeSearch {
-    /// What one replication says of the question.
+    /// The result of one run.
     package struct End: Sendable {
         /// The cluster has recovered.
         package var isWell: Bool
@@ -30,7 +30,7 @@ package struct ChangeSearch {
         }
     }
 
-    /// What the search tries to improve: the most serious problem.
+    /// The most serious problem, which the search tries to improve.
     private enum Goal: CaseIterable {
         case well, whole, outage
 

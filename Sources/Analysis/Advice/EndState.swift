@@ -4,7 +4,7 @@ import Kubernetes
 import RedisCluster
 import SystemModel
 
-/// What is still wrong when a rehearsal ends, in a sentence: which slots, which pods, why, and until when.
+/// The problems that remain when a run ends, in a sentence: which slots, which pods, why, and until when.
 package struct EndState: Sendable, Equatable {
     /// The most frequent one.
     package let sentence: String
@@ -186,8 +186,8 @@ struct EndStateReader: Sendable {
         return "\(Shard.spoken(shards, of: all)) take no writes\(ends): \(who).\(more)\(rest)"
     }
 
-    /// What else an operator can do: a drained worker takes its pods back, and a volume that is in reach of other
-    /// workers follows a pod that is deleted by force.
+    /// Other remedies for an operator: uncordoning a drained worker, or deleting a pod by force if other workers can
+    /// mount its volume.
     private func rescue(of shard: Shard, _ simulation: ClusterSimulation, _ alive: Set<Int>) -> String? {
         guard let deployment = faults.deployment else { return nil }
         let waiting = shard.servers.first { server in

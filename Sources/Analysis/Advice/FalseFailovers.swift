@@ -6,7 +6,7 @@ import RedisCluster
 package import Statistics
 package import SystemModel
 
-/// What makes a healthy server late, and what that does at a node timeout.
+/// A cause of delay in a healthy server, which may exceed the node timeout.
 package enum Disturbance: String, Sendable, CaseIterable {
     /// fork() for a snapshot or a rewrite blocks one master.
     case fork
@@ -17,7 +17,7 @@ package enum Disturbance: String, Sendable, CaseIterable {
     /// A machine's packets vanish.
     case network
 
-    /// What happens to the servers: pauses are alike.
+    /// The effect on the servers. All pauses have the same one.
     fileprivate var mechanism: Mechanism {
         switch self {
         case .fork, .copyOnWrite: .pause
@@ -140,7 +140,7 @@ package struct FalseFailovers: Sendable {
 
     private static func bounds(_ stratum: Int) -> (low: Double, high: Double) {
         let low = edges[stratum]
-        // What lasts longer than three timeouts is as bad as what lasts four.
+        // Anything longer than three node timeouts has the same effect as four.
         return (low, stratum + 1 < edges.count ? edges[stratum + 1] : low + 1)
     }
 

@@ -7,12 +7,12 @@ package import Statistics
 package import SystemModel
 import Wording
 
-/// What an operator can do where a fault does not end by itself: tried a minute after it.
+/// An operator's remedy for a fault that does not end by itself, tried a minute after the fault.
 package struct Intervention: Sendable {
-    /// What it does, as a headline.
+    /// The remedy, as a headline.
     package let title: String
     package let commands: [String]
-    /// What must be true before it is typed, or what may go wrong.
+    /// A precondition or a risk of the commands.
     package let risk: String?
     /// When the operator acts, ns after the fault.
     package let at: Int64

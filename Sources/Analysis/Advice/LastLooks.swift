@@ -5,7 +5,7 @@ import Survival
 import Synchronization
 package import SystemModel
 
-/// What a table of outcomes does not say of a forecast's replications, noted as each of them ends.
+/// Details of a forecast's runs that the table of outcomes lacks, recorded as each run ends.
 ///
 /// To run them once more for it would double the time of a large cluster's forecast, which takes minutes.
 package final class LastLooks: Sendable {
@@ -21,7 +21,7 @@ package final class LastLooks: Sendable {
     /// By replication.
     private struct Observations {
         var ends: [Int: End] = [:]
-        /// What is wrong at the end of the first ones that end with something wrong.
+        /// The remaining problems of the first runs that end with one.
         var remains: [Int: String?] = [:]
     }
 

@@ -46,7 +46,7 @@ package struct MaintenanceStudy: Sendable {
         package let done: Share
         /// From its beginning until a restart's last pod is Ready again, or a drained worker is empty.
         package let length: Durations?
-        /// What is still wrong when all is over; nil if nothing is.
+        /// The problems that remain at the end; nil if there are none.
         package let remains: EndState?
         package let end: End
         /// The drained worker had no pod in any replication.

@@ -31,7 +31,7 @@ package struct RestartRace: Sendable {
     }
 
     package let curves: [Curve]
-    /// What the model itself says its servers do: a pod that is deleted, with the environment's durations.
+    /// The result of deleting a pod with the model's own durations.
     package let asModelled: (promoted: Share, outage: Durations)?
     /// The same where only the server's process dies, and the kubelet starts its container again.
     package let crashed: (promoted: Share, outage: Durations)?
@@ -128,7 +128,7 @@ package struct RestartRace: Sendable {
 }
 
 extension RestartRace {
-    /// What shortens the outage most when a master's pod is deleted, or its process killed.
+    /// The change that shortens the downtime most when a master's pod is deleted, or its process is killed.
     package static func bestChange(
         _ model: SystemModel, reader: ChangeReader? = nil, _ effort: Effort
     ) -> BestChange? {

@@ -1,8 +1,8 @@
 package import Survival
 package import SystemModel
 
-/// What every single failure does to the majority and to the shards: now, and after the next failover, whichever it
-/// is. Exact by the rules of the protocol, weighted by the probability of each placement.
+/// The effect of each single failure on the quorum and the shards, now and after any next failover. Exact by the rules
+/// of the protocol, weighted by the probability of each placement.
 package struct SafetyTable: Sendable {
     /// A machine, all those of a zone, or one server.
     package struct Row: Sendable {

@@ -43,7 +43,7 @@ package struct WriteLossStudy: Sendable {
     package let rows: [Row]
     /// Writes per second and master.
     package let load: Double
-    /// What a WAIT 1 adds to a write while all is well, ns.
+    /// The latency that WAIT 1 adds to a write in a healthy cluster, ns.
     package let waitLatency: (p50: Double, p99: Double)
     package let isComplete: Bool
 
@@ -174,7 +174,7 @@ private struct ConfirmationWatch: WorldObserver {
 }
 
 extension WriteLossStudy {
-    /// What saves the most writes in the costliest fault; nil if nothing does beyond chance.
+    /// The change that saves the most writes in the costliest fault; nil if no gain is significant.
     package var bestChange: BestChange? {
         let plain = rows.filter { $0.protection == .none }
         guard let worst = plain.max(by: { $0.lost.value < $1.lost.value }), worst.lost.value > 0 else { return nil }

@@ -14,7 +14,7 @@ package struct PodTurn: Sendable {
     /// The scheduler looks at a pod that fitted nowhere again after a minute, and at an eviction that was refused
     /// after five seconds.
     private static let retry: Int64 = 60_000_000_000
-    /// What is not counted by itself: signals, sandboxes, the controller's passes.
+    /// An allowance for signals, sandboxes and the controller's passes.
     private static let rest = 5 * second
     /// A replica reconnects within a second, and its master then waits for the default repl-diskless-sync-delay.
     private static let syncDelay = 6 * second

@@ -3,7 +3,7 @@ package import ModelFile
 import Survival
 import SystemModel
 
-/// What a careful engineer remarks about a model from its files alone.
+/// The findings about a model that need no simulation.
 extension LoadedModel {
     /// The reader's own findings and those of `FindingList`, worst first.
     package var findings: [Finding] {

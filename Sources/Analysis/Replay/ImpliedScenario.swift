@@ -2,17 +2,16 @@ package import Recording
 package import RedisCluster
 package import SystemModel
 
-/// What was done to the cluster according to its recording: from action notes, or else inferred from the nodes'
-/// behaviour.
+/// The faults that a recording shows: from its action notes, or else inferred from the servers' behavior.
 package struct ImpliedScenario: Sendable {
     package let steps: [Step]
     /// True if the steps were inferred rather than noted.
     package let isInferred: Bool
-    /// What was noted or seen and can't be repeated, in sentences. A comparison would mislead.
+    /// Actions and events that can't be simulated, in sentences. A comparison would mislead.
     package let obstacles: [String]
     /// When the recorder could not see running nodes, µs after the recording's start.
     let blindSpots: BlindSpots
-    /// What is not in the recording, in sentences.
+    /// The gaps in the recording, in sentences.
     package let gaps: [String]
 
     package struct Step: Sendable, Equatable {
@@ -104,7 +103,7 @@ extension Action {
     /// Whether the targets are unavailable for a time, so that only the other nodes are observers.
     var keepsAway: Bool { kind == .serverFault || kind == .networkFault }
 
-    /// What was done to its targets.
+    /// The action, in words.
     package var spoken: String {
         switch self {
         case .kill: "killed"

@@ -5,7 +5,7 @@ import RedisCluster
 package struct Violation: Sendable, Equatable {
     /// By when it was seen, ns after the fault.
     package let time: Int64
-    /// What was seen, and what was expected instead.
+    /// The observed event.
     package let seen: String
     package let expected: String
 }

@@ -80,7 +80,7 @@ package struct Reconstruction: Sendable {
     }
 }
 
-/// What is known when every observer has answered once.
+/// The state of the cluster once every observer has answered.
 struct FirstViews {
     private(set) var views: [(observer: NodeName, interval: ObservedInterval, view: ClusterView)] = []
     private(set) var servers: [ObservedServer] = []

@@ -58,7 +58,7 @@ struct RecordedSightings {
         }
     }
 
-    /// What a node shows when it answers again may have changed at any time since it last did.
+    /// A change that a server shows after a silence may have happened at any time since its last answer.
     private mutating func show(_ lines: [ClusterView.Node], _ observer: Int, _ interval: ObservedInterval) {
         let start = min(interval.after, silentSince[observer] ?? interval.after)
         let time = ObservedInterval(after: start, before: interval.before).since(fault)

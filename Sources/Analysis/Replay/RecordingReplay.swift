@@ -29,7 +29,7 @@ package struct RecordingReplay: Sendable {
     /// The largest delay of a running server's answer after the fault, ns. Around that time the server or the recording
     /// machine stalled.
     package let lateness: Int64
-    /// What lies farthest from what was predicted.
+    /// The observation that is farthest from the forecast.
     package let farthest: Outlier?
     /// Mean of the sightings' continuous ranked probability scores, ns: lower fits better.
     package let misfit: Double

@@ -46,7 +46,7 @@ package struct Rehearsal: Sendable {
         }
     }
 
-    /// What a recorder would have seen of the replication that a simulation has just run, up to its horizon.
+    /// The observations that a recorder would have made of the last run, up to its horizon.
     static func seen(
         _ simulation: ClusterSimulation, _ index: Int, names: [NodeName], polling: Polling,
         _ blindSpots: BlindSpots = .none

@@ -24,7 +24,7 @@ package struct ReplayComparison: Sendable {
 }
 
 extension RecordingReplay {
-    /// What was done, in a sentence for each step; times are after the recording's start.
+    /// The actions, with a sentence for each step. Times are from the start of the recording.
     package var actionsInWords: [String] {
         scenario.steps.map { step in
             let whom = step.targets.map { node in

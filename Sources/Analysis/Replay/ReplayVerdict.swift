@@ -196,7 +196,7 @@ package struct Judgement: Sendable {
 }
 
 extension RecordingReplay {
-    /// What a sighting says, with the nodes' ids.
+    /// A sighting in words, with node IDs.
     package func sentence(_ sighting: Sighting) -> String {
         let observer = reconstruction.names[sighting.observer].shortText
         let subject = reconstruction.names[sighting.subject].shortText

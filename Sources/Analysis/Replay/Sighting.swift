@@ -73,7 +73,7 @@ typealias SightingTime = (after: Int64, before: Int64)
 enum Aspect: CaseIterable {
     case failure, role, master, address
 
-    /// What a change from one line to another shows in this respect.
+    /// The kind of sighting that a change between two lines of CLUSTER NODES gives.
     func kind(from earlier: ClusterView.Node, to later: ClusterView.Node) -> Sighting.Kind? {
         switch self {
         case .failure:

@@ -51,8 +51,8 @@ private struct Questions {
     }
 }
 
-/// What a recorder that asks at intervals would have seen of a replication; with the exact instants, and with when it
-/// would have been shown.
+/// The observations that a polling recorder would have made of a run, with both the exact times and the times of the
+/// polls.
 struct SimulatedSightings {
     private var collector: SightingCollector
     private let polling: Polling

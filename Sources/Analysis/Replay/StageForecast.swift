@@ -35,7 +35,7 @@ package struct LiveComparison: Sendable {
     private var recording: Recording
     private let base: SystemModel
     private var told: Set<Int> = []
-    /// What has been done so far, if anything; nil before the cluster is known.
+    /// The actions so far; nil before the cluster is known.
     package private(set) var implied: ImpliedScenario?
     /// The masters that own slots when the recording begins.
     package private(set) var masters: [NodeName] = []

@@ -11,7 +11,7 @@ struct Surprise {
     let timing: Double
     let loneliness: Double
     let occurrence: Double
-    /// What of the recording lies farthest out; nil if nothing can be compared.
+    /// The largest outlier of the recording; nil if nothing can be compared.
     let farthest: Outlier?
 
     /// The minimum number of replications needed to call a time an outlier.

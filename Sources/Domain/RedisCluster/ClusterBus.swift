@@ -1,5 +1,5 @@
-/// What all nodes of one simulation share: messages in flight, the slot sets they name, and the text behind ids and
-/// addresses. Flat buffers reused for ever: sending allocates nothing once the high-water mark is reached.
+/// The state that all nodes of one simulation share: messages in flight, the slot sets that they name, and the text of
+/// IDs and addresses. Flat buffers reused for ever: sending allocates nothing once the high-water mark is reached.
 package struct ClusterBus: ~Copyable {
     package var slots: SlotSets
     /// The 40 hex digits behind each `NodeID`.

@@ -30,7 +30,7 @@ package struct ClusterNode: ~Copyable, Sendable {
     /// Nodes that CLUSTER FORGET has removed not long ago.
     var forgotten = FlatArray<Forgotten>()
     package var manualFailover = ManualFailover()
-    /// What replication.c tells cluster.c; written by the host.
+    /// The replication state that cluster.c reads. The host writes it.
     package var replication = ReplicationView()
 
     // MARK: The rest of what cluster.c keeps

@@ -1,4 +1,4 @@
-/// What is wrong with a text that should be CLUSTER NODES or nodes.conf, and where.
+/// A syntax error in CLUSTER NODES or nodes.conf, with its position.
 package struct ClusterViewError: Error, Equatable, CustomStringConvertible {
     /// Both from 1; the column counts bytes.
     package var line: Int

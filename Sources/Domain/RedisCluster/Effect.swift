@@ -22,14 +22,14 @@ package enum Effect: Sendable, BitwiseCopyable {
     case save(fsync: Bool)
     /// replicationSetMaster: follow the node at this address.
     case follow(NodeID, Address)
-    /// What was replicated so far belongs to another shard: the offset is 0 until the replica is in sync (Valkey 8).
+    /// The data replicated so far belongs to another shard, so the offset is 0 until the replica is in sync (Valkey 8).
     case forgetOffset
     /// replicationUnsetMaster: this node is a master now.
     case stopFollowing
     /// Writes block until the given time of the node's clock (pauseClients).
     case pauseWrites(until: Milliseconds)
     case resumeWrites
-    /// What a log would say.
+    /// An event that the server would log.
     case observed(Observation)
 }
 

@@ -1,7 +1,7 @@
 import Randomness
 
-/// What a replica remembers of its election. In 7.0.15 nothing resets it but a restart: not a win, a loss, or a change
-/// of master; later versions set `time` back to 0.
+/// The election state of a replica. In 7.0.15 nothing resets it but a restart: not a win, a loss, or a change of
+/// master; later versions set `time` back to 0.
 package struct Election: Sendable, Equatable {
     /// When votes may be asked for (failover_auth_time).
     package var time: Milliseconds = 0

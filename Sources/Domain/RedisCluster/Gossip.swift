@@ -1,4 +1,4 @@
-/// What a receiver does with each entry of a gossip section, and FAIL by majority.
+/// The handling of each entry of a gossip section, and FAIL by quorum.
 extension ClusterNode {
     /// clusterProcessGossipSection. `sender` may be `noPeer` only for a MEET from an unknown node.
     @inline(__always)

@@ -37,7 +37,7 @@ package struct NodeTable: ~Copyable, Sendable {
 
     /// Reserves storage for `nodes` entries in the slab shared by all tables.
     package mutating func reserve(_ nodes: Int, in slab: inout Slab) {
-        // What pings read comes first, in one piece.
+        // The data that pings read comes first, in one block.
         peers.reservePulses(nodes, in: &slab)
         contactsInOrder.reserve(nodes, in: &slab)
         chains.reserve(nodes + 1, in: &slab)
@@ -50,7 +50,7 @@ package struct NodeTable: ~Copyable, Sendable {
         indexByContact.reserve(nodes, in: &slab)
     }
 
-    /// What `reserve` takes of a slab.
+    /// The bytes that `reserve` takes from a slab.
     package static func byteCount(_ nodes: Int) -> Int {
         pingByteCount(nodes) + Slab.rounded(nodes * MemoryLayout<Peer>.stride)
             + 2 * Slab.rounded(nodes * MemoryLayout<Milliseconds>.stride)

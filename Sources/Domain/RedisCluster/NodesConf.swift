@@ -1,4 +1,4 @@
-/// What a save writes: the table without handshakes, and the vars line.
+/// The contents of nodes.conf: the table without handshakes, and the vars line.
 package struct SavedConfig: Sendable {
     /// Numbers of `ClusterBus.savedLines`, in order.
     var lines: [Int32] = []

@@ -8,7 +8,7 @@ package struct SavePoint: Sendable, Equatable {
         self.changes = changes
     }
 
-    /// What config.c sets by default.
+    /// The defaults of config.c.
     package static let usual = [
         SavePoint(seconds: 3600, changes: 1), SavePoint(seconds: 300, changes: 100),
         SavePoint(seconds: 60, changes: 10_000),

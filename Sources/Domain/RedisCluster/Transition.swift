@@ -24,7 +24,7 @@ package struct Transition: Sendable, Equatable {
 }
 
 extension ClusterView {
-    /// What changed since `earlier`, in this view's order, then what is gone in the order of the earlier one.
+    /// The changes since `earlier` in this view's order, followed by the removed nodes in the earlier view's order.
     ///
     /// Pings and pongs come and go all the time and are not reported.
     package func transitions(since earlier: ClusterView) -> [Transition] {

@@ -1,4 +1,4 @@
-/// What happens between the kubelet's decision to stop a container and the server's exit.
+/// The steps between the kubelet's decision to stop a container and the server's exit.
 package struct ContainerStop: Sendable, Equatable {
     /// One thing that a preStop hook does.
     package enum HookStep: Sendable, Equatable {

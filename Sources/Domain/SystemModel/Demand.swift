@@ -7,7 +7,7 @@ package struct Demand: Sendable {
     package var keys = Amount(0)
     /// Bytes of a key's name.
     package var keySize = ByteSizes(constant: 24)
-    /// What the keys hold; the shares sum to 1.
+    /// The kinds of values. Their fractions sum to 1.
     package var values: [ValueClass] = [ValueClass()]
     /// Share of the keys that expire, 0 ... 1.
     package var expiring = 0.0

@@ -1,7 +1,7 @@
 package import DiscreteEvent
 package import Kubernetes
 
-/// What manifests cannot say: how long things take. Distributions are of nanoseconds.
+/// The latencies, which manifests don't show. Distributions are of nanoseconds.
 package struct Environment: Sendable {
     package var network = Network()
     package var process = Process()
@@ -157,8 +157,8 @@ package struct Environment: Sendable {
         package var startUp = Distribution.lognormal(p50: 15e6, p99: 60e6)
         /// Additional time to load the dataset from the AOF or snapshot; no requests are served meanwhile.
         package var loading = Distribution.constant(0)
-        /// What the dataset adds to a full resynchronisation: it is written, sent, and then loaded by the replica,
-        /// which takes it as long as `loading`.
+        /// The time that the dataset adds to a full resync: it is written, sent, and then loaded by the replica, which
+        /// takes as long as `loading`.
         package var fullCopy = Distribution.constant(0)
         /// Time for a replica to free its old data in a full resynchronisation. It is silent meanwhile, depending on
         /// `replica-lazy-flush` and its version.

@@ -11,7 +11,7 @@ package struct KubernetesDeployment: Sendable {
     package var containers: [Container]
     /// How it is stopped, by set of the roster.
     package var stops: [ContainerStop]
-    /// What becomes of the servers' files, by set of the roster.
+    /// How long the servers' files last, by set of the roster.
     package var files: [ServerFiles]
     /// Under which address they are known, by set of the roster.
     package var announced: [AnnouncedAddress]

@@ -14,7 +14,7 @@ package struct ObservedCase: Sendable, Equatable {
 
 /// One fact about a real case, in the terms of a forecast.
 package struct ObservedFact: Sendable, Equatable, CustomStringConvertible {
-    /// What an observation is about.
+    /// The subject of an observation.
     package enum Subject: Sendable, Equatable {
         /// A duration or an amount.
         case quantity(Quantity)

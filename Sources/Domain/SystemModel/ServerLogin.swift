@@ -1,4 +1,4 @@
-/// What redis-cli needs, in a server's own container, to connect and authenticate.
+/// The options that redis-cli needs to connect and authenticate inside a server's container.
 package struct ServerLogin: Sendable, Equatable {
     /// Where the password is. The password itself is never kept.
     package enum Password: Sendable, Equatable {

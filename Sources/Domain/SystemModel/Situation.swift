@@ -65,7 +65,7 @@ package struct Situation: Sendable, Equatable {
     /// Each master that is down multiplies the ways by its replicas. Beyond this many, only its first ones are taken.
     private static let mostWays = 64
 
-    /// What is left when these servers are gone for good.
+    /// The cluster that remains after these servers are lost for good.
     package func losing(_ lost: (Int) -> Bool) -> Loss {
         func gone(_ server: Int) -> Bool {
             lost(server) || machines[server] == nil
@@ -87,7 +87,7 @@ package struct Situation: Sendable, Equatable {
         return losing { server in machines[server].map(lost.contains) ?? false }
     }
 
-    /// What the loss of some servers leaves, by the rules of cluster.c alone.
+    /// The cluster after the loss of some servers, by the rules of cluster.c alone.
     package struct Loss: Sendable, Equatable {
         package let mastersLost: [Int]
         package let votersLeft: Int

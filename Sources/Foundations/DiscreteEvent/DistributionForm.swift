@@ -13,7 +13,7 @@ extension Distribution {
         }
     }
 
-    /// What kind of distribution, by the parameters a user would know. Values are ns.
+    /// The kind of distribution, with the parameters that a user knows. Values are ns.
     public enum Form: Sendable, Hashable {
         case constant(Double)
         case uniform(low: Double, high: Double)

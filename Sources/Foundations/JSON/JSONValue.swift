@@ -8,7 +8,7 @@ package enum JSONValue: Sendable {
     case object([(name: String, value: JSONValue)])
 }
 
-/// What is wrong with a text that should be JSON, at which byte from 1.
+/// A syntax error in JSON, with its byte position from 1.
 package struct JSONFault: Error, Equatable {
     package var what: String
     package var column: Int

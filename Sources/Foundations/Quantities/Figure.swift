@@ -1,4 +1,4 @@
-/// What every replication counts or measures beside its outage and its milestones: the one list of it.
+/// The list of all figures that a run counts or measures besides its downtime and milestones.
 ///
 /// Outcomes, journals, results, samples, statistics and pages follow from it, in this order. Journals have a figure
 /// under its name, as a coding key.
@@ -39,7 +39,7 @@ package enum Figure: Int, CaseIterable, CodingKey {
     /// The title, also used in sentences before the value.
     package var words: String { meaning.words }
 
-    /// What a sentence says where it is 0.
+    /// The words for a value of 0.
     package var wordsForNone: String { meaning.none }
 
     private var meaning: (kind: Quantity.Kind, words: String, none: String) {

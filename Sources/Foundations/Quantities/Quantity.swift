@@ -1,4 +1,4 @@
-/// What a replication says in one number, or in a yes or no, by the name that results give it.
+/// A number or a yes-or-no result of a run, with its name in results.
 ///
 /// Statistics, expectations, sweeps and rare events all speak of these, so that a name means the same everywhere.
 package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {

@@ -72,7 +72,7 @@ public struct RandomStream: Sendable, Equatable {
     public mutating func chance(_ probability: Double) -> Bool { uniform() < probability }
 }
 
-/// What a stream's draws are for. Raw values are part of every result's reproducibility: never renumber.
+/// The purpose of a stream's draws. Raw values are part of every result's reproducibility: never renumber.
 public enum StreamPurpose: UInt64, Sendable {
     case ticks = 1
     case loop = 2

@@ -1,4 +1,4 @@
-/// What a cluster that serves all its slots again may still lack.
+/// Words for the problems that may remain after all slots are served again.
 package enum AftermathWords {
     package static let withoutReplica = "some master has no replica"
     package static let withoutPod = "some pod is not back"

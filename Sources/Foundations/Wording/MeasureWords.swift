@@ -1,4 +1,4 @@
-/// What pages call the measures of a change. Their names in JSON are an interface and stay as they are.
+/// The display names of a change's measures. Their names in JSON are an interface and stay as they are.
 package enum MeasureWords {
     /// The beginning of a name and what is printed for it; the first that fits.
     private static let beginnings = [

@@ -5,7 +5,7 @@ package struct ClientCall {
     private(set) var password: String?
     package private(set) var asksForPassword = false
     package private(set) var usesTLS = false
-    /// What `--cluster` is followed by: `create HOST:PORT...`.
+    /// The arguments after `--cluster`: `create HOST:PORT...`.
     package private(set) var manager: [String] = []
     /// `--cluster-replicas`
     package private(set) var replicas: Int?

@@ -11,7 +11,7 @@ package struct LineEdit: Equatable {
     /// A part of what a match is replaced by.
     fileprivate enum Piece: Equatable {
         case text(String)
-        /// What the group of this number matched; 0 is all of it.
+        /// The text that the group with this number matched; 0 is the whole match.
         case group(Int)
     }
 

@@ -1,4 +1,4 @@
-/// What `echo` and `printf` print. Expansions stay as written.
+/// The output of `echo` and `printf`. Expansions stay as written.
 enum PrintedText {
     /// The limit in characters: `printf '%s\n'` repeats its format for every argument.
     private static let longest = 100_000

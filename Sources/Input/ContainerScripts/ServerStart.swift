@@ -4,7 +4,7 @@ package import Kubernetes
 package struct ServerStart {
     /// The configuration file that the server's command names.
     package var file: String?
-    /// What follows it: `--name value`.
+    /// The options that follow it: `--name value`.
     package var options: [String] = []
     /// The last command that can be traced, if it isn't the server's: a script of the image, or the image's own
     /// command. Nil if the server's command is visible.
@@ -15,7 +15,7 @@ package struct ServerStart {
     package var assignedVariables: [String: String] = [:]
     /// The shell that stays the container's first process while the server runs, if one does.
     package var keeper: String?
-    /// What the scripts on the way to the server write into its configuration file.
+    /// The text that the start scripts write into the server's configuration file.
     package var written: WrittenFile?
     /// The directory that a script changes to before it starts the server; empty for the container's working directory.
     package var directory = ""
@@ -34,7 +34,7 @@ package struct ServerStart {
 
 /// A script that a ConfigMap puts into a container.
 package struct MountedScript {
-    /// What messages call it: `start.sh of ConfigMap redis`.
+    /// Its name in messages: `start.sh of ConfigMap redis`.
     package var name: String
     package var text: String
     /// Whether its file mode lets it run directly, not only through a shell.
@@ -141,7 +141,7 @@ package struct ServerStartReader {
     }
 }
 
-/// What a shell is asked to run: `sh -ec SCRIPT ARGUMENTS`, or `sh FILE ARGUMENTS`.
+/// A call of a shell: `sh -ec SCRIPT ARGUMENTS`, or `sh FILE ARGUMENTS`.
 struct ShellCall {
     private(set) var script: String?
     private(set) var file: String?
@@ -165,7 +165,7 @@ struct ShellCall {
     }
 }
 
-/// What redis-server makes of its arguments: a configuration file, and options.
+/// The arguments of redis-server: a configuration file, and options.
 package struct ServerCommandLine {
     /// Nil if none is named: it can only be the first argument.
     package private(set) var file: String?

@@ -1,4 +1,4 @@
-/// What is known of common programs: what they print, and whether they test something or change something.
+/// The known behavior of common programs: their output, and whether they test or change something.
 enum ShellPrograms {
     /// Programs that print nothing and don't change the contents of files.
     private static let silent: Set<String> = [
@@ -37,7 +37,7 @@ enum ShellPrograms {
     /// Whether its exit status is a test result.
     static func asks(_ name: String) -> Bool { seekers.contains(name) || askers.contains(name) }
 
-    /// What a program prints; nil if that is not known. Texts are as `ShellText` has them.
+    /// The output of a program; nil if it is unknown. Texts are as `ShellText` has them.
     static func output(
         of words: ArraySlice<String>, input: String?, hostname: String?, file: (String) -> String?, _ shell: Shell
     ) -> String? {

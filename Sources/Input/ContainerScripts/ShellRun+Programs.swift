@@ -237,7 +237,7 @@ extension ShellRun {
 
     // MARK: Programs
 
-    /// What a call reads.
+    /// The standard input of a call.
     func input(of call: Call) -> Input? {
         for redirection in call.redirections.reversed() {
             switch redirection {

@@ -3,7 +3,7 @@ extension ShellRun {
     /// The most bytes that expansion may add to a word: `a=$a$a` forty times would exhaust memory.
     private static let longestGain = 65_536
 
-    /// What an expansion stands for.
+    /// The value of an expansion.
     private enum Expansion {
         case text(String)
         /// Separate words, even in quotes: `"$@"`.

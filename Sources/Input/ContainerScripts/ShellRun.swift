@@ -33,7 +33,7 @@ package struct ShellRun {
         var isInBackground = false
         /// Its input is the output of the previous command.
         var readsCommand = false
-        /// What it reads, if that is known.
+        /// Its standard input, if that is known.
         package var input: String?
         /// Its output becomes a part of another command: `$(...)`.
         var isSubstituted = false
@@ -70,7 +70,7 @@ package struct ShellRun {
         package var why: String
     }
 
-    /// What an exit leaves.
+    /// The scope that an exit leaves.
     enum Exit { case process, function, loop, round }
 
     /// The state of a shell, or of the container before any shell starts.

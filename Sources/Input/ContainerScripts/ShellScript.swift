@@ -24,7 +24,7 @@ struct ShellScript {
         case document(Int)
         /// `<<< TEXT`
         case text(String)
-        /// What is printed goes to another descriptor: `>&2`.
+        /// The output goes to another descriptor: `>&2`.
         case elsewhere
         case other
     }

@@ -1,7 +1,7 @@
 package import Kubernetes
 import SavedText
 
-/// What scripts leave in a file.
+/// The contents that scripts write into a file.
 package struct WrittenFile: Equatable {
     package struct Line: Equatable {
         package var text: String

@@ -16,7 +16,7 @@ package struct WrittenFiles {
     package init() {}
 
     private(set) var deletions = Deletions()
-    /// What the last command has printed; nil if that is not known.
+    /// The output of the last command; nil if it is unknown.
     private var printed: WrittenFile?
     /// Bytes that may still be written: scripts could double a file again and again.
     private var budget = 4 << 20
@@ -86,7 +86,7 @@ package struct WrittenFiles {
 
     private func content(of path: String) -> WrittenFile { self[path] ?? WrittenFile(original: path, in: container) }
 
-    /// What a command prints; nil if that is not known.
+    /// The output of a command; nil if it is unknown.
     private mutating func output(of call: Call, _ shell: Shell) -> WrittenFile? {
         switch call.name {
         case "echo": return WrittenFile(text: PrintedText.echo(call.arguments, shell))

@@ -103,7 +103,7 @@ package struct PastedLines {
 
     private static func endsPrompt(_ word: Substring) -> Bool { word.last.map { "$#%>❯➜".contains($0) } ?? false }
 
-    /// What kubectl prints beside the objects.
+    /// Whether a line is one of kubectl's messages, and not part of an object.
     private static func isMessage(_ line: Substring) -> Bool {
         let beginnings = [
             "Warning: ", "Error from server", "error: ", "WARNING: Kubernetes configuration file", "walk.go:",

@@ -90,7 +90,7 @@ package struct SourceFile: Sendable {
         return stat(path, &status) == 0 ? min(max(0, Int(status.st_size)), sizeLimit + 1) : 0
     }
 
-    /// What messages call standard input.
+    /// The name of standard input in messages.
     package static let standardInput = "<stdin>"
 
     private static func decoded(_ bytes: [UInt8], _ path: String) throws(Diagnostic) -> SourceFile {

@@ -61,7 +61,7 @@ enum YAMLFault {
         return Diagnostic(at: place, "not YAML", words.why, instead: words.instead)
     }
 
-    /// What the parser says where something should have followed.
+    /// The parser's messages for a missing token.
     private static let missing = [
         "could not find expected ':'", "unexpected end of stream", "',' or '}'", "',' or ']'",
     ]
@@ -80,7 +80,7 @@ enum YAMLFault {
         return indentation.distance(from: indentation.startIndex, to: tab) + 1
     }
 
-    /// What is wrong and what to do, for the parser's own wording of it.
+    /// Translates the parser's message into a cause and a remedy.
     private static func words(for problem: String) -> (why: String, instead: String) {
         let known = table.first { problem.contains($0.sign) }
         return known.map { ($0.why, $0.instead) }

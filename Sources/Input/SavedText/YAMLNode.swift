@@ -60,7 +60,7 @@ package struct YAMLNode: Sendable {
         return nil
     }
 
-    /// What a message calls this value: "5s", "a list", "a mapping", "nothing".
+    /// This value in a message: "5s", "a list", "a mapping", "nothing".
     package var spoken: String {
         switch content {
         case .scalar(let text, _): isNull ? "nothing" : "\"\(Self.shortened(text))\""

@@ -20,7 +20,7 @@ package struct LabError: Error, Equatable, CustomStringConvertible {
 }
 
 extension LabError {
-    /// What the system said about a call that failed.
+    /// The error of a failed system call.
     static func system(_ what: String, _ code: Int32) -> LabError {
         LabError(what, String(cString: strerror(code)), instead: "change that, or choose another place")
     }

@@ -3,7 +3,7 @@ package import LiveCluster
 package import RedisClient
 package import RedisCluster
 
-/// What a live cluster's servers said. Reading it changes nothing there.
+/// The replies of a live cluster's servers. Reading it changes nothing there.
 package struct ClusterReading: Sendable {
     package var servers: [ServerReading]
     /// Describes what could not be read.

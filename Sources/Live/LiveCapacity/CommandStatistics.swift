@@ -16,7 +16,7 @@ extension InfoReply {
         return commands
     }
 
-    /// What a database holds.
+    /// The key counts of a database.
     struct Database {
         var number: Int
         var keys: Double

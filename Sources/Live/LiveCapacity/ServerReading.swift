@@ -2,7 +2,7 @@ import RESP
 package import RedisClient
 package import RedisCluster
 
-/// What one server said, twice, and what a sample of its keys is like.
+/// Two readings of one server, and a sample of its keys.
 package struct ServerReading: Sendable {
     package var address: ServerAddress
     package var before: InfoReply
@@ -169,7 +169,7 @@ struct ServerQuestions {
     private static let largestSaved = 16_384.0
     private static let mostSaved = 1_000_000.0
 
-    /// What the command that counts a type's elements is called.
+    /// The command that counts the elements of each type.
     private static let counts = ["hash": "HLEN", "list": "LLEN", "set": "SCARD", "zset": "ZCARD"]
 
     /// Reads the values' element counts and snapshot sizes. Anything that the user may not read stays nil.

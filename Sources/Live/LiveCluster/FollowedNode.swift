@@ -1,7 +1,7 @@
 import Recording
 import RedisCluster
 
-/// What is known of one node, from its own answers.
+/// The state of one server, from its own replies.
 struct FollowedNode {
     /// Where it answers, or answered last.
     var place: ClusterFollower.PlaceID?

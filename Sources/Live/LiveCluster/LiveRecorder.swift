@@ -4,7 +4,7 @@ package import RedisCluster
 
 /// Why a cluster can't be recorded.
 package enum LiveClusterError: Error, Equatable, CustomStringConvertible {
-    /// What each of the given addresses said.
+    /// The reply of each given address.
     case noAnswer([String])
     /// Recording was stopped before any node answered.
     case stopped
@@ -27,7 +27,7 @@ package enum LiveClusterError: Error, Equatable, CustomStringConvertible {
 
 /// Callbacks for a running recording. They run on the recorder's queue and must not block it.
 package struct LiveObserver: Sendable {
-    /// What was recorded, as it was seen: redaction concerns the file only.
+    /// Receives the entries as they were observed. Only the file is redacted.
     package var entries: @Sendable ([Recording.Entry]) -> Void
     /// Reports each problem with the recording once.
     package var problem: @Sendable (String) -> Void
@@ -151,7 +151,7 @@ package final class LiveRecorder: Sendable {
         }
     }
 
-    /// What kubectl says of the pods now.
+    /// Records the current pods, as kubectl lists them.
     package func show(_ pods: [PodObservation]) {
         let core = core
         core.queue.execute { core.value.show(pods) }

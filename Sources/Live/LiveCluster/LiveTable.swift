@@ -1,7 +1,7 @@
 package import Recording
 import RedisCluster
 
-/// What a recording shows at a glance while it grows: every node, and the last transitions.
+/// The summary of a growing recording: every server, and the last transitions.
 package struct LiveTable {
     private var views: [NodeName: ClusterView] = [:]
     private var servers: [NodeName: ObservedServer] = [:]

@@ -1,7 +1,7 @@
 import Recording
 package import RedisClient
 
-/// What one server said, in the terms of the follower.
+/// One server's reply, as the follower needs it.
 enum PollAnswer {
     case identity(ServerIdentity)
     case configuration([ObservedServer.Setting])

@@ -2,7 +2,7 @@ import Recording
 package import RedisClient
 import RedisCluster
 
-/// What is asked of a server besides its view, and recorded when it changes.
+/// The fields that are polled besides CLUSTER NODES, and recorded when they change.
 enum StatusFields {
     static let clusterInfo = [
         "cluster_state", "cluster_slots_assigned", "cluster_slots_ok", "cluster_slots_pfail", "cluster_slots_fail",

@@ -1,4 +1,4 @@
-/// What is wrong with a peer's bytes, and where.
+/// A protocol error in a peer's bytes, with its position.
 package struct RESPError: Error, Equatable, Sendable, CustomStringConvertible {
     package var fault: Fault
     /// The offset of the first invalid byte (or, for a limit, of the line that exceeds it), counted from the first byte
@@ -63,7 +63,7 @@ package struct RESPError: Error, Equatable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// What is wrong, without the offset.
+    /// The error without its offset.
     package var what: String { fault.text }
     package var description: String { "\(what), at byte \(offset)" }
 

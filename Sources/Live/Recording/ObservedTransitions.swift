@@ -34,7 +34,7 @@ extension Recording {
         return found
     }
 
-    /// What `observer` last said of the cluster until `time` (µs after the start), if it had said anything.
+    /// The last view of `observer` up to `time` (µs after the start); nil if it had none.
     package func view(of observer: NodeName, at time: Int64) -> ClusterView? {
         var view: ClusterView?
         for entry in entries where entry.observer == observer && entry.time <= time && entry.viewInterval != nil {

@@ -1,7 +1,7 @@
-/// What was done to a cluster, by the word that a recording's notes have for it.
+/// An action on a cluster, by its name in a recording's notes.
 package enum RecordedAction: String, Sendable, CaseIterable {
     case kill, terminate, freeze, cut, loseVolume
-    /// What ends a fault.
+    /// The actions that end a fault.
     case start, thaw, heal
     /// Operator commands.
     case failover, replicate, forget, reset, meet, moveSlots

@@ -43,7 +43,7 @@ package struct Recording: Sendable, Equatable {
         case status(ObservedStatus)
         /// A node stopped answering, or answers again.
         case silence(ObservedSilence)
-        /// What was done to the cluster.
+        /// An action on the cluster.
         case note(Note)
     }
 }

@@ -126,7 +126,7 @@ extension Int64 {
     fileprivate var clamped: Int64 { Swift.max(self, -Int64.max) }
 }
 
-/// What is wrong with a line.
+/// An error in one line.
 struct RecordingLineFault: Error {
     var what: String
 

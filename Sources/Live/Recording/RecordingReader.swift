@@ -1,7 +1,7 @@
 import Glibc
 import RedisCluster
 
-/// What is wrong with a recording, and where.
+/// An error in a recording, with its position.
 package struct RecordingError: Error, Equatable, CustomStringConvertible {
     package var file: String
     /// From 1; nil if the file itself can't be read.
@@ -142,7 +142,7 @@ package struct RecordingReader {
     }
 }
 
-/// What errno says, in words.
+/// The description of an errno.
 func systemError(_ number: Int32 = errno) -> String {
     strerror(number).map { String(cString: $0) } ?? "error \(number)"
 }

@@ -6,7 +6,7 @@ final class ByteStream {
     private let socket: CInt
     private let queue: EventQueue
     private let session: TLSSession?
-    /// What the server sent, in the clear.
+    /// Receives the server's bytes after decryption.
     private let onBytes: (UnsafeRawBufferPointer) -> Void
     private let onEnd: (RedisError) -> Void
     /// Settled when the socket is closed.
@@ -15,7 +15,7 @@ final class ByteStream {
     private var writer: (any DispatchSourceWrite)?
     /// Sources that still watch the socket.
     private var watchers = 0
-    /// What the system has not taken yet, from `taken` on.
+    /// The bytes that the kernel has not accepted yet, from `taken` on.
     private var outgoing: [UInt8] = []
     private var taken = 0
     private var isOpen = true

@@ -23,7 +23,7 @@ package struct ConnectionOptions: Sendable {
     }
 }
 
-/// What a command line says about a connection, flag by flag, with redis-cli's names.
+/// The connection flags of a command line, with redis-cli's names.
 package struct ConnectionFlags: Sendable {
     package var tls = false
     package var cacert: String?

@@ -1,6 +1,6 @@
 import RESP
 
-/// What the server reported about itself when the connection began.
+/// The server's reply at the start of a connection.
 package struct Greeting: Sendable, Equatable {
     /// 3, or 2 if the server has no HELLO, does not let us use it, or speaks no RESP3.
     package var protocolVersion: Int

@@ -7,7 +7,8 @@ package enum RedisError: Error, Sendable, Equatable, CustomStringConvertible {
     case refused
     /// The host can't be reached: unknown name, no route, or host down.
     case unreachable(String)
-    /// What did not happen within which time. The connection is closed: a late reply could not be told from the next.
+    /// The operation that timed out, and its limit. The connection is closed: a late reply could not be told from the
+    /// next.
     case timeout(waitingFor: String, after: Duration)
     /// The connection ended, or was cut, from outside.
     case reset

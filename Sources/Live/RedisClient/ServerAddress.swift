@@ -3,8 +3,8 @@ package struct ServerAddress: Sendable, Hashable, CustomStringConvertible {
     package var host: String
     /// 1 to 65535.
     package var port: Int
-    /// What the server there is called by its cluster (`cluster-announce-hostname`): its certificate may bear this name
-    /// in place of the host. It is ignored for equality, because what a server announces may change.
+    /// The server's `cluster-announce-hostname`, which its certificate may have instead of the host. It is ignored for
+    /// equality, because what a server announces may change.
     package var announcedName: String?
 
     /// - Parameter announcedName: nil, or empty as in CLUSTER NODES, if it announces none.

@@ -27,7 +27,7 @@ struct SocketAddress: Sendable {
         return found
     }
 
-    /// What `connect` says, as 0 or as an errno.
+    /// Calls `connect`, and returns 0 or an errno.
     func connect(_ socket: CInt) -> CInt {
         let status = bytes.withUnsafeBytes { raw in
             raw.withMemoryRebound(to: sockaddr.self) {

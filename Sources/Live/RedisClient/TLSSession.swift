@@ -6,7 +6,7 @@ final class TLSSession {
     /// From the server, encrypted. They belong to the session.
     private let incoming: OpaquePointer
     private let outgoing: OpaquePointer
-    /// What waits for the end of the handshake.
+    /// The bytes that wait for the end of the handshake.
     private var unsent: [UInt8] = []
     private var plain = [UInt8](repeating: 0, count: 1 << 14)
     private let names: ServerNames
@@ -69,7 +69,7 @@ final class TLSSession {
         return true
     }
 
-    /// What is to go to the server now.
+    /// The bytes to send to the server now.
     func takeEncrypted() -> [UInt8] {
         let count = BIO_ctrl_pending(outgoing)
         guard count > 0 else { return [] }

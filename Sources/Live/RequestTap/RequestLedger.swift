@@ -1,4 +1,4 @@
-/// What became of an application's requests, by the shard that had their keys when it began. Times are ns of the
+/// The results of an application's requests, by the shard that had their keys at the start. Times are ns of the
 /// monotonic clock.
 package struct RequestLedger: Sendable {
     /// The requests for the keys of one shard.

@@ -1,6 +1,6 @@
 import Wording
 
-/// What a person who acts on a result reads: an answer first, then everything that repeats, limits and supports it.
+/// A result for people: the answer first, then its details, limitations and validation.
 ///
 /// A report is made from a result's JSON alone, and the same JSON gives the same report. It is the one description of a
 /// page: a terminal and `-o markdown` show its answer, caption, sections and closing, files of HTML and Markdown all of
@@ -14,23 +14,23 @@ package struct Report: Sendable, Equatable {
     package var answer: [String]
     /// Shown before the answer, because the whole answer depends on it.
     package var notice: [Block] = []
-    /// What the figures are of, and how they are to be read.
+    /// Explains the figures.
     package var caption: String?
-    /// What a terminal begins with, where that is not the answer and the caption.
+    /// The opening for a terminal, if it differs from the answer and the caption.
     package var opening: [Section]?
-    /// What repeats the result, with a name for each: command, seed, version, digest of the inputs.
+    /// The facts that reproduce the result: command, seed, version, and digest of the inputs.
     package var reproduction: [Fact] = []
-    /// What the files leave open first, then guesses, then the rest.
+    /// The assumptions: first those about the files, then estimates, then the rest.
     package var assumptions: [Assumption] = []
     package var notModelled: [String] = []
-    /// What the result was validated against, the status first.
+    /// The validation of the result, starting with its status.
     package var validation: [String] = []
     package var sections: [Section] = []
-    /// What a page shows before everything else; a terminal and Markdown have words only.
+    /// The picture at the top of a page. Terminals and Markdown omit it.
     package var drawing: Drawing?
     /// Whether a terminal lists what is assumed and what is not modelled, too.
     package var isBasisTold = false
-    /// What the words and numbers above mean, and what to do next.
+    /// Explanations of the report's terms, and the next steps.
     package var closing: [Block] = []
     /// The one change that helps most, and what is typed for it.
     package var change: [Block] = []
@@ -41,7 +41,7 @@ package struct Report: Sendable, Equatable {
         self.answer = answer
     }
 
-    /// What a page has below its answer and what that rests on.
+    /// The sections between the answer and the assumptions.
     var body: [Section] {
         let notes = closing + change
         return sections + (notes.isEmpty ? [] : [Section("Notes", notes)])
@@ -181,12 +181,12 @@ package struct Report: Sendable, Equatable {
     /// Where nothing is drawn, on a terminal and with `-o markdown`, other blocks stand in its place or nothing does.
     package struct Picture: Sendable, Equatable {
         package var title: String
-        /// What the chart shows and what is to be seen in it, in a sentence or two.
+        /// A description of the chart, in a sentence or two.
         package var description: String
         package var chart: Chart
         /// Nil if tables beside the chart have them.
         package var numbers: Table?
-        /// What a terminal shows in the chart's place.
+        /// Replaces the chart on a terminal.
         package var standIn: [Block]
 
         package init(title: String, description: String, chart: Chart, numbers: Table?, standIn: [Block] = []) {

@@ -1,4 +1,4 @@
-/// What an application saw on a real cluster whose master was killed, beside what was forecast for that cluster.
+/// An application's downtime on a real cluster whose master was killed, beside the forecast for that cluster.
 ///
 /// Six servers of Redis 7.0.15 on one machine's loopback, as `models/six-processes` has them. A program with the real
 /// library wrote a key of each shard ten times a second; 8 times a master was killed (SIGKILL), and was started again

@@ -19,7 +19,7 @@ package struct Outcome: Sendable, Equatable {
     package var confirmedWritesLost: Double = 0
     /// Nodes of this replication that were hit, by process index.
     package var victims: [Int] = []
-    /// What else is missing at the horizon, whether or not every slot takes writes.
+    /// The other things that are missing at the horizon, whether or not every slot takes writes.
     package var missing: Missing = []
 
     package init(replication: Int) { self.replication = replication }
@@ -59,7 +59,7 @@ package struct Outcome: Sendable, Equatable {
         package static let successor = Missing(rawValue: 16)
     }
 
-    /// What prevents recovery at the horizon, most fundamental first.
+    /// The reasons why the cluster has not recovered at the horizon, most fundamental first.
     package enum Obstacle: String, Sendable, CaseIterable {
         case none
         case neverFormed = "the servers never become a cluster"

@@ -2,7 +2,7 @@ import RedisCluster
 
 /// The wall clock that Redis reads. One clock for all hosts: NTP's error is below a tick. Instants are simulated ns.
 struct WallClock: BitwiseCopyable {
-    /// What it shows at instant 0, ns since the epoch.
+    /// Its time at instant 0, ns since the epoch.
     var offset: Int64 = 0
 
     @inline(__always)

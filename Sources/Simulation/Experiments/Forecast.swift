@@ -2,8 +2,7 @@ package import ClusterModel
 package import Quantities
 package import Statistics
 
-/// What a table of replications says about the next fault of its kind: probabilities, times and reasons, each with its
-/// 95 % interval.
+/// The forecast for a fault, from a table of runs: probabilities, times and causes, each with its 95 % interval.
 package struct Forecast: Sendable {
     /// Replications counted; at least 1.
     package let replications: Int

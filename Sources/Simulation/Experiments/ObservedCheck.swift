@@ -6,7 +6,7 @@ package struct ObservedCheck: Sendable {
     /// An observation outside this central share of the forecast's cases is inconsistent with it.
     package static let centralShare = 0.98
 
-    /// What the forecast says of the observation's subject.
+    /// The forecast for the observation's subject.
     package enum Prediction: Sendable {
         /// Over all replications, endless where it never happened or ended; the band holds the median of as many trials
         /// as were made with `centralShare`.

@@ -2,8 +2,8 @@ import ClusterModel
 package import Statistics
 package import SystemModel
 
-/// What a change of one assumption does to a forecast: the same replications with the same random numbers, once as they
-/// are and once with the change.
+/// The effect of one changed assumption on a forecast. The same runs use the same random numbers with and without the
+/// change.
 package struct SensitivityStudy: Sendable {
     private let scenario: Scenario
     private let seed: UInt64

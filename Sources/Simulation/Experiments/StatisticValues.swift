@@ -21,7 +21,7 @@ extension OutcomeTable {
         }
     }
 
-    /// What a statistic is made of, replication by replication: its quantity, or 1 if its event occurred.
+    /// The value of a statistic in each run: its quantity, or 1 if its event occurred.
     package func values(of statistic: Statistic) -> [Double] { values(of: statistic, first: count) }
 
     /// The same for the first replications only.

@@ -23,7 +23,7 @@ do {
 
         import SystemModel
 
-        /// What real servers did.
+        /// Measurements of real servers.
         enum MeasuredOn {
             static let servers: [[MeasuredCase]] = [
         \(servers.map(\.entry).joined(separator: "\n"))

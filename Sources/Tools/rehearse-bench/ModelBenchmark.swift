@@ -1,7 +1,7 @@
 import AllocationCounter
 import ClusterModel
 
-/// What a model does per CPU second, and what one of its events costs beside a PHOLD event of the same run.
+/// A model's throughput per CPU second, and the cost of one of its events relative to a PHOLD event in the same run.
 struct ModelBenchmark {
     let name: String
     let simulation: ClusterSimulation

@@ -17,7 +17,7 @@ struct Phold {
         Int64(Distribution.exponential(mean: 1e6).quantile(min(Double(index) / 1024, 1 - 0x1p-16)))
     }
 
-    /// What a run leaves behind. The checksum sums, over all events, the time since the process's last one times the
+    /// The result of a run. The checksum sums, over all events, the time since the process's last one times the
     /// process's count of events so far: it differs as soon as two events change places.
     struct Timing {
         var checksum: UInt64

@@ -7,7 +7,7 @@ import SystemModel
 package struct ServerHome: Sendable, Equatable {
     /// As the container names it.
     package let directory: String
-    /// What is mounted there; nil for the container's own layer.
+    /// The volume that is mounted there; nil for the container's own layer.
     package let volume: String?
 
     package init(directory: String, volume: String?) {

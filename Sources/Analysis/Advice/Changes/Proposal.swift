@@ -13,7 +13,7 @@ package struct Proposal: Sendable {
     }
 
     package let kind: Kind
-    /// What to do, as a headline.
+    /// The recommendation, as a headline.
     package let title: String
     package internal(set) var model: SystemModel
     /// The part that changes the user's files.
@@ -89,7 +89,7 @@ extension StatefulSet {
     }
 }
 
-/// What a model's files say with a change in them.
+/// A model as it is read from its files with a change in them.
 package struct ChangedReading: Sendable {
     /// Nil if the change can't be written into the files.
     package let model: SystemModel?

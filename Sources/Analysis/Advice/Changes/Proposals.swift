@@ -5,7 +5,7 @@ import Runbook
 import Survival
 import SystemModel
 
-/// What could be changed about a model: everything that applies to it. Whether it helps is not said here.
+/// All changes that apply to a model. Whether it helps is not said here.
 struct Proposals {
     let model: SystemModel
     let state: ClusterState

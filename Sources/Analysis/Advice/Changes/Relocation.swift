@@ -1,7 +1,7 @@
 import SystemModel
 
-/// What a machine more is good for: which replicas go there, whom they follow then and which of them are promoted, so
-/// that the loss of as few machines as possible is fatal.
+/// The best use of one more worker: which replicas move there, whom they follow and which are promoted, so that as few
+/// losses of a worker as possible are fatal.
 ///
 /// Only replicas move: deleting one takes no slot away, while a master that goes is replaced by a replica, and every
 /// later step would find other roles.

@@ -45,7 +45,7 @@ extension Proposals {
                 + moved.replicas.map(shell.promote), names: names(in: moved.result))
     }
 
-    /// What must separate a shard's servers: a machine if they share one, otherwise a zone.
+    /// The fault domain that must separate a shard's servers: a worker if they share one, otherwise a zone.
     private func place(_ situation: Situation) -> String {
         let isOnOne = faults.occupied.contains { !situation.losing(machine: $0).shardsWithoutCopy.isEmpty }
         return isOnOne ? "machine" : faults.domains.first?.kind ?? "machine"

@@ -2,7 +2,7 @@ import Assessment
 import Kubernetes
 import SystemModel
 
-/// What rules of Kubernetes can do about zones: they spread pods over them, and know nothing of shards.
+/// Proposals that spread pods over zones. Kubernetes' rules know nothing of shards.
 extension Proposals {
     /// Pods evenly over the zones, and then pairs that lie in two: where pairs and promotions alone can't do it.
     var zoneSpread: Proposal? {

@@ -4,7 +4,7 @@ package import SystemModel
 /// A formula compared with a real server: the setup, the measured value and the formula's prediction.
 package struct FormulaCheck: Sendable {
     package let name: String
-    /// What distinguishes the cases of one formula, such as `keys` or the value size.
+    /// The parameter that distinguishes the cases of one formula, such as `keys` or the value size.
     package let setting: String
     package let unit: String
     package let measured: Double

@@ -2,7 +2,7 @@
 
 import SystemModel
 
-/// What real servers did.
+/// Measurements of real servers.
 enum MeasuredOn {
     static let servers: [[MeasuredCase]] = [
         MeasuredVersion("redis 7.0.15", quantum: 16).did(redis7_0_15),

@@ -1,7 +1,7 @@
 import Glibc
 package import SystemModel
 
-/// What a fork costs in memory: pages that the parent writes while the child lives are there twice.
+/// The memory cost of a fork: pages that the parent writes while the child runs are duplicated.
 ///
 /// jemalloc keeps allocations of one size class together, so a write touches pages of a few pools: those of dictionary
 /// entries, of objects, of texts of the value's class. A freed place is the next one to be used, so an overwritten

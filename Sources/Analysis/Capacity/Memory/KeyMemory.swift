@@ -44,8 +44,8 @@ struct KeyMemory {
         return allocator.usable(object + (overPointer ? max(8, value) : value) + time)
     }
 
-    /// What a slot's tree of names takes, before 7.0 (rax.c): nodes have 4 bytes, a character and a pointer for each
-    /// branch, or all characters up to the next branch and one pointer. Names are taken as a text and a number.
+    /// The size of a slot's tree of key names, before 7.0 (rax.c): nodes have 4 bytes, a character and a pointer for
+    /// each branch, or all characters up to the next branch and one pointer. Names are taken as a text and a number.
     static func tree(of keys: Double, in slots: Double, allocator: Allocator) -> Double {
         guard keys > 0, slots > 0 else { return 0 }
         let mean = keys / slots

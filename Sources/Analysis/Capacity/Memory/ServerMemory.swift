@@ -1,6 +1,6 @@
 import Glibc
 
-/// What a server is doing when its memory is looked at.
+/// The activity of a server for which its memory is calculated.
 package enum MemoryState: String, Sendable, CaseIterable {
     case steady
     case doubling = "table doubling"
@@ -70,8 +70,8 @@ package struct ServerMemory: Sendable {
         return connections * (active * Self.activeConnection + (1 - active) * Self.idleConnection)
     }
 
-    /// What `used_memory` shows at rest, and what counts against `maxmemory`: the backlog does, output buffers of
-    /// replicas beyond it don't (evict.c, freeMemoryGetNotCountedMemory).
+    /// `used_memory` at rest, which counts against `maxmemory`. It includes the backlog, but not the replicas' output
+    /// buffers beyond it (evict.c, freeMemoryGetNotCountedMemory).
     package var used: Double { fixed + slotTables + keyspace.total + clients + backlog }
 
     /// Memory without keys and clients.
@@ -80,7 +80,7 @@ package struct ServerMemory: Sendable {
     /// Resident bytes that a fork shares.
     package var heap: Double { used * fragmentation }
 
-    /// What a replica's link must hold while it gets a full copy: the stream of that time.
+    /// The replication stream that accumulates during a full resync.
     package var resyncBuffer: Double { streamPerSecond * resyncSeconds }
 
     package func stack(_ state: MemoryState) -> MemoryStack {

@@ -3,7 +3,7 @@ package import RedisCluster
 /// The version-dependent memory layout of keys and values. Each rule names the server's source file. Sizes are the
 /// bytes requested from the allocator.
 package struct StorageLayout: Sendable, Equatable {
-    /// What a hash table keeps besides its elements.
+    /// The layout of a hash table's overhead.
     package enum Table: Sendable, Equatable {
         /// A pointer for each bucket, and an entry for each element (dict.c, dictEntry).
         case entries

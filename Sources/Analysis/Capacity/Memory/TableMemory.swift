@@ -1,6 +1,6 @@
 import Glibc
 
-/// What hash tables take besides their elements.
+/// The memory of hash tables, without their elements.
 package struct TableMemory: Sendable {
     private let kind: StorageLayout.Table
     private let allocator: Allocator

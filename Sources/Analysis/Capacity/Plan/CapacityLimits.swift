@@ -168,7 +168,7 @@ extension CapacityModel {
             })
     }
 
-    /// What happens to a master that can't write its files.
+    /// The consequence for a master that can't write its files.
     private var withoutRoom: String {
         if model.conf.appendOnly, model.conf.appendFsync == .always {
             return "its master exits, because of appendfsync always"

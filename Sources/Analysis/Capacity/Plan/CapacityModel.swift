@@ -1,7 +1,7 @@
 import RedisCluster
 package import SystemModel
 
-/// What a system needs for a demand, computed by formulas. `LoadStudy` covers what needs simulation.
+/// The resources that a cluster needs for a workload, computed by formulas. `LoadStudy` covers what needs simulation.
 package struct CapacityModel: Sendable {
     package private(set) var model: SystemModel
     package private(set) var directives: SizingDirectives

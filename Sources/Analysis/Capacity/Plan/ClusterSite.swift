@@ -6,7 +6,7 @@ package import SystemModel
 package struct ClusterSite: Sendable {
     package struct Worker: Sendable, Equatable {
         package var name: String
-        /// What pods may use, and what other pods have requested of it; nil if unknown.
+        /// The allocatable memory; nil if unknown.
         package var memoryBytes: Double?
         package var cores: Double?
         package var requestedByOthers: Double

@@ -11,7 +11,8 @@ package struct LimitForecast: Sendable {
     /// Months at the stated growth; 0 if it is reached already, nil if it is not within 50 years.
     package let months: Double?
 
-    /// What is left, as a share of today's load: 0.5 is half as much again; negative if it is exceeded.
+    /// The remaining capacity as a fraction of today's workload: 0.5 allows 50 % more. It is negative if the limit is
+    /// exceeded.
     package var headroom: Double { factor - 1 }
     package var isExceeded: Bool { factor < 1 }
 

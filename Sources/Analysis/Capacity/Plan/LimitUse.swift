@@ -14,7 +14,7 @@ package struct LimitUse: Sendable, Equatable {
     package let name: String
     /// In words, with the place: "memory of node1 while all its pods rewrite".
     package let subject: String
-    /// What happens beyond it.
+    /// The consequence of exceeding it.
     package let consequence: String
     package let kind: Kind
     package let unit: Unit

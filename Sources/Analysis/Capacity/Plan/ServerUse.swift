@@ -1,4 +1,4 @@
-/// What one server uses at some demand. Bytes, and bytes per second.
+/// The resources that one server uses for a workload. Bytes, and bytes per second.
 package struct ServerUse: Sendable {
     package var server: ClusterSite.Server
     package let keys: Double

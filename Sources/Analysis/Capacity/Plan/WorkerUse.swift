@@ -9,7 +9,7 @@ extension CapacityPlan {
         /// First with all workers present, then with each other worker that has servers lost in turn.
         package let situations: [Situation]
 
-        /// What a worker carries; bytes, bytes per second, and 1 for all of a thread.
+        /// The load of a worker, in bytes, bytes per second and threads.
         package struct Situation: Sendable {
             /// Nil with all workers there.
             package let lost: String?
@@ -34,7 +34,7 @@ extension CapacityPlan {
 }
 
 extension CapacityModel {
-    /// What every worker carries at an amount of the demand, by worker.
+    /// The load of each worker for a workload, by worker.
     ///
     /// - Parameters:
     ///   - now: every server's use with all workers there.

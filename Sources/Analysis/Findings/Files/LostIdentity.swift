@@ -2,7 +2,7 @@ import ModelFile
 import SystemModel
 
 extension ServerSet {
-    /// What happens to nodes.conf when a server restarts.
+    /// Findings about a nodes.conf that a restart loses.
     var lostIdentity: [Finding] {
         guard data.files.identity < .volume else { return [] }
         let place = data.volume.map { " (volume \($0))" } ?? ""

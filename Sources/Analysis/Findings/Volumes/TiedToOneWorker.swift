@@ -33,7 +33,7 @@ extension ClusterVolumes {
         let present = objects.persistentVolumes.filter { volume in
             volume.claim.map { $0.namespace == set.namespace && own.contains($0.name) } ?? false
         }
-        // What a claim that has no volume yet would get.
+        // The volumes that unbound claims would get.
         let open = unboundClaims(of: set).flatMap { claim in
             workers.flatMap { VolumeBinder.candidates(for: claim, in: objects, on: $0) }
         }

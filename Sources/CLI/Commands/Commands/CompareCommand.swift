@@ -86,7 +86,7 @@ struct CompareCommand: ParsableCommand {
             Console.error("\(error.description)\(wasThere && !force ? "; --force replaces it" : "")")
             throw ExitCode(ResultStream.writeFailure)
         }
-        // What is known by now is judged, however it ended.
+        // The observations so far are judged, however the recording ended.
         Interruption.install()
         try judge(loaded, options, writer)
     }

@@ -79,7 +79,7 @@ struct ConnectionArguments: ParsableArguments {
             + named.flatMap { name, value in value.map { [name, $0] } ?? [] }
     }
 
-    /// What may be renewed while a connection is needed.
+    /// The files that may be replaced while the program runs.
     var files: [String] { [passwordFile, cacert, cert, key].compactMap(\.self) }
 
     private var passwordSource: PasswordSource? {

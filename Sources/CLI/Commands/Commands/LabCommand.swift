@@ -33,7 +33,7 @@ struct LabCommand: ParsableCommand {
     static let standardModel = "models/six-processes"
     static let mostTrials = 100_000
     static let mostJobs = 64
-    /// What sysexits.h calls EX_UNAVAILABLE: some cluster could not be had.
+    /// EX_UNAVAILABLE of sysexits.h: a cluster could not be started.
     static let unavailable: Int32 = 69
 
     @Argument(help: "A model of bare processes.", completion: ModelCompletion.words)

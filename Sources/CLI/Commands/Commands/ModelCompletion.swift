@@ -5,7 +5,7 @@ import ModelFile
 import RedisCluster
 import SystemModel
 
-/// What a shell offers where only a model knows the words. It is asked with all that has been typed so far.
+/// Shell completions that depend on a model. It is asked with all that has been typed so far.
 enum ModelCompletion {
     /// Files, and behind a model the scenarios that it can be asked.
     static let words = CompletionKind.custom { typed, _, prefix in
@@ -42,7 +42,7 @@ enum ModelCompletion {
 
     /// Reads the model from the file arguments after the command's name.
     private static func model(in typed: [String]) -> LoadedModel? {
-        // What follows an option is its value, such as the file of a report.
+        // The word after an option is its value, such as the file of a report.
         let words = typed.indices.dropFirst(2).filter { !typed[$0 - 1].hasPrefix("-") }.map { typed[$0] }
         var paths = words.map(ShippedModels.path).filter { FileManager.default.fileExists(atPath: $0) }
         if paths.isEmpty, typed.dropFirst().first == "lab" { paths = [ShippedModels.path(LabCommand.standardModel)] }

@@ -5,7 +5,7 @@ import ModelFile
 import SavedText
 import SystemModel
 
-/// What every command that reads a model takes.
+/// The options of every command that reads a model.
 struct ModelOptions: ParsableArguments {
     @Argument(
         help: ArgumentHelp(
@@ -54,7 +54,7 @@ struct ModelOptions: ParsableArguments {
     /// As messages name it.
     var model: String { paths.joined(separator: " ") }
 
-    /// What repeats a command that takes no more than these.
+    /// The command line that repeats a command with only these options.
     func command(_ name: String) -> String { ResultEnvelope.command(name, paths, overrides) }
 
     /// Reads the model from its files and `--set`. Warnings go to standard error.

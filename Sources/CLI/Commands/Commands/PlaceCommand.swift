@@ -127,7 +127,7 @@ struct PlaceCommand: ParsableCommand {
         try output.give(report.result, isWide: explain)
     }
 
-    /// What the objects lack for a true answer, or the version doesn't follow.
+    /// Warns of missing objects, and of fields that the Kubernetes version ignores.
     private static func warn(of pod: Pod, in objects: ClusterObjects, _ path: String, _ version: KubernetesVersion) {
         if version == .v117, !pod.spec.topologySpreadConstraints.isEmpty {
             Console.error(

@@ -20,7 +20,7 @@ struct RecordCommand: ParsableCommand {
             typed while it runs is recorded as a note; say what you do to the cluster when you do it.
             """.flowing)
 
-    /// What sysexits.h calls EX_UNAVAILABLE: no node answers.
+    /// EX_UNAVAILABLE of sysexits.h: no server answers.
     static let noAnswer: Int32 = 69
 
     @Argument(help: ArgumentHelp("One or more of the nodes; the default port is 6379.", valueName: "host:port"))

@@ -6,7 +6,7 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// What a replay's arguments name.
+/// The files that a replay's arguments name.
 struct ReplayInputs {
     /// Files, in the order of the arguments, those of a directory by name.
     private(set) var recordings: [String]
@@ -18,7 +18,7 @@ struct ReplayInputs {
     let held: Set<String>
     /// The model's files, then the recordings that were read.
     private(set) var files: [InputFile]
-    /// What names all of this on a command line.
+    /// The arguments that name these inputs.
     let arguments: [String]
     let assumptions: [Assumption]
 

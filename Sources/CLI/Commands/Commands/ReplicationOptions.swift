@@ -54,7 +54,7 @@ struct ReplicationOptions: ParsableArguments {
 
     var workers: Int { threads.count }
 
-    /// What the options ask for; where they leave it open, an experiment's file, then 1000 replications.
+    /// The number of runs: from the options, else from an experiment's file, else 1000.
     func plan(_ file: ExperimentFile? = nil) throws -> ReplicationPlan {
         let option = try Expressions.precision(precision, option: "--precision")
         let goal = option ?? (replications == nil ? file?.precision : nil)

@@ -71,7 +71,7 @@ struct ReportWriter {
         }
     }
 
-    /// What sysexits.h calls EX_UNAVAILABLE.
+    /// EX_UNAVAILABLE of sysexits.h.
     static let noGnuplot: Int32 = 69
 
     private let path: String

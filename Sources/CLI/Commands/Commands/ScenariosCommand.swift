@@ -4,7 +4,7 @@ import Results
 import SavedText
 import SystemModel
 
-/// What can be asked of a model.
+/// Lists the scenarios of a model.
 struct ScenariosCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "scenarios", abstract: "List a model's scenarios with their questions and parameters.",

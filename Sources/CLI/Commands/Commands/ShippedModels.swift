@@ -5,8 +5,8 @@ enum ShippedModels {
     /// Whether a word is what a command line calls a shipped model.
     static func isOne(_ word: String) -> Bool { path(word) != word }
 
-    /// What is found at a path; else a shipped model that is called so, with or without `models/` before its name. A
-    /// local `models` folder takes precedence.
+    /// The path if it exists; else the shipped model of that name, with or without `models/` before it. A local
+    /// `models` folder takes precedence.
     static func path(_ word: String) -> String {
         guard word != "-", !word.hasPrefix("/"), !FileManager.default.fileExists(atPath: word), let folder,
             !word.hasPrefix("models/") || !FileManager.default.fileExists(atPath: "models")

@@ -14,7 +14,7 @@ typealias StudyOptions = StudyArguments<DetailedFormats>
 /// For the commands that can be a gate.
 typealias GateStudyOptions = StudyArguments<GateFormats>
 
-/// What every command takes that answers one question by many simulations.
+/// The options of every command that answers one question with many simulations.
 struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
     static var mostReplications: Int { 1_000_000 }
 

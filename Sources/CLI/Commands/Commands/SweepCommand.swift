@@ -120,7 +120,7 @@ struct SweepCommand: ParsableCommand {
     }
 }
 
-/// What a sweep is asked, from options and an experiment's file together; options win.
+/// The settings of a sweep, from options and an experiment's file. Options take precedence.
 struct SweepRequest {
     /// As it was named: where the parts of a sweep are done, a shipped model may lie elsewhere.
     let model: String
@@ -172,7 +172,7 @@ struct SweepRequest {
         self.digest = SweepRequest.digest(digest, sweep)
     }
 
-    /// What a varied key stands for, as far as it does not say so itself.
+    /// An explanation of a varied key whose name is not clear by itself.
     func meaning(of key: String) -> String? {
         if key == "environment.load" { return "writes per second to each master" }
         guard key.hasPrefix("scenario.") else { return nil }
@@ -200,7 +200,7 @@ struct SweepRequest {
         return ExperimentFile.isOne(model) ? try ExperimentFile.read(model) : nil
     }
 
-    /// What lies beside the experiment's file; else a shipped model, where the file calls it as a command line would.
+    /// The model beside the experiment's file; else the shipped model that the file names.
     private static func model(_ file: ExperimentFile) -> String {
         FileManager.default.fileExists(atPath: file.model) || !ShippedModels.isOne(file.writtenModel)
             ? file.model : file.writtenModel
@@ -231,7 +231,7 @@ struct SweepRequest {
         return (alternatives, first, digest)
     }
 
-    /// What a command line would say that asks the same, whether it came from options or from a file.
+    /// The equivalent command line, whether the settings came from options or from a file.
     var arguments: [String] {
         var arguments = [model, "--scenario", scenario]
         for factor in factors { arguments += ["--vary", "\(factor.key)=\(factor.values.joined(separator: ","))"] }

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Foundation
 
-/// What commands' `--help` says, as pages of the manual.
+/// The `--help` of a command as a manual page.
 struct CommandPage {
     /// The part of ArgumentParser's dump of a command (`--experimental-dump-help`) that a page shows.
     private struct Dump: Decodable {

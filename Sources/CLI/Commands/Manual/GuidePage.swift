@@ -7,7 +7,7 @@ struct GuidePage {
     private var next = 0
     private var page: Roff
 
-    /// What the text begins with, where its title does not say it.
+    /// The opening text, if the title does not cover it.
     private let opening: String?
 
     /// Appends the text to a page that has its name already, or to that of a command.

@@ -22,7 +22,7 @@ struct Manual {
         let text: String
     }
 
-    /// What a page can be asked for by, besides that of all commands.
+    /// The names of the manual's pages, except the page of all commands.
     static let topics: [String] = {
         let commands = Rehearse.configuration.subcommands.map { $0._commandName }
         return commands + Guide.allCases.map(\.rawValue).filter { !commands.contains($0) }

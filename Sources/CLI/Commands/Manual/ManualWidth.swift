@@ -1,7 +1,7 @@
 import Foundation
 import Wording
 
-/// What fits a terminal of 80 columns, on which man keeps a margin of 7 on the left.
+/// Widths for a terminal of 80 columns, in which man keeps a left margin of 7.
 enum ManualWidth {
     static let text = 71
     /// The indentation of commands and files, beyond that margin.

@@ -92,7 +92,7 @@ struct Roff {
         return escaped
     }
 
-    /// What can be copied: quotes stay straight.
+    /// Text that can be copied: quotes stay straight.
     static func code(_ text: String) -> String {
         plain(text).replacing("'", with: "\\(aq").replacing("`", with: "\\(ga")
     }

@@ -22,7 +22,8 @@ struct CSVWriter {
         return "\"" + text.split(separator: "\"", omittingEmptySubsequences: false).joined(separator: "\"\"") + "\""
     }
 
-    /// What spreadsheets would compute, in quotes too: an apostrophe before it keeps it a text. Numbers stay numbers.
+    /// Whether a spreadsheet would evaluate the text, even in quotes. A leading apostrophe prevents that. Numbers stay
+    /// numbers.
     private static func isFormula(_ text: String) -> Bool {
         guard let first = text.unicodeScalars.first, text.count > 1, "=+-@\t\r".unicodeScalars.contains(first) else {
             return false

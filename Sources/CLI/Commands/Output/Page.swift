@@ -1,8 +1,8 @@
 import Reports
 import Wording
 
-/// What a report says where nothing can be drawn, and where its basis would push the answer out of sight: as text for a
-/// terminal, or as Markdown.
+/// A report without charts, as text for a terminal or as Markdown. Its assumptions are shortened so that the answer
+/// stays in view.
 struct Page {
     private let parts: [Report.Section]
 

@@ -4,8 +4,8 @@ import Wording
 extension Report.Table {
     /// Columns of text, aligned by their widest cell, after `indent` blanks; no line ends with blanks.
     ///
-    /// What is wider than the terminal has its longest texts wrapped within their columns. Where even that is too wide,
-    /// long names are cut in their middle; what still doesn't fit has each row as a few lines of its own.
+    /// If the table is wider than the terminal, its longest texts are wrapped within their columns. Where even that is
+    /// too wide, long names are cut in their middle; what still doesn't fit has each row as a few lines of its own.
     func lines(indent: Int = 2, width: Int) -> [String] {
         columns(indent: indent, width: width) ?? withShortNames?.columns(indent: indent, width: width)
             ?? stacked(indent: indent, width: width)

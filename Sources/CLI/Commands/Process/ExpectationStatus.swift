@@ -1,7 +1,7 @@
 import ArgumentParser
 import Experiments
 
-/// What the exit status says of expectations.
+/// The exit statuses for expectations.
 enum ExpectationStatus {
     static let missed: Int32 = 2
     static let undecided: Int32 = 3

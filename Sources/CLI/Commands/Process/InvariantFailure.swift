@@ -14,7 +14,7 @@ enum InvariantFailure {
         action.sa_flags = SA_ONSTACK
         action.__sigaction_handler.sa_handler = { _ in
             _ = Foundation.write(STDERR_FILENO, lastWords.baseAddress, lastWords.count)
-            // What sysexits.h calls EX_SOFTWARE.
+            // EX_SOFTWARE of sysexits.h.
             _exit(70)
         }
         for number in [SIGILL, SIGTRAP, SIGABRT, SIGSEGV, SIGBUS, SIGFPE] { sigaction(number, &action, nil) }

@@ -3,7 +3,7 @@ import Wording
 /// One line on a terminal's standard error while replications run, if that takes longer than a second.
 struct ProgressBar {
     var total: Int
-    /// What goes on, in front of the bar.
+    /// The current activity, shown before the bar.
     var label = ""
     private let isWanted: Bool
     private let start = ContinuousClock.now

@@ -7,7 +7,7 @@ protocol TextOutput {
 
 /// Standard output, for results only: buffered, and complete or an error.
 final class ResultStream: TextOutput {
-    /// What sysexits.h calls EX_IOERR.
+    /// EX_IOERR of sysexits.h.
     static let writeFailure: Int32 = 74
 
     private var buffer: [UInt8] = []

@@ -5,7 +5,7 @@ import Statistics
 import SystemModel
 import Wording
 
-/// What a lab's application went through, in words, with the forecast for its servers beside it.
+/// The results of a lab's application in words, beside the forecast for its servers.
 enum ApplicationReport {
     /// `for 8.17 s no answer for the keys of process 2 (114 ms at most before the fault); none of 860 requests failed`
     static func sentence(_ outcome: ApplicationOutcome) -> String {
@@ -30,7 +30,7 @@ enum ApplicationReport {
 
     private static let replications = 200
 
-    /// What the servers alone cost, by simulation: any client adds to that.
+    /// The simulated downtime of the servers alone. A client adds to it.
     ///
     /// - Parameter engine: of the lab's servers, which need not be the model's.
     static func forecast(

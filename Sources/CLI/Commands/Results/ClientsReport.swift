@@ -8,7 +8,7 @@ import Statistics
 import SystemModel
 import Wording
 
-/// What `clients` says.
+/// The answer of `clients`.
 struct ClientsReport {
     /// One fault, and when each client is back after it.
     struct Answer {

@@ -58,7 +58,7 @@ struct CompareSession: Sendable {
         tell(comparison.take(inbox.take()))
     }
 
-    /// What to run, and what is forecast.
+    /// Prints the commands to run, and the forecast.
     private func show(_ comparison: LiveComparison) {
         if !comparison.differences.isEmpty {
             let settings = comparison.differences.map { "--set \($0)" }.joined(separator: " ")

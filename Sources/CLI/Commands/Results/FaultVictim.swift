@@ -99,7 +99,7 @@ extension FailoverMode {
 }
 
 extension Action {
-    /// What sends the action's signals, one after the other.
+    /// The commands that send the action's signals in order.
     fileprivate func signals(_ send: (String) -> String) -> String {
         switch self {
         case .terminate: return send("TERM")

@@ -7,7 +7,7 @@ import Statistics
 import SystemModel
 import Wording
 
-/// What a forecast's charts are drawn from: the distribution of outages, example cases, a placement.
+/// The data of a forecast's charts: the distribution of downtime, example runs and a placement.
 extension ForecastReport {
     // MARK: Distribution
 

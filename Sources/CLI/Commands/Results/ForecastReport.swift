@@ -18,7 +18,7 @@ struct ForecastReport {
     let table: OutcomeTable
     /// Verdicts on the expectations, those from the command line first.
     var verdicts: [Verdict] = []
-    /// What was seen of a real case like the scenario's, where its file says.
+    /// The observations of a real incident, if the scenario's file has any.
     var observed: ObservedReport? { ObservedReport(scenario, in: table) }
     /// Nil if the number of replications was given.
     var precision: ReplicationPlan.Reached?
@@ -29,7 +29,7 @@ struct ForecastReport {
     var keys: Double?
     /// And how many writes a second.
     var writes: Double?
-    /// What is still wrong at the end, by name; nil if nothing is.
+    /// The problems that remain at the end; nil if there are none.
     var remains: EndState?
     /// Set if the scenario has a rolling restart or a drain.
     var work: WorkLength?
@@ -37,7 +37,7 @@ struct ForecastReport {
     var end: Endings?
     var drift: Drift?
     var best: BestChange?
-    /// What ends the fault where it does not end by itself.
+    /// The remedy, if the fault does not end by itself.
     var intervention: Intervention?
     var cases: [ExampleCase] = []
     /// The picture of the median case.

@@ -4,7 +4,7 @@ import Results
 import Statistics
 import Wording
 
-/// What `losses` says.
+/// The answer of `losses`.
 struct LossesReport {
     let study: WriteLossStudy
     let options: StudyOptions

@@ -5,7 +5,7 @@ import Survival
 import SystemModel
 import Wording
 
-/// What the loss of a machine comes to, in words: of the model as it is, and of one with a proposal.
+/// The results of losing a worker in words, before and after a proposal.
 struct MachineLossesText {
     let losses: MachineLosses
     let table: SafetyTable

@@ -8,7 +8,7 @@ import Statistics
 import SystemModel
 import Wording
 
-/// What `maintenance` says.
+/// The answer of `maintenance`.
 struct MaintenanceReport {
     let study: MaintenanceStudy
     let options: StudyOptions
@@ -147,7 +147,7 @@ struct MaintenanceReport {
             + "\(Phrase.estimate(ofDuration: best.anySlot.p50)).\(others)"
     }
 
-    /// What is still missing when drains are done as the model stands, by the example of the one where it is likeliest.
+    /// The problems that remain after a drain, taken from the drain that most likely leaves one.
     private func leftBehind(_ done: [MaintenanceStudy.Row]) -> String? {
         func missing(_ row: MaintenanceStudy.Row) -> Double {
             max(row.aftermath.withoutReplica.value, row.aftermath.withoutPod.value)

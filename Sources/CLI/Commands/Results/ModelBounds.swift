@@ -1,7 +1,7 @@
 import RedisCluster
 import SystemModel
 
-/// What the simulator does not do, and what it was validated against: said with every result.
+/// The simulator's limitations and validation, which every result states.
 enum ModelBounds {
     private static let newest = [ServerVersion.Product.valkey, .redis].compactMap { Engine.newest(of: $0)?.version }
         .map { "\($0.product.spoken) \($0.number)" }.joined(separator: " and ")
@@ -23,7 +23,7 @@ enum ModelBounds {
         "Releases after \(newest).",
     ]
 
-    /// What `capacity` leaves out besides.
+    /// The additional limitations of `capacity`.
     static let notSized = [
         "Contention: servers that share a core, a network link or the kernel's page cache slow each other down. "
             + "busyNeighbours counts for its limits, not for its answer times.",

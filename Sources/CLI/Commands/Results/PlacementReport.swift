@@ -26,7 +26,7 @@ struct PlacementReport {
 
     private var shape: ClusterShape { model.shape }
 
-    /// What matters to Redis: which pods are masters follows from their numbers at creation.
+    /// The statements about Redis. The pods' ordinals at creation decide which are masters.
     private var claims: [Claim] {
         var claims = [
             claim("masterBesideOwnReplica", "a master shares a node with its own replica", masterBesideOwnReplica),
@@ -75,7 +75,7 @@ struct PlacementReport {
 
     // MARK: The answer
 
-    /// What is true of the pods as they stand, if the files say where they are, and what may come of making them anew.
+    /// The answer for today's placement, if the files show it, and for pods that are recreated.
     var answer: String {
         let claims = claims
         let anew = claims.first { $0.name == "masterBesideOwnReplica" }?.probability ?? 0

@@ -8,7 +8,7 @@ extension JudgedProposal {
 }
 
 extension Measure {
-    /// What a change costs by this figure, behind "at the price of".
+    /// This measure as a trade-off of a change.
     var asPrice: String {
         let (now, then) = (words(before.value), words(after.value))
         let what = MeasureWords.of(name.hasSuffix(", p50") ? String(name.dropLast(5)) : name)

@@ -7,7 +7,7 @@ import Statistics
 import SystemModel
 import Wording
 
-/// What `restart` says.
+/// The answer of `restart`.
 struct RestartReport {
     let race: RestartRace
     let options: StudyOptions
@@ -67,7 +67,7 @@ struct RestartReport {
         }
     }
 
-    /// What the environment's durations make of the two ways to come back.
+    /// The results of both kinds of restart with the environment's durations.
     private var asModelled: String? {
         guard let deleted = race.asModelled, let crashed = race.crashed else { return nil }
         return

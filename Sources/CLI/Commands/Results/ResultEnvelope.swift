@@ -6,8 +6,8 @@ import SavedText
 import SystemModel
 import Wording
 
-/// What each result says about itself beside its answer, so that a report can be made of the result alone: how to
-/// reproduce it, its assumptions, its limits and its validation.
+/// The metadata that lets a report be built from a result alone: how to reproduce it, its assumptions, its limitations
+/// and its validation.
 struct ResultEnvelope {
 
     /// `run` of `rehearse.run/v1`.
@@ -43,14 +43,14 @@ struct ResultEnvelope {
         self.evidence = evidence
     }
 
-    /// What repeats a result, as a shell takes it.
+    /// The shell command that repeats a result.
     static func command(_ name: String, _ arguments: [String], _ settings: [String]) -> String {
         // The word of a chart is its options, which are quoted already.
         (["rehearse", name] + arguments + settings.flatMap { ["--set", $0] })
             .map { GeneratedText.named($0) == nil ? Phrase.shellQuoted($0) : $0 }.joined(separator: " ")
     }
 
-    /// What answers the next question about the same model.
+    /// The command for a follow-up question about the same model.
     static func next(_ name: String, _ paths: [String], _ settings: [String]) -> String {
         command(name, paths.map(PipedModel.named), settings)
     }

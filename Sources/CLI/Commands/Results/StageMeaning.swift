@@ -10,7 +10,7 @@ extension Action {
         }
     }
 
-    /// What the stages mean if there are no victims.
+    /// An explanation of the stages if the fault hits no server.
     var meaningOfStages: String {
         switch kind {
         case .creation:

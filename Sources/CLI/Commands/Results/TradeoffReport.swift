@@ -7,7 +7,7 @@ import Statistics
 import SystemModel
 import Wording
 
-/// What `tradeoff` says.
+/// The answer of `tradeoff`.
 struct TradeoffReport {
     let tradeoff: TimeoutTradeoff
     let options: StudyOptions
@@ -71,7 +71,7 @@ struct TradeoffReport {
         return move(from: present, to: point) + rare
     }
 
-    /// What the model's own timeout comes to, if it is among them.
+    /// The result for the model's own timeout, if it was tried.
     private var present: TimeoutTradeoff.Point? {
         tradeoff.points.first { $0.timeout == loaded.model.conf.nodeTimeout }
     }

@@ -2,7 +2,7 @@ import Kubernetes
 import SystemModel
 import Wording
 
-/// What the places of pods mean for zones, or racks, that are lost as a whole: what no node alone takes with it.
+/// The effect of the pods' placement on the loss of a whole zone or rack.
 struct ZonePlacement {
     private let model: SystemModel
     private let name: (Int) -> String

@@ -38,7 +38,7 @@ extension PodDisruptionBudget.Amount {
     }
 }
 
-/// What the eviction API answers.
+/// The response of the eviction API.
 package enum EvictionVerdict: Sendable, Equatable {
     /// The pod is deleted gracefully; where a budget covers it, that budget shrinks by one.
     case granted

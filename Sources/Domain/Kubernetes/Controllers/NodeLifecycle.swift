@@ -1,4 +1,4 @@
-/// What the control plane does about a node that falls silent. All times in ns.
+/// The control plane's reaction to a node that stops reporting. All times in ns.
 ///
 /// From pkg/controller/nodelifecycle and the kubelet's defaults.
 package struct NodeLifecycle: Sendable, Equatable {

@@ -72,7 +72,7 @@ package struct PodRoster: Sendable, Equatable {
         sets[seats[number].set].pod(ordinal: seats[number].ordinal, version: version)
     }
 
-    /// What the controllers of the pods under a budget ask for together (disruption.go, getExpectedScale).
+    /// The total number of replicas that the controllers of a PDB's pods want (disruption.go, getExpectedScale).
     package func expected(under budget: PodDisruptionBudget, version: KubernetesVersion) -> Int {
         sets.reduce(0) { $0 + (budget.covers($1.pod(ordinal: 0, version: version)) ? $1.replicas : 0) }
     }

@@ -78,8 +78,8 @@ package struct StatefulSetController: Sendable {
             maxUnavailable: set.maxUnavailable, version: version)
     }
 
-    /// What the controller does when it sees these pods. Pods with a negative ordinal are ignored, as upstream ignores
-    /// names that it cannot parse; of two with one ordinal the first counts.
+    /// The controller's actions for these pods. Pods with a negative ordinal are ignored, as upstream ignores names
+    /// that it cannot parse; of two with one ordinal the first counts.
     package func next(_ pods: [Replica]) -> Pass {
         var pass = Pass()
         if strategy == .recreate, clear(pods, &pass) { return pass }

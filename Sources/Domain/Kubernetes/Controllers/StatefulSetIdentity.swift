@@ -1,4 +1,4 @@
-/// What a StatefulSet gives each of its pods: a stable name, host name and claims (stateful_set_utils.go).
+/// The stable name, host name and claims that a StatefulSet gives each of its pods (stateful_set_utils.go).
 extension StatefulSet {
     /// The pod's name.
     ///

@@ -1,7 +1,7 @@
 /// A container's `livenessProbe` or `startupProbe`: whether the kubelet lets the container run on. The server model
 /// decides the result.
 package struct LivenessProbe: Sendable, Equatable {
-    /// What makes a try succeed.
+    /// The condition under which an attempt succeeds.
     package enum Demand: String, Sendable {
         /// Nothing that the server does.
         case nothing

@@ -1,6 +1,6 @@
 /// The end of a pod's containers after a graceful delete (v1.17 kuberuntime_container.go). All times in ns.
 package struct PodTermination: Sendable, Equatable {
-    /// What is left of the grace period after preStop is never less than this.
+    /// The minimum grace period that remains after preStop.
     package static let minimumWindow: Int64 = 2_000_000_000
 
     /// When SIGTERM is sent: after preStop.

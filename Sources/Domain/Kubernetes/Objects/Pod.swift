@@ -184,7 +184,7 @@ package struct PodSpec: Sendable, Equatable {
     package var containers: [Container]
     package var initContainers: [Container]
     package var podLevel: PodLevelResources?
-    /// What the pod's runtime class takes for itself.
+    /// The overhead of the pod's runtime class.
     package var overhead: ContainerResources
     package var nodeSelector: Labels
     package var affinity: Affinity

@@ -88,7 +88,7 @@ package struct ResourceQuantity: Sendable, Equatable, Comparable {
         return result
     }
 
-    /// What a suffix multiplies by: 2^binary × 10^decimal.
+    /// The multiplier of a suffix: 2^binary × 10^decimal.
     private struct Scale {
         var binary = 0
         var decimal = 0

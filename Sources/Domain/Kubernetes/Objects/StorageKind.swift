@@ -1,4 +1,4 @@
-/// What a volume is, whichever driver mounts it.
+/// The kind of storage behind a volume, whichever driver mounts it.
 package enum StorageKind: Sendable, Equatable {
     /// A file system of the worker: its own disk, or one that is attached to it.
     case disk

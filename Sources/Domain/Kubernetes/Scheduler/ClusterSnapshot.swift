@@ -10,7 +10,7 @@ struct NodeSnapshot {
     var name: String { node.name }
 }
 
-/// What one scheduling cycle sees.
+/// The state of the cluster for one scheduling cycle.
 struct ClusterSnapshot {
     let objects: ClusterObjects
     /// In the order of the objects' nodes.

@@ -1,4 +1,4 @@
-/// What one filter says of one node.
+/// The result of one filter for one node.
 package struct FilterVerdict: Sendable, Equatable {
     /// Upstream's plugin name in that version.
     package var name: String

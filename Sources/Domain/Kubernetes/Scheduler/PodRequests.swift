@@ -15,7 +15,7 @@ enum PodRequests {
         /// v1.17 sums only the regular containers, for placed pods and in scores.
         static func inPlace(_ version: KubernetesVersion) -> Scope { version == .v117 ? .containers : .everything }
 
-        /// What an incoming pod must find free.
+        /// The requests for which an incoming pod needs room.
         static func incoming(_ version: KubernetesVersion) -> Scope { version == .v117 ? .withInit : .everything }
     }
 
@@ -23,14 +23,14 @@ enum PodRequests {
         total(spec, omitted: Resources(), scope)
     }
 
-    /// What an incoming pod counts in scores: `defaults` for every container that omits a request
+    /// The requests of an incoming pod for scoring, with `defaults` for every container that omits one
     /// (resource_allocation.go, calculatePodResourceRequest).
     static func nonZero(_ spec: PodSpec, _ scope: Scope) -> Resources {
         total(spec, omitted: defaults, scope)
     }
 
-    /// What a placed pod counts in scores. If it has pod-level resources, `defaults` apply only to resources that none
-    /// of its containers requests (framework/types.go, getNonMissingContainerRequests).
+    /// The requests of a placed pod for scoring. If it has pod-level resources, `defaults` apply only to resources that
+    /// none of its containers requests (framework/types.go, getNonMissingContainerRequests).
     static func nonZeroInPlace(_ spec: PodSpec, _ version: KubernetesVersion) -> Resources {
         var omitted = defaults
         if version == .current, let whole = spec.podLevel, whole != PodLevelResources() {
@@ -108,7 +108,7 @@ enum PodRequests {
 }
 
 extension PodSpec {
-    /// What the pod's node has to keep free for it, as `version` counts.
+    /// The resources that the pod's node must reserve for it under `version`.
     package func requests(_ version: KubernetesVersion) -> Resources { PodRequests.written(self, .incoming(version)) }
 }
 

@@ -123,7 +123,7 @@ package struct Scheduler: Sendable {
         }
     }
 
-    /// What ends the cycle before any node is looked at, and the filter that says so; nil if nothing does.
+    /// The problem that ends the cycle before any node is checked, with its filter; nil if there is none.
     private func refusal(of pod: Pod, in objects: ClusterObjects) -> FilterVerdict? {
         if version == .current, RequiredNodeAffinity.nodeNames(pod.spec)?.isEmpty == true {
             return FilterVerdict(name: "NodeAffinity", reasons: ["pod affinity terms conflict"])

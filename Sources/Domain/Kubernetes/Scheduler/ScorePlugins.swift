@@ -1,4 +1,4 @@
-/// What a score is computed from: the pod, the nodes that passed the filters, and the whole snapshot.
+/// The inputs of a score: the pod, the nodes that passed the filters, and the whole snapshot.
 struct ScoringCycle {
     let pod: Pod
     let feasible: [NodeSnapshot]

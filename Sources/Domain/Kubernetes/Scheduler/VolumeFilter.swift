@@ -1,8 +1,8 @@
-/// What a pod's claims allow: the scheduler's filters VolumeBinding and VolumeRestrictions, and the checks before them.
+/// The scheduler's filters VolumeBinding and VolumeRestrictions, and the checks before them.
 enum VolumeFilter {
     static let unboundReason = "pod has unbound immediate PersistentVolumeClaims"
 
-    /// What ends the cycle before any node is looked at; nil if nothing does.
+    /// The problem that ends the cycle before any node is checked; nil if there is none.
     ///
     /// Claims that do not exist or are being deleted do so in both versions. Unbound claims do so in the current
     /// release only, whose VolumeBinding has a PreFilter.
@@ -41,7 +41,7 @@ enum VolumeFilter {
             case .current: reasons.append("node(s) didn't match PersistentVolume's node affinity")
             }
         }
-        // What is unbound here waits for its first consumer.
+        // Claims that are still unbound here wait for their first consumer.
         if !VolumeBinder.canBind(claims.filter { $0.phase != .bound }, on: node, in: objects) {
             reasons.append("node(s) didn't find available persistent volumes to bind")
         }

@@ -4,7 +4,7 @@ package struct ValueRefusal: Error, Sendable, Equatable {
     package var instead: String
 }
 
-/// What a server takes as a directive's value (config.c).
+/// The values that a server accepts for a directive (config.c).
 enum DirectiveValues: Sendable {
     case flag
     /// An integer range, without a unit.

@@ -81,7 +81,7 @@ extension Fragment {
         return ["\(key) |"] + lines.map { $0.isEmpty ? "" : "\(blanks)  \($0)" }
     }
 
-    /// What fits behind a key or a dash; nil for what takes lines of its own.
+    /// The inline form after a key or a dash; nil if it needs lines of its own.
     private var line: String? {
         switch self {
         case .plain(let text): return text

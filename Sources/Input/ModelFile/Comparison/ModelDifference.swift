@@ -20,8 +20,8 @@ package struct ModelDifference: Sendable, Equatable {
 
     private typealias Named = [(name: String, value: String)]
 
-    /// What differs between two models, by name: topology, everything about the deployment, redis.conf as it is in
-    /// force, and the environment's numbers.
+    /// The differences between two models, by name: topology, deployment, effective redis.conf, and the environment's
+    /// numbers.
     package static func all(_ first: LoadedModel, _ second: LoadedModel) -> [ModelDifference] {
         let (one, other) = (first.model, second.model)
         let directives = compare(.directive, one.conf.texts, other.conf.texts)
@@ -67,7 +67,7 @@ package struct ModelDifference: Sendable, Equatable {
         }
     }
 
-    /// What differs between two scenarios: parameters, steps and how long they are watched.
+    /// The differences between two scenarios: parameters, steps and horizon.
     package static func all(_ first: Scenario, _ second: Scenario) -> [ModelDifference] {
         compare(.scenario, parts(first), parts(second))
     }

@@ -4,7 +4,7 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// What a server requires of a client: a password, TLS, or both.
+/// A server's requirements for clients: a password, TLS, or both.
 struct ClientAccess {
     enum Refusal { case password, tls }
 
@@ -36,7 +36,7 @@ extension ClientAccess {
     init(_ pods: PodConfigurationReader) {
         let variables = pods.choice.variables(of: pods.container, pods.set.namespace)
         let directives = pods.conf.others.map { [$0.name] + $0.arguments }
-        // What scripts write and what options say, with values that only the pods know.
+        // The directives from scripts and options, whose values may be known only inside the pods.
         let written = pods.start.written?.lines.map { ShellText.split($0.text) } ?? []
         let options = pods.start.options.joined(separator: " ").split(separator: "--").map {
             ShellText.split(String($0))

@@ -1,7 +1,7 @@
 package import RedisCluster
 package import SystemModel
 
-/// What a container image's name and tag say about the server in it: `redis:7.2.4-alpine`,
+/// The server version that a container image's name and tag imply: `redis:7.2.4-alpine`,
 /// `docker.io/bitnami/redis-cluster:7.0`, `valkey/valkey:8`.
 package struct ImageVersion {
     /// A server that is neither Redis nor Valkey.

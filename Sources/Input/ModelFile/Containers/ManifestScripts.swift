@@ -2,7 +2,7 @@ import ContainerScripts
 import Kubernetes
 import SavedText
 
-/// What the containers of all manifests run: those of Jobs, Pods and every other workload, and their `postStart` hooks.
+/// The commands of all containers in the manifests, including Jobs, Pods and `postStart` hooks.
 struct ManifestScripts {
     /// A container, or one of its hooks, with what it runs.
     struct Script {

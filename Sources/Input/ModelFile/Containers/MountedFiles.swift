@@ -3,7 +3,7 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// What ConfigMaps and Secrets put into the containers of a StatefulSet.
+/// The files that ConfigMaps and Secrets mount into the containers of a StatefulSet.
 extension RedisChoice {
     /// A value of a ConfigMap, or of a Secret.
     struct MountedFile {

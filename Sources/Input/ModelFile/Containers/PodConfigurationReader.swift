@@ -46,7 +46,7 @@ struct PodConfigurationReader {
         conf.others.last { $0.name == directive }?.arguments.first.flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
     }
 
-    /// What listings call the text that scripts write.
+    /// The display name of the text that scripts write.
     private static let scriptOrigin = "the start script"
 
     var place: Place { choice.place(of: set) }
@@ -199,7 +199,7 @@ struct PodConfigurationReader {
         return false
     }
 
-    /// What looks like a redis.conf: in a ConfigMap that the pods mount, else in any.
+    /// Reads the text that most looks like a redis.conf: from a ConfigMap that the pods mount, else from any.
     private mutating func readLikeliest(for path: String?) {
         let unknown = unknownCommand.map { "what \($0) does" } ?? "what is in \(path ?? "")"
         guard let likely = choice.likelyConfiguration(of: set, engine) else {

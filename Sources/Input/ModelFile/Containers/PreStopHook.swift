@@ -3,7 +3,7 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// What a container's preStop hook does, as far as it can be simulated: sleep, and CLUSTER FAILOVER.
+/// The parts of a container's preStop hook that can be simulated: sleep, and CLUSTER FAILOVER.
 struct PreStopHook {
     private(set) var actions: [ContainerStop.HookStep] = []
     /// The first action that is not modelled; nil if there is none.

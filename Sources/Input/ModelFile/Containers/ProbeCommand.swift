@@ -1,7 +1,7 @@
 import ContainerScripts
 import Kubernetes
 
-/// What the command of a probe asks of the server.
+/// The check that a probe's command makes of the server.
 struct ProbeCommand {
     private(set) var demand = LivenessProbe.Demand.answer
     /// It has no timeout of its own.

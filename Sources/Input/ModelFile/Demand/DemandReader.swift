@@ -3,7 +3,7 @@ package import SystemModel
 
 /// Reads a demand file, with the `--set demand.PATH=VALUE` options applied.
 package enum DemandReader {
-    /// What `--set` keys of a demand begin with.
+    /// The prefix of the workload's `--set` keys.
     private static let prefix = "demand."
 
     /// Those of the `--set` options that change the demand, and the others, which change the model.
@@ -26,7 +26,7 @@ package enum DemandReader {
         return demand
     }
 
-    /// What a file says; problems go to the log.
+    /// Reads a file, and reports problems to the log.
     static func read(_ file: SourceFile, overrides: [String] = [], _ log: DiagnosticLog) -> Demand {
         let documents: [YAMLNode]
         do {

@@ -3,7 +3,7 @@ import RedisCluster
 package import SavedText
 package import SystemModel
 
-/// What sizing asks of a model besides what a rehearsal needs.
+/// The parts of a model that only sizing needs.
 extension LoadedModel {
     package func sizingDirectives() throws(ModelError) -> SizingDirectives {
         let log = DiagnosticLog()
@@ -33,7 +33,8 @@ extension LoadedModel {
         }.min()
     }
 
-    /// What the model's own demand file says, with `--set demand.PATH=VALUE` applied; nil if it has none.
+    /// The workload from the model's own demand file, with `--set demand.PATH=VALUE` applied; nil if there is no such
+    /// file.
     package func demand(changedBy overrides: [String]) throws(ModelError) -> Demand? {
         guard let demandFile else { return nil }
         let log = DiagnosticLog()

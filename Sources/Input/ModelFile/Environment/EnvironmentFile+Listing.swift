@@ -2,7 +2,7 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// What environment.yaml and `--set` only repeat must not hide what CLUSTER NODES says of today.
+/// Values that environment.yaml and `--set` only repeat must not hide today's state in CLUSTER NODES.
 extension EnvironmentFile {
     /// Whether the counts that are given, if any, are those of a shape.
     func hasSize(of shape: ClusterShape) -> Bool {

@@ -33,7 +33,7 @@ struct EnvironmentFile {
         var place: Place
     }
 
-    /// What the addresses in CLUSTER NODES belong to.
+    /// The owners of the addresses in CLUSTER NODES.
     enum AddressKind: String, CaseIterable { case hosts, pods }
 
     var name: String?
@@ -53,7 +53,7 @@ struct EnvironmentFile {
     var racksPerZone: Count?
     /// The master of each replica, by number; checked against the shape once that is known.
     var follows: (masters: [Int], place: Place)?
-    /// What `cluster.created` says; checked against the shape once that is known.
+    /// The section `cluster.created`, which is checked against the shape once that is known.
     var created: StandingClusterReader?
     var addresses: (value: AddressKind, place: Place)?
     var hosts: [Host] = []

@@ -8,7 +8,7 @@ package struct FoundCluster: Sendable {
     package var name: String
     /// The engine whose rules the servers follow.
     package var engine: Engine
-    /// What CLUSTER NODES printed, with the current epoch as nodes.conf has it.
+    /// The output of CLUSTER NODES, with the current epoch of nodes.conf.
     package var view: ClusterView
     /// The node that printed it, such as `10.0.0.7:6379`.
     package var observer: String

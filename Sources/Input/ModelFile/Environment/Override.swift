@@ -3,7 +3,7 @@ import SystemModel
 
 /// One `--set KEY=VALUE`.
 package struct Override {
-    /// What a key refers to.
+    /// The part of the model that a key refers to.
     enum Reach: Equatable {
         /// A path below `spec` of environment.yaml.
         case environment([String])

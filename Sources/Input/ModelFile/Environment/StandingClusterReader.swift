@@ -149,7 +149,7 @@ struct StandingClusterReader {
         return nil
     }
 
-    /// What a master owns.
+    /// The slots of a master.
     private enum Ownership: Equatable {
         case slots(ClosedRange<Int>)
         case nothing
@@ -199,7 +199,7 @@ struct StandingClusterReader {
 }
 
 extension EnvironmentFile {
-    /// What exists at the beginning. Lists written for another size than `--set cluster.…` asks for are left out.
+    /// The initial state of the cluster. Lists written for another size than `--set cluster.…` asks for are left out.
     ///
     /// - Parameter observed: what CLUSTER NODES says, where the file doesn't.
     func standing(_ shape: ClusterShape, nodes: [String]?, observed: StandingCluster?) -> StandingCluster {

@@ -4,7 +4,7 @@ import SavedText
 /// word separators (`nodeTimeout`, `node_timeout`, `Node timeout`).
 final class Fields {
     let node: YAMLNode
-    /// What messages call the mapping: "spec", "the network section".
+    /// The mapping's name in messages: "spec", "the network section".
     let noun: String
     let log: DiagnosticLog
     private let entries: [YAMLNode.Entry]

@@ -2,7 +2,7 @@ import SavedText
 
 /// An error message of `redis-cli` or `kubectl` that was piped in or saved instead of their output.
 struct ClientRefusal {
-    /// What the file contains.
+    /// A description of the file's contents.
     let what: String
     let why: String
     let instead: String

@@ -1,5 +1,5 @@
-/// What `redis-cli --cluster check` prints of the nodes, as CLUSTER NODES would say it (clusterManagerShowNodes): a
-/// line with the id and the address of each, and under it its slots or its master.
+/// Converts the output of `redis-cli --cluster check` (clusterManagerShowNodes) to CLUSTER NODES. It has a line with
+/// each server's ID and address, followed by its slots or its master.
 enum ClusterCheckText {
     /// Converts the text line for line, with each node on the line of its id; nil for any other text.
     static func listing(_ lines: [Substring]) -> [Substring]? {

@@ -205,6 +205,6 @@ struct ClusterListing {
     /// Its id's beginning and its address.
     func spoken(_ member: Int) -> String { ListedRoles.spoken(members[member]) }
 
-    /// What a node is known by: its address and its host name.
+    /// A server's address and host name, which identify it.
     static func identity(of node: ClusterView.Node) -> String { "\(node.address.ip) \(node.address.hostname ?? "")" }
 }

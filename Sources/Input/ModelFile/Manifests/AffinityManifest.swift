@@ -1,6 +1,6 @@
 import Kubernetes
 
-/// What a pod says about the nodes and pods that it wants to be near, far from, or tolerates.
+/// Reads a pod's affinities, anti-affinities and tolerations.
 enum AffinityManifest {
     private static let required = "requiredDuringSchedulingIgnoredDuringExecution"
     private static let preferred = "preferredDuringSchedulingIgnoredDuringExecution"

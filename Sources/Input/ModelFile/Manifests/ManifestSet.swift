@@ -117,7 +117,7 @@ struct ManifestSet {
     /// Adds a document: an object, or a list of objects as kubectl prints it.
     mutating func add(_ document: YAMLNode) {
         if let elements = document.elements, !elements.isEmpty, elements.allSatisfy({ $0.entries != nil }) {
-            // What `jq .items` leaves of a listing.
+            // The output of `jq .items` is a bare list.
             for element in elements { addObject(element, kind: element["kind"]?.text) }
             return
         }

@@ -47,7 +47,7 @@ enum NodeManifest {
         }
     }
 
-    /// What v1.17 reads of the annotation (GetAvoidPodsFromNodeAnnotations).
+    /// The fields of the annotation that v1.17 reads (GetAvoidPodsFromNodeAnnotations).
     private struct AvoidedPods: Decodable {
         struct Entry: Decodable { var podSignature: Signature? }
         struct Signature: Decodable { var podController: Controller? }

@@ -3,7 +3,7 @@ package import SavedText
 
 /// One file of Kubernetes objects by itself, such as `kubectl get nodes,pods -o yaml` prints.
 package enum ObjectsFile {
-    /// What messages call the file at a path, of which `-` is standard input.
+    /// The name of a file in messages. The path `-` is standard input.
     package static func spoken(_ path: String) -> String { path == "-" ? SourceFile.standardInput : path }
 
     /// The objects of all documents and lists in the file, and what its author should know; `-` is standard input.

@@ -4,7 +4,7 @@ import YAML
 
 /// A source of manifests that must be rendered first: a Helm chart, a kustomization, a template.
 struct UnrenderedManifests {
-    /// What listings call it: `Helm chart kubernetes/redis`.
+    /// Its display name: `Helm chart kubernetes/redis`.
     var name: String
     /// Names the command that renders it. It is an error if no other file has the servers.
     var refusal: Diagnostic
@@ -61,7 +61,7 @@ struct UnrenderedManifests {
             instead: "run rehearse --chart \(target) -f VALUES.yaml")
     }
 
-    /// What OpenShift fills in from parameters.
+    /// An OpenShift template, whose parameters are not filled in yet.
     static func openShift(_ template: YAMLNode, at path: String) -> UnrenderedManifests {
         let file = path == SourceFile.standardInput ? "FILE" : ShellArgument.quoted(path)
         return UnrenderedManifests(

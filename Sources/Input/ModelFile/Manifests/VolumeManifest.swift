@@ -34,7 +34,7 @@ enum VolumeManifest {
         return volume
     }
 
-    /// What mounts the volume. NFS is NFS whichever driver does it.
+    /// Reads the volume's driver. NFS is NFS whichever driver does it.
     private static func readSource(_ spec: ManifestFields, into volume: inout PersistentVolume) {
         if let nfs = spec.child("nfs") {
             volume.nfs = NFSExport(server: nfs.name("server"), path: nfs.name("path"))

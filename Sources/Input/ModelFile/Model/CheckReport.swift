@@ -1,6 +1,6 @@
 package import SavedText
 
-/// What `check` has to say: how the files were understood, and what a careful engineer would remark.
+/// The answer of `check`: how the files were read, and the findings.
 package struct CheckReport: Sendable {
     /// One statement about the model, with the place it rests on if there is one.
     package struct Line: Sendable, Equatable {
@@ -17,7 +17,7 @@ package struct CheckReport: Sendable {
 
     package var model: String
     package var understood: [Line]
-    /// What the files leave open and the reader decided.
+    /// The assumptions made where the files leave something open.
     package var assumed: [Line]
     /// Numbers of the environment whose source is a guess.
     package var guessed: [Line]
@@ -25,7 +25,7 @@ package struct CheckReport: Sendable {
     package var findings: [Finding]
     /// The scenarios that can be run, with their questions and parameters.
     package var scenarios: [ScenarioSummary]
-    /// What is wrong with scenario files; the model itself has no errors, or there would be no report.
+    /// The errors in scenario files. The model itself has none, or there would be no report.
     package var scenarioErrors: [Diagnostic]
 
     package init(

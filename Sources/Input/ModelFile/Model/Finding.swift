@@ -12,7 +12,7 @@ package struct Finding: Sendable, Equatable {
     }
 
     package var severity: Severity
-    /// What it is about, such as `statefulset/redis-app`.
+    /// The object that it concerns, such as `statefulset/redis-app`.
     package var object: String
     package var sentence: String
     package var advice: String

@@ -19,7 +19,7 @@ extension LoadedModel {
         return loaded
     }
 
-    /// What a scenario is read against.
+    /// The model against which a scenario is read.
     func model(of file: ScenarioFile) -> SystemModel { file.isOfUsualPlaces ? spread ?? model : model }
 
     /// Why a built-in scenario does not suit the cluster; nil for other names.

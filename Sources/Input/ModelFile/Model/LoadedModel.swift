@@ -19,7 +19,7 @@ package struct LoadedModel: Sendable {
     package let ignored: [IgnoredField]
     /// Input that is valid but may not do what the user expects.
     package internal(set) var warnings: [Diagnostic]
-    /// What the model's own demand file says; nil if it has none.
+    /// The workload from the model's own demand file; nil if it has none.
     package internal(set) var demand: Demand?
     /// The objects of a dump that written manifests have replaced, such as `statefulset/redis`.
     package let replacedObjects: [String]

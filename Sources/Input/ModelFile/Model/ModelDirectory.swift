@@ -12,7 +12,7 @@ struct ModelDirectory {
     let path: String
     /// For messages about the model as a whole.
     let place: Place
-    /// What the model is called, unless it says so itself.
+    /// The model's name, unless it states one.
     let name: String
     /// Texts by path, for places inside of block scalars.
     var files: [String: SourceFile] = [:]
@@ -40,7 +40,7 @@ struct ModelDirectory {
     var listings = Contenders<SourceFile>()
     /// Pasted output of CONFIG GET for all directives, converted to redis.conf.
     var answers = Contenders<SourceFile>()
-    /// What servers say of themselves.
+    /// The servers' own INFO and CONFIG.
     var reports: [ServerReport] = []
     /// ServerReport documents that have yet to be read.
     var reportDocuments: [YAMLNode] = []
@@ -52,11 +52,11 @@ struct ModelDirectory {
     var environment: YAMLNode? { environments.winner?.value }
     /// The demand file, which gives the size of the dataset.
     var demand: SourceFile? { demands.winner?.value }
-    /// What the servers read, with what it includes.
+    /// The servers' configuration, with its included files.
     var redisConf: NamedConfiguration?
-    /// What CLUSTER NODES printed of the cluster.
+    /// The output of CLUSTER NODES.
     var listing: ClusterListing?
-    /// What was decided between files of one kind.
+    /// The choices made between several files of one kind.
     var notes = Notes()
     /// The files of the directory itself have been looked through for manifests.
     var isLookedThrough = false

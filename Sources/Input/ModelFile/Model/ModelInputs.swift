@@ -1,7 +1,7 @@
 import SavedText
 import SystemModel
 
-/// What a result rests on: the files that were read, and the assumptions behind the numbers.
+/// The inputs of a result: the files that were read, and the assumptions behind the numbers.
 extension LoadedModel {
     /// The files that a run of a scenario has read, by their paths within the model's directory, sorted.
     package func inputFiles(scenario name: String?) -> [InputFile] {

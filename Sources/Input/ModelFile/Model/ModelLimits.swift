@@ -8,7 +8,7 @@ enum ModelLimits {
     static let processes = 2000
     /// Each master needs a slot.
     static let masters = 16384
-    /// What one simulation keeps for each node's view of each other, bytes; measured at 1,000 and 2,000 nodes.
+    /// The memory of one node's view of another in a simulation, bytes. It was measured at 1,000 and 2,000 nodes.
     private static let view = 250.0
     /// Kubernetes supports clusters of no more than 5,000 nodes (kubernetes.io, "Considerations for large clusters").
     static let machines = 5000

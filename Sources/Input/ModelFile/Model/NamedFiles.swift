@@ -201,7 +201,7 @@ extension ModelDirectory {
         return true
     }
 
-    /// What a file is called, without its folder and its ending.
+    /// A file's name without its folder and extension.
     static func stem(of path: String) -> String {
         let name = name(of: path)
         guard let dot = name.lastIndex(of: "."), dot != name.startIndex else { return name }

@@ -1,10 +1,11 @@
 import SavedText
 
-/// What reading produces besides the model. Each reader is passed the notes and adds its own.
+/// The warnings and assumptions that reading produces besides the model. Each reader is passed the notes and adds its
+/// own.
 struct Notes {
-    /// What the files leave open and the reader decided.
+    /// The assumptions made where the files leave something open.
     var assumed: [CheckReport.Line] = []
-    /// What the model doesn't read.
+    /// The fields that the model doesn't read.
     var ignored: [IgnoredField] = []
     /// Input that is valid but may not do what the user expects.
     var warnings: [Diagnostic] = []

@@ -23,7 +23,7 @@ struct ProcessModelReader {
             engine: file.engine, release: file.engineIsGiven ? file.engine.version : nil, log: log)
     }
 
-    /// What CLUSTER NODES says of the cluster, unless the environment or `--set` wants another one.
+    /// The output of CLUSTER NODES, unless the environment or `--set` asks for another cluster.
     var listing: ClusterListing? {
         let isOther = file.masters != nil || file.replicasPerMaster != nil || file.follows != nil
         return isOther ? nil : directory.listing
@@ -145,7 +145,7 @@ struct ProcessModelReader {
         }
     }
 
-    /// What CLUSTER NODES does not tell, and matters.
+    /// Warns of important facts that CLUSTER NODES does not show.
     private mutating func warnOfWhatIsOpen(_ listing: ClusterListing) {
         if !file.engineIsGiven {
             notes.warn(

@@ -28,7 +28,7 @@ enum Understanding {
         return [CheckReport.Line("redis.conf", "used by capacity only: \(distinct.joined(separator: ", "))")]
     }
 
-    /// What each text sets, as far as no later one overrules it.
+    /// The directives that each text sets and no later text overrides.
     private static func directives(_ conf: RedisConfReader, _ engine: Engine) -> [CheckReport.Line] {
         let origins = conf.given.map(\.origin)
         guard !origins.isEmpty else {
@@ -114,7 +114,7 @@ enum Understanding {
     private static func sets(of deployment: KubernetesDeployment) -> [CheckReport.Line] {
         let roster = deployment.roster
         var lines: [CheckReport.Line] = []
-        // What several sets have in common is reported once.
+        // A property that several sets share is reported once.
         var alike: [(sets: [StatefulSet], text: String)] = []
         for set in roster.sets {
             let policy = set.controller == .deployment ? "recreated at once" : set.podManagementPolicy.rawValue

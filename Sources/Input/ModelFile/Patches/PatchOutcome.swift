@@ -2,7 +2,7 @@ import Kubernetes
 import SavedText
 package import SystemModel
 
-/// What the commands of a patch change and no manifest shows: workers, placement, roles and running settings.
+/// The effects of a patch's commands that no manifest shows: workers, placement, roles and running settings.
 package struct PatchOutcome: Sendable {
     /// A new worker, as a copy of an existing one.
     private struct Worker {

@@ -1,8 +1,8 @@
 import RedisCluster
 import SavedText
 
-/// What `redis-cli CONFIG GET '*'` prints: each directive in a line, and its value in the next; or both numbered and in
-/// quotes, as a terminal shows them.
+/// The output of `redis-cli CONFIG GET '*'`: each directive on a line and its value on the next. On a terminal both are
+/// numbered and quoted.
 enum ConfigurationAnswer {
     /// Converts it to a redis.conf, keeping each directive's line number; nil for any other text.
     static func configuration(_ file: SourceFile) -> SourceFile? {

@@ -60,7 +60,7 @@ extension RedisConfText {
 }
 
 extension RedisConfText.Line {
-    /// What the line includes; nil if it is another directive.
+    /// The file that the line includes; nil for another directive.
     fileprivate var included: (text: String, column: Int)? {
         guard let words = RedisConfText.words(of: text), words.count == 2, words[0].text.lowercased() == "include"
         else { return nil }

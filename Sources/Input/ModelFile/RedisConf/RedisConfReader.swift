@@ -49,7 +49,7 @@ struct RedisConfReader {
     /// The version whose directives are valid; nil if unknown, which allows those of any version.
     private let release: ServerVersion?
     private let log: DiagnosticLog
-    /// What is read now is in a Secret, and is not quoted.
+    /// The current text comes from a Secret, and is never quoted.
     private var isHidden = false
     /// The servers read the text as it is, without variable substitution.
     var isLiteral = false

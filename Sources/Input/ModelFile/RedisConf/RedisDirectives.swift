@@ -1,7 +1,7 @@
 import RedisCluster
 import SystemModel
 
-/// What the table of directives says of an engine's servers.
+/// Lookups in the table of directives for one engine.
 enum RedisDirectives {
     /// A directive that the model follows; nil for others, and where the engine's servers don't know it.
     static func find(_ name: String, _ engine: Engine) -> RedisDirective? {

@@ -12,7 +12,7 @@ struct BuiltInScenarios {
             + ofStorage
     }
 
-    /// What people ask first: a master dies.
+    /// The default scenario, in which a master dies.
     static func first(of model: SystemModel) -> String {
         if case .kubernetes = model.deployment { "delete-master" } else { "kill-master" }
     }
@@ -169,7 +169,7 @@ struct BuiltInScenarios {
                 "cut-\(noun)", "A \(noun) is cut off from the network. What keeps working?", "cut", then: then)
     }
 
-    /// What an operator does some time after the fault, where a parameter says when.
+    /// An operator's action after the fault, at a time that a parameter sets.
     struct Intervention {
         let name: String
         let description: String

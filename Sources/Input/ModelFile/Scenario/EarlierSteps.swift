@@ -4,7 +4,7 @@ import SystemModel
 struct EarlierSteps {
     /// In the order of the file; nil in place of those that could not be read.
     private(set) var actions: [Action?] = []
-    /// What they are called, by position; nil if a step has no label.
+    /// Their labels, by position; nil if a step has none.
     private(set) var labels: [String?] = []
 
     var isEmpty: Bool { labels.isEmpty }

@@ -3,7 +3,7 @@ import SystemModel
 
 /// Reads one step of a timeline: when, and one verb.
 struct StepReader {
-    /// What a step does, by the key that says so.
+    /// The action of a step, named by its key.
     private enum Verb: String, CaseIterable {
         case delete, kill, terminate, freeze, crash, cut, partition, nfs, link, failover, loseVolume, rollout, drain
         case uncordon, preStop, create, replicate, forget, reset, meet, moveSlots, outOfMemory, outOfService

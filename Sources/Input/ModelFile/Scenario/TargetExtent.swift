@@ -1,6 +1,6 @@
 import SystemModel
 
-/// What is known about a step's targets before the simulation runs.
+/// The facts about a step's targets that are known before the simulation runs.
 struct TargetExtent {
     let model: SystemModel
     let names: SystemNames
@@ -30,7 +30,7 @@ struct TargetExtent {
         }
     }
 
-    /// What both targets surely hit, in words; nil if they may be apart.
+    /// The servers that both targets certainly hit, in words; nil if they may be disjoint.
     func overlap(_ first: Target, _ second: Target) -> String? {
         if let machine = first.machines.first(where: second.machines.contains) { return "node \(machine)" }
         guard let left = processes(of: first), let right = processes(of: second),

@@ -1,6 +1,6 @@
 import RequestTap
 
-/// What a fault did to an application's requests. Times are ns.
+/// The effect of a fault on an application's requests. Times are ns.
 package struct ApplicationOutcome: Sendable, Equatable {
     /// The longest time without an answer for one shard's keys: its start relative to the fault, which may be negative,
     /// and its length.

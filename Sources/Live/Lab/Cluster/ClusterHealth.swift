@@ -37,7 +37,7 @@ extension LabCluster {
         return nil
     }
 
-    /// What a server is still busy with.
+    /// The work that a server has not finished yet.
     private func business(of index: Int) async throws -> String? {
         let replication = try await text(index, "INFO", "replication")
         if replication.contains("role:slave"), !replication.contains("master_link_status:up") { return "not in sync" }

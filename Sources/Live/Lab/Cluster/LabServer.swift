@@ -6,7 +6,7 @@ struct LabServer {
     let index: Int
     /// Holds nodes.conf and the AOF.
     let directory: String
-    /// What the server prints, which is its log: outside the directory, so that slow storage does not slow it.
+    /// The server's log. It is outside the data directory, so that slow storage does not delay it.
     let logPath: String
     var address: String
     var name: NodeName?

@@ -74,7 +74,7 @@ extension LogEvent {
 }
 
 extension LogEvent.Kind {
-    /// What a message says, whichever version wrote it.
+    /// Parses a log message of any server version.
     init?(message: Substring) {
         let text = message.hasPrefix("*** ") ? message.dropFirst(4) : message
         if let kind = Self.aboutANode(text) ?? Self.aboutTheServer(text) { self = kind } else { return nil }

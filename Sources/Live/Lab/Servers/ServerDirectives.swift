@@ -8,8 +8,8 @@ struct ServerDirectives {
     /// Directives set per server, and `save`, for which the model only knows whether it is enabled.
     private static let own = ["cluster-enabled", "port", "dir", "save"]
 
-    /// What the model says, as far as the server knows the directive (by CONFIG GET). The model's port and directory
-    /// are not taken: a lab has its own.
+    /// The model's directives that the server knows, according to CONFIG GET. The model's port and directory are not
+    /// taken: a lab has its own.
     init(_ conf: RedisConf, knownTo isKnown: (String) -> Bool) {
         lines = conf.texts.filter { !Self.own.contains($0.name) && isKnown($0.name) }
         if !conf.savePoints { lines.append(("save", "")) }

@@ -1,6 +1,6 @@
 import SystemModel
 
-/// What is still to be done in a trial and when, in ns after the fault.
+/// The remaining steps of a trial, with their times in ns after the fault.
 struct Agenda {
     enum Entry: Equatable {
         /// A step of the scenario's timeline.

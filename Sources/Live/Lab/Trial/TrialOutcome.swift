@@ -57,9 +57,9 @@ package struct TrialOutcome: Sendable, Equatable {
     /// `master` or `replica` before the fault, by process.
     package var roles: [String]
     package var actions: [TrialEvent]
-    /// What each process is before the fault and at the end, in words.
+    /// The role of each process before the fault and at the end, in words.
     package var before: [String] = []
     package var after: [String] = []
-    /// What happened to the application's requests, if there was an application.
+    /// The results of the application's requests, if there was an application.
     package var application: ApplicationOutcome?
 }

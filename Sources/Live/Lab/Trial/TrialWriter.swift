@@ -49,7 +49,7 @@ actor TrialWriter {
 
     nonisolated func path(of number: Int) -> String { TrialWriter.path(directory, scenario, number) }
 
-    /// What a trial's application prints.
+    /// The file for the output of a trial's application.
     nonisolated func outputPath(of number: Int) -> String { String(path(of: number).dropLast(5)) + "log" }
 
     /// The file name relative to the directory.

@@ -15,7 +15,7 @@ package enum Markup {
         return escaped
     }
 
-    /// What XML cannot hold becomes a question mark.
+    /// Replaces characters that XML cannot hold with a question mark.
     static func plain(_ text: String) -> String {
         var plain = ""
         for scalar in text.unicodeScalars {

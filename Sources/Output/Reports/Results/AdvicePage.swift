@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-/// What is dangerous and what helps (`rehearse.advise/v1`) as a report.
+/// The risks and the advice (`rehearse.advise/v1`) as a report.
 struct AdvicePage {
     let result: AdviseResult
 
@@ -49,7 +49,7 @@ struct AdvicePage {
         return pictures
     }
 
-    /// What is fatal, or else what takes most masters.
+    /// A fatal loss, or else the loss that takes the most masters.
     private var worstLoss: (name: String, machines: [String])? {
         if let machine = result.dangerous.first { return (machine, [machine]) }
         if let name = result.dangerousZones?.first, let zone = zoneLosses.first(where: { $0.loss.name == name }) {
@@ -199,7 +199,7 @@ struct AdvicePage {
     private func proposal(_ change: ProposedChange, number: Int) -> Report.Section {
         // People follow the list from the top, so a later step shows the commands and figures that hold by then.
         let proposal = change.afterEarlierSteps ?? change.alone
-        // What stays as it was is in the result.
+        // Unchanged measures are only in the result.
         let changed = proposal.measures.filter { $0.effect != .none }
         let rows = (changed.isEmpty ? proposal.measures : changed).map { measure in
             [

@@ -57,7 +57,7 @@ struct CapacityFigures {
             description: "Resident memory in the state that needs most, part on part", mark: "the pod's limit")
     }
 
-    /// What lies on each volume at its peak.
+    /// The files on each volume at its peak.
     var files: Report.Picture? {
         let stacks = servers.map { server in
             let files = server.files

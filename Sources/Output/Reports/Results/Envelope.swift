@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-/// What every result has in common: how to reproduce it, its assumptions and its validation.
+/// The parts that all results share: how to reproduce them, their assumptions and their validation.
 struct Envelope {
     var version: String?
     var platform: ResultHeader.Platform?

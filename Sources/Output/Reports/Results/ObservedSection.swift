@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-/// What was seen of a real case (`observed` of a forecast), beside what is forecast.
+/// The observations of a real incident (`observed` of a forecast), beside the forecast.
 struct ObservedSection {
     let observed: ObservedIncident
     /// True if `--set` has changed the model.

@@ -82,7 +82,7 @@ struct PlacementMap {
         return "Machines and shards: the likeliest placement, \(Phrase.percent(probability)) of the cases"
     }
 
-    /// What a reader should see.
+    /// The points that a reader should notice.
     var remarks: String {
         let masters = workers.reduce(0) { $0 + $1.servers.count(where: \.isMaster) }
         var remarks: [String] = []

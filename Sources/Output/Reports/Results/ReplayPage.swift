@@ -41,7 +41,7 @@ struct ReplayPage {
         return report
     }
 
-    /// What was recorded, to be played; the forecast is shown beside each stage below.
+    /// Draws the recording for playback. The forecast is shown beside each stage below.
     private func draw(_ report: inout Report) {
         guard let timeline = result.scene else { return }
         var builder = StoryReelBuilder(

@@ -99,7 +99,7 @@ struct RunFigures {
 
     // MARK: Cases
 
-    /// What goes on between two milestones, in their order.
+    /// The phases between milestones, in order.
     private static let phases: [(from: Milestone?, to: Milestone, words: String)] = [
         (nil, .firstSuspected, "nobody notices"), (.firstSuspected, .failed, "some suspect it"),
         (.failed, .electionScheduled, "it is declared failed"),

@@ -63,7 +63,7 @@ struct RunPage {
             ] + (settings.isEmpty ? [] : [.line("With " + settings.joined(separator: ", "))]))
     }
 
-    /// What is wrong at the end leads, whatever went well before.
+    /// The problems that remain at the end. They come first, whatever went well before.
     private var remains: [Report.Section] {
         [remainsInWords, driftInWords].compactMap(\.self).map { Report.Section("", [.answer($0)]) }
     }
@@ -244,7 +244,7 @@ struct RunPage {
                 + remarks.map { .paragraph($0) })
     }
 
-    /// What the stages mean if the fault hits no server, or if its victims keep running without the others.
+    /// An explanation of the stages if the fault hits no server, or if its victims keep running in isolation.
     private var remarks: [String] {
         let byTheHit = probabilities.promoted.count - (result.milestones[Milestone.promoted.name]?.count ?? 0)
         let others =

@@ -47,7 +47,7 @@ struct RunPictures {
             title: "The same with a change", text: "\(change.title). \(gain(change)). \(how)", scene: scene)
     }
 
-    /// What is better by it, beside what there is without.
+    /// The improved measure, beside its value without the change.
     private func gain(_ change: AdvisedChange) -> String {
         let outage = result.outage.anySlot.p50
         if let shorter = change.outage?.value, change.unit == .ms || outage == nil {

@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-/// What can be asked of a model (`rehearse.scenarios/v1`) as a report.
+/// The scenarios of a model (`rehearse.scenarios/v1`) as a report.
 struct ScenariosPage {
     let result: ScenariosResult
 

@@ -86,7 +86,7 @@ struct ShardsSection {
         return numbers[0] == numbers[2] ? numbers[1] : "\(numbers[1]) (\(numbers[0]) to \(numbers[2]))"
     }
 
-    /// What all this costs the servers' links.
+    /// The traffic on the cluster bus.
     private var bus: Report.Block? {
         func bytes(_ value: Double?) -> String? { value.map(Phrase.bytes) }
         guard let rest = bytes(figures[.busAtRest]?.mean), let highestAtRest = bytes(figures[.busHighestAtRest]?.p99),

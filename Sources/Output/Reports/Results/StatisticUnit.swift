@@ -81,7 +81,7 @@ struct StatisticValue {
         return "\(isVisible ? unit.signed(difference.number) : "no difference visible") (95 %: \(interval))"
     }
 
-    /// What a precision came to.
+    /// The precision that was reached, in words.
     static func precision(_ precision: PrecisionOutcome, replications: Int) -> String {
         let (unit, goal, statistic) = (precision.unit, precision.goal, precision.statisticName)
         let half =

@@ -49,7 +49,7 @@ struct SweepPage {
 
     private var baseline: String { result.baseline }
 
-    /// What is compared, and how.
+    /// The heading, which says how the alternatives are compared.
     private var heading: Report.Section {
         let counts = alternatives.map { $0.replications }
         let (least, most) = (counts.min() ?? 0, counts.max() ?? 0)
@@ -94,7 +94,7 @@ struct SweepPage {
 
     private var statistics: [String] { alternatives.first?.statistics.keys ?? [] }
 
-    /// What the varied settings stand for, in a sentence; none if they say it themselves.
+    /// An explanation of the varied settings; empty if their names are clear.
     private var meanings: [String] {
         let meanings = factors.compactMap { key in meaning(of: key).map { "\(SweepPage.short(key)) (\($0))" } }
         return meanings.isEmpty ? [] : ["Varied: \(meanings.joined(separator: ", "))."]

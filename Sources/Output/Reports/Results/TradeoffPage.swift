@@ -122,7 +122,7 @@ struct TradeoffPage {
             left: [0, 5])
     }
 
-    /// What is too rare for a result's decimals is still not none.
+    /// A rate that rounds to zero is still shown as positive.
     private static func rate(_ cause: TradeoffResult.Cause) -> String {
         let isRounded = cause.eventsPerMonth > 0 && cause.perMonth.interval?.high == 0
         return isRounded ? Phrase.small(.leastNonzeroMagnitude) : Amounts.amount(cause.perMonth)

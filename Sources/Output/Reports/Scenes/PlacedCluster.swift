@@ -83,7 +83,7 @@ struct PlacedCluster {
         }
     }
 
-    /// What has become of the cluster, in a sentence or two.
+    /// The final state of the cluster, in a sentence or two.
     var verdict: String {
         let left = scene.servers.filter { $0.isMaster && $0.state == .running }.count
         let gone = scene.slots.filter { $0.reply == "no copy is left" }

@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-/// What a picture is made of.
+/// An element of the picture.
 enum ScenePart: Hashable, Sendable {
     case machine(Int)
     /// Where pods are that no node takes.
@@ -70,7 +70,7 @@ extension ClusterScene {
             ? "failed" : observers(among: server.suspectedBy) > 0 ? "suspected" : "well"
     }
 
-    /// What is wrong with a server, or what it has against others, in a few words.
+    /// A server's problem, or its suspicion of others, in a few words.
     private func note(on index: Int) -> String {
         let server = servers[index]
         let opinion: String? =

@@ -89,7 +89,7 @@ struct StoryDrawing {
     }
 }
 
-/// What a story's script reads, as JSON in which nothing is markup.
+/// The data for a story's script, as JSON that contains no markup.
 enum ScriptText {
     /// `cues`: for each moment what changes, as part, trait and value; `weights`: how long to look at each.
     static func reel(_ reel: StoryReel) -> String {

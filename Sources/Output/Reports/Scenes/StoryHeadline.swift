@@ -1,6 +1,6 @@
 import Wording
 
-/// What happened, in a sentence: what was done to the cluster, and what that did to the slots.
+/// A story in one sentence: the fault, and its effect on the slots.
 struct StoryHeadline {
     let reel: StoryReel
     let isRecovered: Bool

@@ -46,7 +46,7 @@ package struct StoryReel: Sendable, Equatable {
     let moments: [Moment]
 }
 
-/// What people look for in a story.
+/// A moment that readers look for in a story.
 struct StoryChapter: Sendable, Equatable {
     enum Kind: CaseIterable { case fault, loss, suspicion, failure, blackout, promotion, recovery, end }
 

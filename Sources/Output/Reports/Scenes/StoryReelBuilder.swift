@@ -11,7 +11,7 @@ struct StoryReelBuilder {
     private var reader: SceneReader
     private var applied = 0
     private var speakers: Set<ScenePart> = []
-    /// What was to be seen of each part last.
+    /// The last state of each part of the picture.
     private var seen: [ScenePart: [SceneTrait]] = [:]
     private var known: Set<StoryChapter.Kind> = []
 
@@ -85,7 +85,7 @@ struct StoryReelBuilder {
             nodes: event.clusterNodes.map { StoryReel.Change(before: $0.before, after: $0.after) })
     }
 
-    /// What clients notice, which no server reports.
+    /// The changes that clients notice and no server reports.
     private func service(since unserved: [Int]) -> [StoryReel.Line] {
         let (scene, now) = (reader.scene, reader.scene.unserved)
         let lost = now.filter { !unserved.contains($0) }

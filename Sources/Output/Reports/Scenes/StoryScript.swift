@@ -1,6 +1,7 @@
 import CCrypto
 
-/// What plays stories. It knows nothing of clusters: the data says which trait of which part changes with each moment.
+/// The script that plays stories. It knows nothing of clusters: the data says which trait of which part changes with
+/// each moment.
 enum StoryScript {
     static let text = #"""
         (() => {

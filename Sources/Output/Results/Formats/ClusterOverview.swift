@@ -20,7 +20,7 @@ package struct ClusterOverview: Codable, Sendable {
     }
 
     package struct Event: Codable, Sendable {
-        /// What ends the downtime.
+        /// The way in which the downtime ends.
         package enum Ending: String, Codable, Sendable {
             case alone, afterAction, withTheFault
             /// The drain or the rolling restart hangs.

@@ -6,7 +6,7 @@ import SystemModel
 /// `redis-cli --cluster create` (clusterManagerCommandCreate of 7.0) in progress: one command after another, each
 /// waiting for the answer to the one before.
 struct Creation {
-    /// What comes next, in redis-cli's order.
+    /// The next phase, in redis-cli's order.
     fileprivate var phase = Phase.slots
     /// The process whose turn it is in this phase.
     fileprivate var process = 0

@@ -3,7 +3,7 @@ import Randomness
 import RedisCluster
 import SystemModel
 
-/// What operators have told servers to do.
+/// The commands that operators have sent to servers.
 struct Orders {
     enum Order {
         case command(Input, to: Int)

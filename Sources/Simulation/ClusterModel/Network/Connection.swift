@@ -100,7 +100,7 @@ struct ConnectionPool: ~Copyable {
             let former = slots[Int(id)]
             slots[Int(id)] = Connection()
             slots[Int(id)].generation = former.generation
-            // What an earlier use sent may still be there, unread.
+            // Unread data from an earlier use of the slot may remain.
             slots[Int(id)].waitsAtAcceptor = former.waitsAtAcceptor
             slots[Int(id)].waitsAtOpener = former.waitsAtOpener
             if Int(id) < stalls.count { stalls[Int(id)] = Stall() }

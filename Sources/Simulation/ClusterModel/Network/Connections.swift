@@ -72,7 +72,7 @@ struct Connections: ~Copyable {
     }
 }
 
-/// What TCP does between two event loops: sends, Nagle against delayed acknowledgements, ends of streams.
+/// TCP between two event loops: sends, Nagle's algorithm with delayed acknowledgements, and ends of streams.
 extension Network {
     /// Linux's TCP_DELACK_MIN: how long a receiver in pingpong mode hopes for data to ride on. The acknowledgement then
     /// leaves 40 to 44 ms after the data (measured over loopback: 40.1, median 42.7, p75 43.9 ms).
@@ -98,7 +98,7 @@ extension Network {
         return item.toAcceptor ? connection.pointee.acceptorOpen : connection.pointee.openerOpen
     }
 
-    /// What the receiver of an item sees of the connection: which of its links that is, and the addresses at its ends.
+    /// The connection as the receiver of an item sees it: its link, and the addresses at both ends.
     @inline(__always)
     func view(of item: InboxItem) -> (link: LinkRef, from: Address, local: Address) {
         let connection = connections.pool.slots + Int(item.connection)
@@ -210,7 +210,7 @@ extension Network {
         }
     }
 
-    /// What waited for the connect, or for an acknowledgement, leaves.
+    /// Sends the data that waited for the connection or for an acknowledgement.
     mutating func releaseHeld(
         _ id: ConnectionID, at time: Int64, _ events: inout EventList<Event>, _ bus: inout ClusterBus
     ) {

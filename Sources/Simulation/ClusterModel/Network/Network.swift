@@ -152,7 +152,7 @@ struct Network: ~Copyable {
 
     // MARK: Connects
 
-    /// What becomes of a connect that begins at `time`.
+    /// The outcome of a connection attempt that begins at `time`.
     ///
     /// Between hosts of one link that is cut the kernel sends SYNs, which vanish, while its ARP entry for the neighbour
     /// is valid. Then it sends three ARP requests, one a second, and the connect ends with EHOSTUNREACH; so does each
@@ -177,7 +177,7 @@ struct Network: ~Copyable {
     private static let askingInterval: Int64 = 1_000_000_000
 }
 
-/// What becomes of a connect between hosts.
+/// The outcome of a connection attempt between hosts.
 enum SynFate {
     /// A SYN gets through at this time.
     case arrives(Int64)

@@ -86,7 +86,7 @@ extension ClusterSimulation {
     /// with EINTR, which ae.c takes for nothing being ready, and goes on to the timers (aeApiPoll, signal(7)).
     func iterateInterrupted(_ p: Int, at start: Int64) { finishIteration(p, start) }
 
-    /// What follows when everything that was ready has been read.
+    /// Ends an iteration of the event loop, after all ready input has been read.
     private func finishIteration(_ p: Int, _ start: Int64) {
         let process = processes + p
         var time = start
@@ -160,7 +160,7 @@ extension ClusterSimulation {
             processes[p].inboxCount -= 1
             network.connections.pool.setWaits(item, false)
             if servers.areMany { prefetchNextMessage(to: p) }
-            // What is left in a socket that the server itself has closed is lost.
+            // Unread data is lost if the server itself has closed the socket.
             if network.stands(connection, item.generation), network.isOpen(for: item) {
                 read(p, item, &time)
             } else if item.message >= 0 {

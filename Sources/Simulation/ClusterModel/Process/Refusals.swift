@@ -58,7 +58,7 @@ extension ClusterSimulation {
         setTick(process, reckonedAt: end, end)
     }
 
-    /// What a tick that is quiet otherwise does about missing links.
+    /// Reconnects missing links in a tick that has nothing else to do.
     @inline(__always)
     func connectWhereMissing(_ p: Int, _ time: inout Int64) {
         if nodes[p].lacksLinks { connectToMissing(p, &time) }

@@ -8,7 +8,7 @@ struct Servers: ~Copyable {
     let nodes: UnsafeMutablePointer<ClusterNode>
     let processes: UnsafeMutablePointer<RedisProcess>
     let dice: UnsafeMutablePointer<ProcessDice>
-    /// What each process's next ticks take.
+    /// The durations of each process's next ticks.
     let ticks: TickDurations
     private let count: Int
     /// The servers' node tables.
@@ -72,15 +72,15 @@ struct ProcessDice {
 
 /// Pending work: in each process's sockets, and in the event loop that is currently running.
 struct ProcessQueues: ~Copyable {
-    /// What a node asks its process to do.
+    /// The effects that a node asks its process to carry out.
     var effects = Effects(minimumCapacity: 64)
-    /// What the loop's present round will send.
+    /// The messages that the current iteration of the loop will send.
     var outgoing = FlatArray<Outgoing>()
-    /// What waits in the processes' socket buffers.
+    /// The data in the processes' socket buffers.
     var inboxes = Queues<InboxItem>()
     /// Refused connects that have not been processed yet.
     var refusals = Queues<Refusal>()
-    /// What processes that wait for storage will send when it answers.
+    /// The messages that processes will send once storage answers.
     var deferred: [DeferredSend] = []
 
     mutating func removeAll() {

@@ -1,8 +1,8 @@
 import DiscreteEvent
 import Randomness
 
-/// What each process's next runs of serverCron take, and how late the event loop then wakes for the one after: drawn
-/// ahead, from a stream of their own, so that it is known when a tick comes that has something to do.
+/// The duration of each process's next runs of serverCron, and the delay of the wake-up after each. They are drawn
+/// ahead from their own stream, so that the time of the next tick with work is known.
 struct TickDurations: ~Copyable {
     /// One run of serverCron. Times are ns.
     struct Tick: BitwiseCopyable {

@@ -18,8 +18,8 @@ extension ClusterSimulation {
     /// The main thread waits for storage: its clients do too.
     func stall(_ p: Int, from time: Int64, until end: Int64) {
         guard end - time > ClusterSimulation.longWait else { return }
-        // What its clients wrote in this loop iteration has been executed, and has not left for the replicas. Under
-        // `always` it has not been answered either.
+        // The writes of this loop iteration have been executed, but not yet sent to the replicas. Under `always` it has
+        // not been answered either.
         if underLoad, availability.grows(p), model.conf.appendFsync != .always { leaveWriteUnsent(p, at: time) }
         tallyStall(p, from: time, until: end)
         processes[p].stalledUntil = end

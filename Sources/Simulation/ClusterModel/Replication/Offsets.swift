@@ -14,7 +14,7 @@ extension ClusterSimulation {
             + Int64(Double(max(0, time - links[p].offsetTime)) * model.environment.writeBytesPerNanosecond)
     }
 
-    /// What of its source's stream has reached a replica's kernel.
+    /// The offset up to which the replication stream has reached a replica's kernel.
     func received(_ r: Int, at time: Int64) -> Int64 {
         let source = Int(links[r].source)
         guard hasSource(r), time >= links[r].streamHeldUntil,
@@ -112,6 +112,6 @@ extension ClusterSimulation {
 }
 
 extension Environment {
-    /// What the clients' writes add to a master's stream.
+    /// The rate at which clients' writes extend a master's stream.
     var writeBytesPerNanosecond: Double { load * ClusterSimulation.bytesPerWrite / 1e9 }
 }

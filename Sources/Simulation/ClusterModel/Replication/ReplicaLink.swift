@@ -26,7 +26,7 @@ struct ReplicaLink: BitwiseCopyable {
     /// When it was last connected: the source has its replicas in this order.
     var connectedAt: Int64 = 0
     var copies = FullCopies()
-    /// What the source knows of this replica: the offset it acknowledged, -1 before the first acknowledgement.
+    /// The offset that this replica has acknowledged to its source; -1 before the first acknowledgement.
     var acknowledgedOffset: Int64 = 0
     var losses = Losses()
     /// When this replica's last acknowledgement reached a source, and which process that was; -1 if the source has no

@@ -10,7 +10,7 @@ extension ClusterSimulation {
     static let bytesPerWrite = 100.0
     /// A replication PING is `*1\r\n$4\r\nPING\r\n`: 14 bytes.
     static let replicationPing: Int64 = 14
-    /// What a long-established stream carried before the rehearsal: pings, no writes.
+    /// The offset of a long-established stream at the start of a run: pings, and no writes.
     static let initialOffset = replicationPing * 200
 
     /// Clears all replication links for the next simulation run.

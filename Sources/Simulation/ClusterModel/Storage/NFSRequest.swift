@@ -1,4 +1,4 @@
-/// What one round trip to the NFS server asks for.
+/// One request to the NFS server.
 struct NFSRequest {
     /// The reply waits for stable storage, where the export is `sync`.
     var commits = false

@@ -10,7 +10,7 @@ import SystemModel
 struct NFSServer {
     /// Time to take in a byte: 1 MiB took 3.8 ms with no round trip (measured).
     static let nanosecondsPerByte = 3.3
-    /// What leaves in one round trip of a large write: 1 MiB took three with its COMMIT (measured).
+    /// The bytes that one round trip of a large write carries. A measured 1 MiB took three, including its COMMIT.
     static let windowBytes = 640 * 1024
 
     let settings: Environment.NFS

@@ -6,9 +6,9 @@ import SystemModel
 /// turns into a byte-range lock on the server. It keeps a second server off the volume, and sometimes a legitimate
 /// restart too.
 ///
-/// What a dead client leaves behind, and for how long, was measured with knfsd and Linux 6.1.
+/// The locks that a dead client leaves behind, and their duration, were measured with knfsd and Linux 6.1.
 struct NodesConfLock {
-    /// What the server answers to a process that wants the lock.
+    /// The server's reply to a request for the lock.
     enum Verdict: Equatable {
         case granted
         /// EWOULDBLOCK: "already used by a different Redis Cluster node", and the process exits.

@@ -2,7 +2,7 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// What processes ask of their storage, and wait for.
+/// The storage requests for which processes wait.
 extension ClusterSimulation {
     /// Writes nodes.conf on the main thread; returns when the thread is free again.
     func save(_ p: Int, fsync: Bool, at time: Int64) -> Int64 {

@@ -152,7 +152,7 @@ extension ClusterSimulation {
         case .stateFail, .demoted, .reconfigured, .slotsMoved, .becameReplica: servingChanged(at: time)
         default: break
         }
-        // What a process that is blocked beyond the horizon would do then is no part of this replication.
+        // Events of a process that is blocked beyond the horizon are not part of this run.
         guard time >= faultTime, faultTime > 0, time <= horizon, faults.haveBegun else { return }
         let after = time - faultTime
         recorder.keep(observation, after, p)

@@ -11,7 +11,7 @@ package struct Story: Sendable {
     package var outcome: Outcome
     /// For how long it was watched, ns after the fault.
     package var end: Int64
-    /// What is not there at the end, in words: pods that wait, masters without a replica.
+    /// The things that are missing at the end, in words: waiting pods, and masters without a replica.
     package var missing: [String]
 }
 

@@ -2,7 +2,7 @@ import DiscreteEvent
 package import RedisCluster
 import SystemModel
 
-/// What continuous polling of every process with CLUSTER NODES would show of a replication.
+/// The views that continuous polling of every process with CLUSTER NODES would show of a run.
 ///
 /// Lines are noted at the end of the loop iteration that changed them: only then does a server answer queries. Pings,
 /// pongs and links alone are no change, as in a recording of a real cluster.
@@ -103,7 +103,8 @@ package struct Watch: Sendable {
 package struct Beginning: Sendable, Equatable {
     /// From the views that `pongAges` are of to the scenario's first step, ns.
     package var lead: Int64
-    /// What the servers' wall clock shows at the views, µs since the epoch: gossip carries pong times in whole seconds.
+    /// The servers' wall clock at the time of the views, µs since the epoch. Gossip carries pong times in whole
+    /// seconds.
     package var wallClock: Int64
     /// How long ago each observer last heard each other node's pong, ms, at observer * count + subject; drawn at random
     /// if nil.

@@ -46,7 +46,7 @@ package enum ConnectAnswer: Sendable, Equatable {
     case silence
 }
 
-/// What a server says to a write.
+/// A server's reply to a write.
 package enum WriteAnswer: Sendable, Equatable {
     case done
     /// MOVED to an address.
@@ -57,7 +57,7 @@ package enum WriteAnswer: Sendable, Equatable {
     case silence
 }
 
-/// What a client that sits with the majority of the servers finds. Times are ns after the fault.
+/// The cluster as seen by a client on the side of the majority. Times are ns after the fault.
 extension ClusterSimulation {
     package var processCount: Int { count }
 
@@ -90,7 +90,7 @@ extension ClusterSimulation {
         processes[p].isAlive && processes[p].generation == life || isBeyondReach(p, at: faultTime + time)
     }
 
-    /// What the server says now to a write to a part of the slots (getNodeByQuery of cluster.c).
+    /// The server's current reply to a write to a part of the slots (getNodeByQuery of cluster.c).
     package func write(toPart part: Int, at p: Int, time: Int64) -> WriteAnswer {
         let instant = faultTime + time
         guard isResponsive(p, at: instant) else { return .silence }

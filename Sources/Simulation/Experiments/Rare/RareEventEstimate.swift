@@ -2,7 +2,7 @@ import DiscreteEvent
 import Glibc
 package import Statistics
 
-/// What a search for a rare event found.
+/// The result of a search for a rare event.
 package struct RareEventEstimate: Sendable {
     /// Replications behind the estimate, and those in which the event occurred.
     package let replications: Int

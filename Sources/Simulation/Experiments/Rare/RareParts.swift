@@ -106,7 +106,7 @@ extension RareEventSampler {
     }
 }
 
-/// What several machines have simulated of a rare event.
+/// The parts of a rare-event search that several computers have simulated.
 package struct RareParts: Sendable {
     /// The command line for the whole estimate.
     package let command: [String]

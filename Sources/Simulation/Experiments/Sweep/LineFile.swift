@@ -38,7 +38,7 @@ final class LineFile {
         }
         var start = data.startIndex
         var number = 0
-        // What follows the last line feed was cut off when its writer was killed.
+        // Any text after the last line feed was cut off when its writer was killed.
         while let end = data[start...].firstIndex(of: 0x0A) {
             number += 1
             try take(data[start..<end], number)

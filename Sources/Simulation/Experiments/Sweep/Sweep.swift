@@ -4,7 +4,7 @@ package import SystemModel
 
 /// One system of a comparison.
 package struct Alternative: Sendable {
-    /// What tells it from the others: `cluster-node-timeout=5000`.
+    /// The setting that distinguishes it: `cluster-node-timeout=5000`.
     package let name: String
     /// The values of the varied keys, in the order of the factors.
     package let values: [String]
@@ -98,7 +98,7 @@ package struct Sweep: Sendable {
     }
 }
 
-/// What a sweep found out, alternative by alternative.
+/// The results of a sweep, by alternative.
 package struct SweepResult: Sendable {
     package struct Row: Sendable {
         package let alternative: Alternative

@@ -3,7 +3,7 @@ import RedisCluster
 import Results
 import SystemModel
 
-/// What servers say of themselves and of each other, as a story's CLUSTER NODES lines tell it.
+/// The servers' views of themselves and of each other, from a story's CLUSTER NODES lines.
 struct SceneViews {
     typealias Opinion = SceneChange.Opinion
 
@@ -55,14 +55,14 @@ struct SceneViews {
             failedFor: observers(of: server, thinking: .failed).map(name))
     }
 
-    /// What the line brings that was not known.
+    /// Returns the new information in a line.
     mutating func learn(_ line: StoryLine) -> [Change] {
         guard line.process >= 0 else { return [] }
         let nodes = line.changedLines.flatMap { (try? ClusterView(parsing: $0.after))?.nodes ?? [] }
         return nodes.compactMap { learn($0, by: line.process) }
     }
 
-    /// What an observer's line about a node brings that was not known.
+    /// Returns the new information in an observer's line about a server.
     mutating func learn(_ node: ClusterView.Node, by observer: Int) -> Change? {
         if node.flags.has(.myself) { return learnRole(node, of: observer) }
         guard let subject = servers[node.id] else { return nil }

@@ -42,7 +42,7 @@ struct SceneWitness: WorldObserver {
     private var replies: [Reply] = []
     /// By process, before the fault.
     private(set) var wasOk: [Bool] = []
-    /// What differs from the look before; all that there is from the first.
+    /// The changes since the previous observation. The first observation lists everything.
     private(set) var moves: [Move] = []
     private var answers: [(time: Int64, part: Int, reply: Reply)] = []
 

@@ -3,7 +3,7 @@ import RedisCluster
 import Results
 import SystemModel
 
-/// What a picture of a story needs beside its words: who is where as it begins, and what changes at which moment.
+/// The data for a story's picture: the initial placement, and each change with its time.
 ///
 /// The replication runs three times with the same random numbers, each time with other questions: what its servers say,
 /// which servers are alive, and what replies clients get at the moments found by the first run. Observing does not

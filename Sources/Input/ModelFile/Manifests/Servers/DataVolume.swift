@@ -146,7 +146,7 @@ private struct ServerPaths {
         return "/" + parts.joined(separator: "/")
     }
 
-    /// What lies under a path: the innermost mount.
+    /// The innermost mount that contains a path.
     private static func mount(at path: String, _ mounts: [VolumeMount]) -> VolumeMount? {
         mounts.filter { path == $0.path || path.hasPrefix($0.path + "/") || $0.path == "/" }
             .max { $0.path.count < $1.path.count }

@@ -23,7 +23,7 @@ struct SetFamily {
         return (sets, first.tie)
     }
 
-    /// What makes two sets parts of one cluster; nil if nothing does.
+    /// The reason why two sets belong to one cluster; nil if they don't.
     private func tie(_ one: StatefulSet, _ other: StatefulSet, except numbers: [String]) -> String? {
         guard one.namespace == other.namespace, one.name != other.name, speaksOfCluster(other) else { return nil }
         let isOfServers = one.isOneServer && other.isOneServer
@@ -99,7 +99,7 @@ struct SetFamily {
         ].contains { $0.map(mentionsCluster) ?? false }
     }
 
-    /// What the last line with cluster-enabled says; nil without one.
+    /// The value of the last cluster-enabled line; nil if there is none.
     static func enablesCluster(_ texts: [String]) -> Bool? {
         let lines = texts.lazy.filter { $0.contains("cluster-enabled") }.flatMap {
             $0.split(whereSeparator: \.isNewline)

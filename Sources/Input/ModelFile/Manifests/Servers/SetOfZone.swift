@@ -26,7 +26,7 @@ extension StatefulSet {
         return nil
     }
 
-    /// What a label of its pods, or a word of its name, calls a zone: `zone: a`, `redis-zone-a`, `redis-az1`.
+    /// The zone that a pod label or a word of its name refers to: `zone: a`, `redis-zone-a`, `redis-az1`.
     private var calledZone: String? {
         let label = template.labels.entries.first { entry in
             ["zone", "az", "availability-zone"].contains(entry.key.split(separator: "/").last ?? "")

@@ -1,7 +1,7 @@
 import Kubernetes
 import SystemModel
 
-/// What is behind the volumes that a set's template names.
+/// Finds the storage behind the volumes that a set's template names.
 struct VolumeLookup {
     let set: StatefulSet
     let objects: ClusterObjects
