@@ -32,7 +32,7 @@ struct Resizing {
         "\(row.name) \(KubernetesUnits.text(row.needed, row.unit))"
     }
 
-    var title: String { "Raise to " + Phrase.list(rows.map(Self.words)) }
+    var title: String { "Larger sizes: " + Phrase.list(rows.map(Self.words)) }
 
     /// The servers get the directives last, when their containers have room for them.
     var proposal: Proposal {

@@ -78,7 +78,8 @@ struct SizeSections {
     }
 
     private func picture(of trend: ResourceTrend, _ size: ResourceSize) -> Report.Picture {
-        let top = trend.points.map { max($0.high, $0.limit ?? 0) }.max() ?? 0
+        // The band may leave the chart, so that the forecast itself stays legible.
+        let top = trend.points.map { max(min($0.high, 1.4 * $0.use), $0.limit ?? 0) }.max() ?? 0
         let (unit, scale): (String, Double) =
             size.unit == .cores ? ("cores", 1) : top >= 0x1p31 ? ("Gi", 0x1p30) : ("Mi", 0x1p20)
         let band = trend.points.map {
@@ -86,12 +87,16 @@ struct SizeSections {
         }
         let limit = trend.points.compactMap { point in point.limit.map { Chart.Point(point.months, $0 / scale) } }
         var marks: [Chart.Mark] = [
-            .band(band, .second, name: "at 0.5 to 1.5 times the stated growth rate"),
+            .band(band, .muted, name: "at 0.5 to 1.5 times the stated growth rate"),
             .line(band.map { Chart.Point($0.at, $0.value) }, .first, dashed: false, name: "use"),
         ]
         if !limit.isEmpty { marks.append(.line(limit, .alert, dashed: false, name: "today's limit")) }
         if size.isShort, size.unit == .bytes {
-            marks.append(.horizontalRule(size.needed / scale, "needed: \(KubernetesUnits.bytes(size.needed))", .text))
+            let label = "needed: \(KubernetesUnits.bytes(size.needed))"
+            marks += [
+                .horizontalRule(size.needed / scale, "", .text),
+                .text(label, at: Chart.Point(0, size.needed / scale), .aboveRight, .text),
+            ]
         }
         if months > 0 { marks.append(.verticalRule(months, "", .muted)) }
         func text(_ value: Double?) -> String {
@@ -103,7 +108,7 @@ struct SizeSections {
             description: "It grows from \(text(trend.points.first?.use)) to \(text(trend.points.last?.use)) in "
                 + "\(Self.span(trend.points.last?.months ?? 0))." + (full.map { " \($0)" } ?? ""),
             chart: Chart(
-                height: 240, x: Chart.Axis("months from today", low: 0, high: trend.points.last?.months),
+                height: 280, x: Chart.Axis("months from today", low: 0, high: trend.points.last?.months),
                 y: Chart.Axis(unit, low: 0, high: max(top, size.isShort ? size.needed : 0) * 1.12 / scale), marks: marks
             ),
             numbers: Report.Table(
