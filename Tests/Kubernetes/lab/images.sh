@@ -2,6 +2,11 @@
 # Builds container images from local programs.
 : "${tools:?}"
 
+# ldd fails for a static program.
+list_libraries() {
+    { ldd "$@" 2>/dev/null || true; } | awk '/^\t/ { for (i = 1; i <= NF; i++) if ($i ~ /^\//) print $i }' | sort -u
+}
+
 # copy_programs ROOT PROGRAM...: copies programs into an image, with the shared libraries that they load.
 copy_programs() {
     local root=$1 library
@@ -9,7 +14,7 @@ copy_programs() {
     mkdir -p "$root"/{usr/bin,usr/lib,etc,tmp}
     ln -sfn usr/bin "$root/bin"
     cp --dereference "$@" "$root/usr/bin/"
-    ldd "$@" | awk '/^\t/ { for (i = 1; i <= NF; i++) if ($i ~ /^\//) print $i }' | sort -u | while read -r library; do
+    list_libraries "$@" | while read -r library; do
         case $library in
         "$tools"/*) cp --dereference "$library" "$root/usr/lib/" ;;
         *) cp --dereference --parents "$library" "$root" ;;

@@ -1,0 +1,19 @@
+# shellcheck shell=bash
+# A dump whose memory limit, maxmemory and replica buffer are too small. The advice: the sizes that capacity lists.
+sed -i '/^          ports:/i\          resources: {limits: {memory: 100Mi}}' manifests/statefulset.yaml
+sed -i '$a\    maxmemory 40mb\n    client-output-buffer-limit replica 1mb 1mb 60\n    client-output-buffer-limit pubsub 9mb 0 0' \
+    manifests/config.yaml
+add_workers node1 node2 node3
+deploy node1 node2 node3 node2 node3 node1
+size=(kubectl rehearse capacity -n shop --set demand.keys=1M --set demand.writes=30k --replications 2 --fail-on full -o json)
+check "the workload does not fit" not "${size[@]}" --patch fix
+"${size[@]}" >answer.json || true
+needed() { answer ".sizes[] | select(.resource == \"$1\") | .needed"; }
+apply_patch 6
+
+expect_lasting_setting maxmemory "$(needed maxmemory)"
+check "the pods have the memory limit" statefulset_has \
+    ".spec.template.spec.containers[0].resources.limits.memory == \"$(($(needed memory.limit) >> 20))Mi\""
+check "only the replicas' buffer has changed" replies "$(first_replica)" \
+    "slave $(needed replica-buffer) $(needed replica-buffer) 60 pubsub 9437184 0 0" CONFIG GET client-output-buffer-limit
+check "the workload fits now" "${size[@]}"
