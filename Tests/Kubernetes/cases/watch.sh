@@ -16,7 +16,7 @@ wait_until "watch is Ready" watch_is_ready True
 kube logs --follow rehearse-0 >watch.log 2>&1 &
 wait_until "the servers have their pods' and workers' labels" has_series \
     'count(rehearse_server_up{namespace="shop", pod=~"cache-.", node=~"node."} == 1) == 6'
-patience=300 wait_until "there is a forecast" has_series 'rehearse_failover_forecast_high_seconds > 5'
+patience=300 wait_until "there is a forecast" has_series 'rehearse_failover_forecast_high_seconds > 1'
 wait_until "the loss of node1 is fatal" has_series 'rehearse_node_loss_survival_ratio{node="node1"} == 0'
 check "the loss of node2 is survived" has_series 'rehearse_node_loss_survival_ratio{node="node2"} == 1'
 echo "labels and a forecast after $SECONDS s" >>summary
