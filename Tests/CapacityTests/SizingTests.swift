@@ -10,7 +10,7 @@ import Testing
 
 @Suite("The table of sizes")
 struct SizingTests {
-    private func sizing(_ model: CapacityModel, months: Double) -> Sizing? {
+    private func table(_ model: CapacityModel, months: Double) -> Sizing? {
         let limits = LimitForecast.all(of: model).sorted { $0.months ?? .infinity < $1.months ?? .infinity }
         return Sizing(model, limits: limits, months: months)
     }
@@ -61,7 +61,7 @@ struct SizingTests {
                 .volume: (uses.largest(\.files.peak) * draw(0.8, 3)).rounded(),
             ])
         let months = seed.isMultiple(of: 5) ? 0 : draw(1, 18)
-        let sizing = try #require(sizing(model, months: months))
+        let sizing = try #require(table(model, months: months))
         func isShort(_ resources: Sizing.Resource...) -> Bool { resources.contains { sizing[$0]?.isShort == true } }
         for size in sizing.sizes {
             let fills = size.limits.contains { $0.isReached(within: months) }
@@ -88,22 +88,22 @@ struct SizingTests {
 
     @Test("Shards are added for a thread or a server that would be too large")
     func shards() throws {
-        let large = try #require(sizing(try PlanTests.model { $0.keys = .init(2e9) }, months: 1))
+        let large = try #require(table(try PlanTests.model { $0.keys = .init(2e9) }, months: 1))
         #expect(try #require(large[.shards]).needed > 10 && #require(large[.memoryRequest]).needed <= 36 * 0x1p30)
         #expect(try Double(large.servers) == 2 * #require(large[.shards]).needed)
-        let busy = try #require(sizing(try PlanTests.model { $0.writes = .init(500_000) }, months: 1))
+        let busy = try #require(table(try PlanTests.model { $0.writes = .init(500_000) }, months: 1))
         #expect(try #require(busy[.shards]).needed > 6)
         let empty = try PlanTests.model { demand in
             demand.keys = .init(0)
             PlanTests.quiet(&demand)
         }
-        #expect(sizing(empty, months: 1) == nil)
+        #expect(table(empty, months: 1) == nil)
     }
 
     @Test("A trend starts at today's use, and its band holds it")
     func trends() throws {
         let model = try PlanTests.model()
-        let trends = UsageTrend.all(of: model, sizing: try #require(sizing(model, months: 12)))
+        let trends = UsageTrend.all(of: model, sizing: try #require(table(model, months: 12)))
         let volume = try #require(trends.first { $0.resource == .volume })
         #expect(volume.points.first?.use == model.uses(model.demand).largest(\.files.peak))
         #expect(volume.points.last?.months == 15 && volume.points.last?.limit == 200e6)
@@ -114,7 +114,7 @@ struct SizingTests {
     @Test("The worker that remains takes all six pods")
     func losses() throws {
         let model = try PlanTests.model()
-        let losses = LossLoad.worst(of: model, sizing: try #require(sizing(model, months: 0)))
+        let losses = LossLoad.worst(of: model, sizing: try #require(table(model, months: 0)))
         #expect(losses.map(\.kind) == [.worker])
         #expect(losses.first?.workers.map(\.load.podsWithAll) == [6] && losses.first?.homeless == 0)
     }
