@@ -159,6 +159,16 @@ struct PatchFolderTests {
         }
     }
 
+    @Test("diff lays a patch over the old side, with its new workers")
+    func difference() throws {
+        let result = try run(
+            """
+            cd "\(Tool.package.path)/Tests/OldPatch"
+            rehearse diff dump.yaml fix --on nodes.txt --replications 2 --quiet
+            """, files: [:])
+        #expect(result.status == 0 && result.output.contains("better") && !result.output.contains("Pending"), "\(result)")
+    }
+
     @Test(
         "A damaged patch folder is refused, and not read in part",
         arguments: [

@@ -18,6 +18,7 @@ struct DiffCommand: ParsableCommand {
               rehearse diff --chart charts/redis old-values.yaml new-values.yaml --on dump.yaml --on nodes.txt
               rehearse diff dump.yaml pr.yaml --on nodes.txt     # can't see deleted objects
               rehearse diff before/ after/
+              rehearse diff cluster.yaml fix                     # a folder of --patch
               rehearse main.yaml -o json > main.json && rehearse diff main.json mine.yaml
             """.flowing)
 

@@ -29,9 +29,12 @@ struct DiffSurvey {
     func comparison() throws -> Comparison {
         let live = on.map(ShippedModels.path)
         let words = try options.system.words.map { try path(of: $0, beside: live) }
-        let (old, new) = (Array(words.dropLast()), Array(words.suffix(1)))
+        var (old, new) = (Array(words.dropLast()), Array(words.suffix(1)))
         let saved = try [old, new].map { try $0.first.flatMap(Self.savedOverview) }
-        if saved.allSatisfy({ $0 == nil }), let change = try PlannedChange(live: live, old: old, new: new) {
+        if saved[0] == nil, new.allSatisfy(PatchIndex.isPatch) {
+            // Only over its cluster does a patch show its new workers and roles.
+            new = old + new
+        } else if saved.allSatisfy({ $0 == nil }), let change = try PlannedChange(live: live, old: old, new: new) {
             return try RolloutSurvey(change: change, survey: self).comparison()
         }
         let sides = try [(old, new, saved[0], saved[1]), (new, old, saved[1], saved[0])].map { own, other, kept, peer in

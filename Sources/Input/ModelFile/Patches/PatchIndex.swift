@@ -37,7 +37,7 @@ package struct PatchIndex {
 
     // MARK: Reading
 
-    static func isPatch(_ folder: String) -> Bool { SourceFile.exists("\(folder)/\(fileName)") }
+    package static func isPatch(_ folder: String) -> Bool { SourceFile.exists("\(folder)/\(fileName)") }
 
     /// The paths that are patches. A folder that is a whole model is read as one if it comes first.
     package static func folders(among paths: [String]) -> [String] {
