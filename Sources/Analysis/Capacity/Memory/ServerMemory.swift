@@ -1,6 +1,6 @@
 import Glibc
 
-/// The activity of a server for which its memory is calculated.
+/// The activities that have their own memory peak.
 package enum MemoryState: String, Sendable, CaseIterable {
     case steady
     case doubling = "table doubling"
@@ -58,10 +58,12 @@ package struct ServerMemory: Sendable {
     package var writesPerSecond: Double
     /// Bytes of the replication stream.
     package var streamPerSecond: Double
-    /// Seconds that a child needs for the dataset, and that a full resync takes until the replica reads the stream.
+    /// Seconds that a child needs to write the dataset to a file.
     package var childSeconds: Double
-    package var resyncSeconds: Double
-    /// No master's output buffer grows beyond this; `infinity` without a limit.
+    package var resync: FullResync
+    package var isMaster: Bool
+    /// The hard limit of a replica's output buffer, and by default of the buffer on the replica;
+    /// `infinity` without a limit.
     package var outputBufferLimit: Double
 
     /// The buffers of client connections: those used within 2 s are in full size.
@@ -81,35 +83,65 @@ package struct ServerMemory: Sendable {
     package var heap: Double { used * fragmentation }
 
     /// The replication stream that accumulates during a full resync.
-    package var resyncBuffer: Double { streamPerSecond * resyncSeconds }
+    package var resyncBuffer: Double { streamPerSecond * resync.seconds }
+
+    /// The stack of every state, the steady state first.
+    package var stacks: [MemoryStack] { MemoryState.allCases.map(stack) }
+
+    /// The same server, if forks and full resyncs take `factor` times as long.
+    func slowed(by factor: Double) -> ServerMemory {
+        var slower = self
+        slower.childSeconds *= factor
+        slower.resync.seconds *= factor
+        slower.resync.childSeconds *= factor
+        return slower
+    }
+
+    private typealias Parts = [(name: String, bytes: Double)]
 
     package func stack(_ state: MemoryState) -> MemoryStack {
-        var parts: [MemoryStack.Part] = []
-        func add(_ name: String, _ bytes: Double) {
-            if bytes > 0 { parts.append(MemoryStack.Part(name: name, bytes: bytes)) }
-        }
-        add("program and empty server", Self.program + fixed)
-        add("tables of slots", slotTables)
-        add("values", keyspace.values)
-        add("keys and entries", keyspace.keys)
-        add("hash tables", keyspace.tables)
-        add("expiries", keyspace.expiries)
-        add("client buffers", clients)
-        add("replication backlog", backlog)
-        add("fragmentation", used * (fragmentation - 1))
-        let copied = copyOnWrite.duplicated(
-            keys: keys, writes: writesPerSecond * childSeconds, fragmentation: fragmentation)
-        switch state {
-        case .steady: break
-        case .doubling: add("the next hash table", keyspace.nextDoubling)
-        case .rewrite, .snapshot:
-            add("copy on write", copied)
-            add("the child's page tables", CopyOnWrite.pageTables(resident: heap))
-        case .resync:
-            add("copy on write", copied)
-            add("the child's page tables", CopyOnWrite.pageTables(resident: heap))
-            add("replicas' output buffer", max(0, min(resyncBuffer, outputBufferLimit) - backlog))
-        }
+        let steady: Parts = [
+            ("program and empty server", Self.program + fixed), ("tables of slots", slotTables),
+            ("values", keyspace.values), ("keys and entries", keyspace.keys), ("hash tables", keyspace.tables),
+            ("expiries", keyspace.expiries), ("client buffers", clients), ("replication backlog", backlog),
+            ("fragmentation", used * (fragmentation - 1)),
+        ]
+        let extra: Parts =
+            switch state {
+            case .steady: []
+            case .doubling: [("the next hash table", keyspace.nextDoubling)]
+            case .rewrite, .snapshot: fork(withWritesOf: childSeconds)
+            case .resync: isMaster ? sendingResync : receivingResync
+            }
+        let parts = (steady + extra).filter { $0.bytes > 0 }.map { MemoryStack.Part(name: $0.name, bytes: $0.bytes) }
         return MemoryStack(state: state, parts: parts)
+    }
+
+    /// The cost of a child that lives while the server applies the writes of this many seconds.
+    private func fork(withWritesOf seconds: Double) -> Parts {
+        let copied = copyOnWrite.duplicated(keys: keys, writes: writesPerSecond * seconds, fragmentation: fragmentation)
+        return [("copy on write", copied), ("the child's page tables", CopyOnWrite.pageTables(resident: heap))]
+    }
+
+    private var bufferedStream: Double { min(resyncBuffer, outputBufferLimit) }
+
+    /// The output buffer shares its memory with the backlog.
+    private var sendingResync: Parts {
+        fork(withWritesOf: resync.childSeconds) + [("replicas' output buffer", max(0, bufferedStream - backlog))]
+    }
+
+    /// The larger of a replica's two phases: loading the snapshot, and catching up while its own child lives.
+    private var receivingResync: Parts {
+        let buffered = resync.buffersOnReplica ? bufferedStream : 0
+        let old = resync.keepsOldDataset ? (keyspace.total + slotTables) * fragmentation : 0
+        let loading: Parts = [("the old dataset", old), ("buffered replication stream", buffered)]
+        guard resync.replicaForks else { return loading }
+        // The child keeps the old dataset alive, and freeing it may copy each of its pages. The buffer drains into the
+        // backlog, which the resync has emptied.
+        let catchingUp: Parts =
+            [("the old dataset", 2 * old), ("buffered replication stream", max(0, buffered - backlog))]
+            + fork(withWritesOf: resync.seconds + childSeconds)
+        func sum(_ parts: Parts) -> Double { parts.reduce(0) { $0 + $1.bytes } }
+        return sum(loading) > sum(catchingUp) ? loading : catchingUp
     }
 }

@@ -108,9 +108,9 @@ package struct CapacityModel: Sendable {
             snapshot: snapshot, stream: stream, writes: writes, conf: model.conf, directives: directives,
             childSeconds: childSeconds, receivesCopies: model.shape.isReplicated)
         let memory = memory(
-            keys: keys, slots: kind.slots, reads: reads, writes: writes, stream: stream,
+            keys: keys, kind: kind, reads: reads, writes: writes, stream: stream,
             connections: amounts.connections.value, childSeconds: childSeconds, snapshot: snapshot)
-        let stacks = ServerUse.stacks(memory, isMaster: server.isMaster)
+        let stacks = memory.stacks
         let largest = stacks.dropFirst().reduce(stacks[0]) { $1.resident > $0.resident ? $1 : $0 }
         var network = ServerUse.Network()
         network.bus = bus.bytesPerSecond
@@ -143,11 +143,12 @@ package struct CapacityModel: Sendable {
     }
 
     private func memory(
-        keys: Double, slots: Double, reads: Double, writes: Double, stream: Double, connections: Double,
+        keys: Double, kind: ServerKind, reads: Double, writes: Double, stream: Double, connections: Double,
         childSeconds: Double, snapshot: Double
     ) -> ServerMemory {
-        let hasReplicas = model.shape.isReplicated
-        let copySeconds = DatasetTimes.fullCopySeconds(of: snapshot, demand.throttled(to: site.coreShare))
+        let (hasReplicas, slots) = (model.shape.isReplicated, kind.slots)
+        let resync = FullResync(
+            snapshot: snapshot, demand.throttled(to: site.coreShare), model: model, directives: directives)
         return ServerMemory(
             empty: costs.layout.empty, keyspace: costs.keyspace(of: keys, in: slots),
             slotTables: slotTables.bytes(keys: keys, expiring: keys * demand.expiring, slots: slots),
@@ -156,7 +157,7 @@ package struct CapacityModel: Sendable {
             peers: Double(model.shape.nodes - 1),
             backlog: hasReplicas ? Double(model.conf.replicationBacklogBytes) : 0, keys: keys,
             copyOnWrite: copyOnWrite, writesPerSecond: writes, streamPerSecond: stream, childSeconds: childSeconds,
-            resyncSeconds: hasReplicas ? copySeconds : 0,
+            resync: resync, isMaster: kind.isMaster,
             outputBufferLimit: directives.replicaBufferHard > 0 ? directives.replicaBufferHard : .infinity)
     }
 

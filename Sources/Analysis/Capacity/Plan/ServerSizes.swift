@@ -7,7 +7,8 @@ package import SystemModel
 package struct ServerSizes: Sendable, Equatable {
     /// The peak memory use.
     package let memoryRequest: Double
-    /// The peak of a server that has filled `maxMemory`, so that writes are refused before it is OOM-killed.
+    /// The peak of a server that has filled `maxMemory`, so that writes are refused before it is OOM-killed. It allows
+    /// for slow forks, during which more pages are copied.
     package let memoryLimit: Double
     package let maxMemory: Double
     /// `repl-backlog-size`, and the limit of a replica's output buffer; nil without replicas.
@@ -24,8 +25,8 @@ package struct ServerSizes: Sendable, Equatable {
     /// Memory is sized for this multiple of the workload.
     private static let memoryMargin = 1.05
     private static let volumeMargin = 1.1
-    /// A full resync may take this many times as long as the forecast.
-    private static let resyncMargin = 2.0
+    /// Forks and full resyncs may take this many times as long as forecast, as they do if the child shares a core.
+    private static let slowdown = 2.0
 
     /// The model's own backlog and buffer limit count as minimums.
     ///
@@ -37,7 +38,7 @@ package struct ServerSizes: Sendable, Equatable {
             let uses = model.uses(amounts)
             let backlog = Self.rounded(uses.largest(\.memory.streamPerSecond) * Self.backlogSeconds)
             // A server ignores a buffer limit below its backlog.
-            let buffer = max(backlog, Self.rounded(uses.largest(\.memory.resyncBuffer) * Self.resyncMargin))
+            let buffer = max(backlog, Self.rounded(uses.largest(\.memory.resyncBuffer) * Self.slowdown))
             (self.backlog, replicaBuffer) = (backlog, buffer)
             configured = model.withAtLeast(backlog: backlog, replicaBuffer: buffer)
         } else {
@@ -47,7 +48,8 @@ package struct ServerSizes: Sendable, Equatable {
         let used = full.largest(\.memory.used)
         maxMemory = Self.rounded(used, steps: 64)
         memoryRequest = Self.rounded(uses.largest(\.largest.resident))
-        memoryLimit = Self.rounded(full.largest(\.largest.resident) * maxMemory / max(used, 1))
+        let slowPeak = full.flatMap { $0.memory.slowed(by: Self.slowdown).stacks }.map(\.resident).max() ?? 0
+        memoryLimit = Self.rounded(slowPeak * maxMemory / max(used, 1))
         peak = uses.max { $0.largest.resident < $1.largest.resident }?.largest.state ?? .steady
         let files = uses.largest(\.files.peak)
         volume = files > 0 && files.isFinite ? (files * Self.volumeMargin / 0x1p30).rounded(.up) * 0x1p30 : nil

@@ -29,10 +29,5 @@ package struct ServerUse: Sendable {
         package var sent: Double { clientsOut + replicationOut + bus }
     }
 
-    package func stacks() -> [MemoryStack] { Self.stacks(memory, isMaster: server.isMaster) }
-
-    /// The memory stack for every state that a server of this role can be in, steady state first.
-    static func stacks(_ memory: ServerMemory, isMaster: Bool) -> [MemoryStack] {
-        MemoryState.allCases.filter { $0 != .resync || isMaster }.map(memory.stack)
-    }
+    package func stacks() -> [MemoryStack] { memory.stacks }
 }

@@ -1,0 +1,79 @@
+import SystemModel
+import Testing
+
+@testable import Capacity
+
+@Suite("Memory during a full resync")
+struct ResyncMemoryTests {
+    /// Each shard has a million strings of 100 bytes, a snapshot of 120 MB, and a stream of 150 bytes for each write.
+    /// A child needs 2 s, and loading takes 1 s.
+    private func model(
+        _ settings: [String] = [], writes: Double = 500, _ change: (inout Demand) -> Void = { _ in }
+    ) throws -> CapacityModel {
+        try PlanTests.model(set: ["engine=redis-7.0", "appendonly=yes"] + settings) { demand in
+            demand = Demand()
+            (demand.keys, demand.writes) = (.init(3e6), .init(3 * writes))
+            (demand.server.snapshotPerKey, demand.server.bytesPerWrite) = (120, 150)
+            (demand.server.snapshotRate, demand.server.loadRate) = (60e6, 120e6)
+            change(&demand)
+        }
+    }
+
+    private func memory(_ model: CapacityModel, ofMaster isMaster: Bool) throws -> ServerMemory {
+        try #require(model.uses(model.demand).first { $0.server.isMaster == isMaster }).memory
+    }
+
+    private func part(_ name: String, _ memory: ServerMemory) -> Double {
+        memory.stack(.resync).parts.first { $0.name == name }?.bytes ?? 0
+    }
+
+    private func copied(_ memory: ServerMemory, writes: Double) -> Double {
+        memory.copyOnWrite.duplicated(keys: 1e6, writes: writes, fragmentation: 1.2)
+    }
+
+    private func isClose(_ value: Double, _ expected: Double) -> Bool { (value / expected - 1).magnitude < 0.001 }
+
+    @Test("A replica that rewrites its AOF while it catches up needs more than its master")
+    func catchingUp() throws {
+        let model = try model()
+        let (master, replica) = (try memory(model, ofMaster: true), try memory(model, ofMaster: false))
+        #expect(isClose(part("copy on write", master), copied(master, writes: 500 * 2)))
+        #expect(isClose(part("copy on write", replica), copied(replica, writes: 500 * (2 + 1 + 2))))
+        let sizes = ServerSizes(model, for: model.demand)
+        #expect(sizes.peak == .resync && sizes.memoryRequest >= replica.stack(.resync).resident)
+    }
+
+    @Test("A replica that persists nothing does not fork, and buffers the stream only since Redis 8")
+    func withoutPersistence() throws {
+        let old = try memory(try model(["appendonly=no", "save="]), ofMaster: false)
+        #expect(old.stack(.resync).resident == old.stack(.steady).resident)
+        let new = try memory(try model(["appendonly=no", "save=", "engine=redis-8.8"]), ofMaster: false)
+        #expect(isClose(new.stack(.resync).resident - new.stack(.steady).resident, 500 * 150 * 3))
+    }
+
+    @Test("With swapdb a replica holds two datasets")
+    func swapping() throws {
+        let replica = try memory(try model(["appendonly=no", "save=", "repl-diskless-load=swapdb"]), ofMaster: false)
+        let ratio = replica.stack(.resync).resident / replica.stack(.steady).resident
+        #expect(ratio > 1.9 && ratio < 2)
+    }
+
+    @Test("A child that writes to a socket lives as long as the network needs", arguments: [true, false])
+    func slowNetwork(isDiskless: Bool) throws {
+        let model = try model(["repl-diskless-sync=\(isDiskless ? "yes" : "no")"]) {
+            $0.hardware.workerBandwidth = 12e6
+        }
+        let master = try memory(model, ofMaster: true)
+        #expect(isClose(part("copy on write", master), copied(master, writes: 500 * (isDiskless ? 10 : 2))))
+    }
+
+    @Test("The limit holds the peak of servers that are half as fast", arguments: [50.0, 500, 5000])
+    func slowServers(writes: Double) throws {
+        let planned = try model(writes: writes)
+        let sizes = ServerSizes(planned, for: planned.demand)
+        let slow = try model(writes: writes) { ($0.server.snapshotRate, $0.server.loadRate) = (30e6, 60e6) }
+            .withAtLeast(backlog: try #require(sizes.backlog), replicaBuffer: try #require(sizes.replicaBuffer))
+        let peak = slow.uses(slow.demand).largest(\.largest.resident)
+        #expect(sizes.memoryLimit > peak && sizes.memoryLimit < 1.12 * peak)
+    }
+}
