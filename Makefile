@@ -8,7 +8,7 @@ REPORTS  := failover advice availability placement timeout restart maintenance s
 
 .PHONY: run build test test-build quick answers soak reports $(REPORTS:%=%-report) capacity-checks servers lint python-lint
 .PHONY: bench bench-overview bench-watch
-.PHONY: install uninstall package standalone package-test kubernetes-test static-libraries
+.PHONY: install uninstall package standalone package-test kubernetes-test sizing-test static-libraries
 .PHONY: dependencies test-dependencies report-dependencies venv-dependencies package-dependencies system-packages
 # Results are kept beside their pages.
 .PRECIOUS: reports/%.json
@@ -183,6 +183,13 @@ capacity-checks: dependencies static-libraries
 	mkdir -p $(RESULTS)
 	.build/release/measure-capacity redis-server $(SERVERS) >$(RESULTS)/MeasuredOn.swift
 	mv $(RESULTS)/MeasuredOn.swift Sources/Analysis/Capacity/Checks/MeasuredOn.swift
+
+## Tries the sizes of `capacity` under a memory limit, on this machine's redis-server and on SERVERS from 7.0 on. Needs
+## root and cgroup v1. REHEARSE=PATH tests that program instead of building one, and WORKLOADS=light runs only that one.
+sizing-test: $(if $(filter file,$(origin REHEARSE)),build) package-dependencies
+	@command -v redis-server >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=redis-server
+	python3 -B Tests/Sizing/run.py "$(REHEARSE)" redis-server $(filter-out .build/servers/redis-server=6.%,$(SERVERS)) \
+		$(if $(WORKLOADS),--workloads $(WORKLOADS))
 
 ## Other versions of the servers, from conda-forge. Needs micromamba.
 servers:

@@ -10,7 +10,7 @@ struct ResyncMemoryTests {
     private func model(
         _ settings: [String] = [], writes: Double = 500, _ change: (inout Demand) -> Void = { _ in }
     ) throws -> CapacityModel {
-        try PlanTests.model(set: ["engine=redis-7.0", "appendonly=yes"] + settings) { demand in
+        try PlanTests.model(set: ["engine=redis:7.0", "appendonly=yes"] + settings) { demand in
             demand = Demand()
             (demand.keys, demand.writes) = (.init(3e6), .init(3 * writes))
             (demand.server.snapshotPerKey, demand.server.bytesPerWrite) = (120, 150)
@@ -47,7 +47,7 @@ struct ResyncMemoryTests {
     func withoutPersistence() throws {
         let old = try memory(try model(["appendonly=no", "save="]), ofMaster: false)
         #expect(old.stack(.resync).resident == old.stack(.steady).resident)
-        let new = try memory(try model(["appendonly=no", "save=", "engine=redis-8.8"]), ofMaster: false)
+        let new = try memory(try model(["appendonly=no", "save=", "engine=redis:8.8"]), ofMaster: false)
         #expect(isClose(new.stack(.resync).resident - new.stack(.steady).resident, 500 * 150 * 3))
     }
 

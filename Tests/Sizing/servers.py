@@ -1,0 +1,136 @@
+"""A real server in a memory cgroup of its own, and a minimal client."""
+import contextlib
+import os
+import signal
+import socket
+import subprocess
+import time
+from datetime import datetime
+from pathlib import Path
+
+TIMEOUT = 120
+
+
+class Failure(Exception):
+    """The servers did not get through the trial. The text says why."""
+
+
+class ErrorReply(Exception):
+    pass
+
+
+def encode(*words):
+    words = [word if isinstance(word, bytes) else str(word).encode() for word in words]
+    return b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%b\r\n" % (len(word), word) for word in words)
+
+
+class Connection:
+    def __init__(self, port):
+        self.socket = socket.create_connection(("127.0.0.1", port), TIMEOUT)
+        self.replies = self.socket.makefile("rb")
+
+    def call(self, *words):
+        """Returns the reply as text. It must not be an array."""
+        self.socket.sendall(encode(*words))
+        return self.reply()
+
+    def reply(self):
+        line = self.replies.readline()
+        if not line:
+            raise ConnectionError("the server closed the connection")
+        if line.startswith(b"-"):
+            raise ErrorReply(line[1:].decode().strip())
+        if line.startswith(b"$"):
+            return self.replies.read(int(line[1:]) + 2)[:-2].decode()
+        return line[1:].decode().strip()
+
+    def close(self):
+        self.replies.close()
+        self.socket.close()
+
+
+def own_cgroup():
+    """Returns the folder of this process's memory cgroup (version 1), or None."""
+    for line in Path("/proc/self/cgroup").read_text().splitlines():
+        _, controllers, path = line.split(":", 2)
+        if "memory" in controllers.split(","):
+            return Path("/sys/fs/cgroup/memory" + path)
+    return None
+
+
+class Cgroup:
+    """A memory limit without swap. It is created below the caller's cgroup, so the caller's limits still apply."""
+
+    def __init__(self, name, limit):
+        self.folder = own_cgroup() / f"rehearse-sizing-{os.getpid()}-{name}"
+        self.folder.mkdir()
+        (self.folder / "memory.swappiness").write_text("0")
+        (self.folder / "memory.limit_in_bytes").write_text(str(int(limit)))
+
+    def counters(self, file):
+        return {name: int(value) for name, value in map(str.split, (self.folder / file).read_text().splitlines())}
+
+    def anonymous_bytes(self):
+        """The memory of the server and its child that the kernel can't reclaim. Shared pages count once."""
+        return self.counters("memory.stat")["rss"]
+
+    def oom_kills(self):
+        return self.counters("memory.oom_control")["oom_kill"]
+
+    def remove(self):
+        while (self.folder / "cgroup.procs").read_text():
+            time.sleep(0.05)
+        self.folder.rmdir()
+
+
+def free_ports(count):
+    listeners = [socket.create_server(("127.0.0.1", 0)) for _ in range(count)]
+    ports = [listener.getsockname()[1] for listener in listeners]
+    for listener in listeners:
+        listener.close()
+    return ports
+
+
+class Server:
+    """Starts the server, and registers its removal with the ExitStack `cleanup`."""
+
+    def __init__(self, cleanup, program, folder, limit, directives):
+        self.name, self.folder = folder.name, folder
+        self.port, self.bus_port = free_ports(2)
+        folder.mkdir()
+        directives = {
+            "bind": "127.0.0.1", "port": self.port, "cluster-port": self.bus_port, "logfile": "log", **directives}
+        (folder / "redis.conf").write_text("".join(f"{name} {value}\n" for name, value in directives.items()))
+        self.cgroup = Cgroup(self.name, limit)
+        cleanup.callback(self.cgroup.remove)
+        enter = 'echo $$ >"$1/cgroup.procs" && exec "$2" redis.conf'
+        self.process = subprocess.Popen(
+            ["sh", "-c", enter, "sh", self.cgroup.folder, program], cwd=folder, start_new_session=True)
+        cleanup.callback(self.kill)
+        self.connection = self.connect()
+        cleanup.callback(self.connection.close)
+
+    def connect(self):
+        while self.process.poll() is None:
+            try:
+                return Connection(self.port)
+            except ConnectionRefusedError:
+                time.sleep(0.05)
+        raise RuntimeError(f"the {self.name} exited with status {self.process.returncode} at its start")
+
+    def call(self, *words):
+        return self.connection.call(*words)
+
+    def info(self):
+        return dict(line.split(":", 1) for line in self.call("INFO").splitlines() if ":" in line)
+
+    def logged_at(self, text):
+        """Returns the time of the last line of the log that contains the text."""
+        line = [line for line in (self.folder / "log").read_text().splitlines() if text in line][-1]
+        return datetime.strptime(" ".join(line.split()[1:5]), "%d %b %Y %H:%M:%S.%f")
+
+    def kill(self):
+        """Kills the server and its child, which share a process group."""
+        with contextlib.suppress(ProcessLookupError):
+            os.killpg(self.process.pid, signal.SIGKILL)
+        self.process.wait()
