@@ -67,13 +67,28 @@ struct ResyncMemoryTests {
         #expect(isClose(part("copy on write", master), copied(master, writes: 500 * (isDiskless ? 10 : 2))))
     }
 
-    @Test("The limit holds the peak of servers that are half as fast", arguments: [50.0, 500, 5000])
-    func slowServers(writes: Double) throws {
-        let planned = try model(writes: writes)
+    @Test(
+        "The limit holds the peak at half of a stated speed, and at a tenth of the default one",
+        arguments: [(rate: 80e6, slowdown: 2.0), (rate: Demand.Server().snapshotRate, slowdown: 10)], [50.0, 500, 5000])
+    func slowServers(speed: (rate: Double, slowdown: Double), writes: Double) throws {
+        let planned = try model(writes: writes) { $0.server.snapshotRate = speed.rate }
         let sizes = ServerSizes(planned, for: planned.demand)
-        let slow = try model(writes: writes) { ($0.server.snapshotRate, $0.server.loadRate) = (30e6, 60e6) }
-            .withAtLeast(backlog: try #require(sizes.backlog), replicaBuffer: try #require(sizes.replicaBuffer))
+        let slow = try model(writes: writes) { demand in
+            demand.server.snapshotRate = speed.rate / speed.slowdown
+            demand.server.loadRate /= speed.slowdown
+        }
+        .withAtLeast(backlog: try #require(sizes.backlog), replicaBuffer: try #require(sizes.replicaBuffer))
         let peak = slow.uses(slow.demand).largest(\.largest.resident)
-        #expect(sizes.memoryLimit > peak && sizes.memoryLimit < 1.12 * peak)
+        #expect(sizes.memoryLimit > peak && sizes.memoryLimit < 1.15 * peak)
+    }
+
+    @Test("maxmemory has room for the old hash table, which Redis 7.0 keeps while it rehashes")
+    func rehashing() throws {
+        let old = try model { ($0.keys, $0.expiring) = (.init(1.8e6), 1) }
+        let master = try memory(old, ofMaster: true)
+        // Two tables of 2^19 pointers.
+        #expect(master.keyspace.previousTables == 8 * 0x1p20)
+        #expect(ServerSizes(old, for: old.demand).maxMemory > master.used * 1.04 + 8 * 0x1p20)
+        #expect(try memory(try model(["engine=redis:8.8"]), ofMaster: true).keyspace.previousTables == 0)
     }
 }

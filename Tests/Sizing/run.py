@@ -77,16 +77,19 @@ class Study:
             f"{outcome.failure or 'passed'}; peak {peak // MIB}Mi ({server}, {step}){speed}", flush=True)
         return outcome
 
-    def passes(self, label, sizes):
-        return self.trial(label, sizes).failure is None
+    def is_enough(self, limit, sizes):
+        failure = self.trial("search", dataclasses.replace(sizes, limit=limit)).failure
+        if failure and "OOM-killed" not in failure:
+            sys.exit(f"{self.name}: the servers fail for another reason than the limit")
+        return failure is None
 
     def failure_point(self, sizes, peak):
         """Returns two neighbouring limits near the peak: one that failed, and the next one, which passed."""
         limit = int(peak * STEP ** 0.5)
-        first = self.passes("search", dataclasses.replace(sizes, limit=limit))
+        first = self.is_enough(limit, sizes)
         while limit < 2 * peak:
             previous, limit = limit, int(limit / STEP if first else limit * STEP)
-            if self.passes("search", dataclasses.replace(sizes, limit=limit)) != first:
+            if self.is_enough(limit, sizes) != first:
                 return sorted((previous, limit))
         sys.exit(f"{self.name}: the servers fail even with twice their peak memory")
 
@@ -103,7 +106,7 @@ class Study:
             "defaults": defaults, "measured": free.inspected,
             "maxmemory at 80 %": dataclasses.replace(defaults, limit=int(defaults.maxmemory / 0.8)),
             "peak + 15 %": dataclasses.replace(defaults, limit=int(steady * 1.15))}
-        passed = {label: self.passes(label, sizes) for label, sizes in candidates.items()}
+        passed = {label: self.trial(label, sizes).failure is None for label, sizes in candidates.items()}
         failing, passing = self.failure_point(defaults, max(free.peaks.values()))
         cells = [self.name, f"{failing // MIB} / {passing // MIB}"] + [
             f"{sizes.limit // MIB} ({100 * (sizes.limit / failing - 1):+.0f} %)"

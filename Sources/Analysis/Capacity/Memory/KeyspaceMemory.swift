@@ -10,6 +10,9 @@ package struct KeyspaceMemory: Sendable, Equatable {
     /// Extra memory during the main table's next doubling, while the old and the new table coexist. Negligible if each
     /// slot has its own table.
     package var nextDoubling: Double
+    /// The tables from before the last doubling. They count against `maxmemory` until rehashing has finished, which
+    /// lags behind a bulk load. Negligible if each slot has its own tables.
+    package var previousTables: Double
 
     package var total: Double { values + keys + tables + expiries }
 }
@@ -52,16 +55,21 @@ package struct KeyCosts: Sendable {
     /// The memory of `keys` keys in a server that owns `slots` slots.
     package func keyspace(of keys: Double, in slots: Double) -> KeyspaceMemory {
         let doubling = layout.slot == nil ? table.nextDoubling(of: keys) : 0
+        let expiring = keys * expiring
+        // The previous table is half of the current one, which is half of the next.
+        let previous = layout.slot == nil ? (doubling + expiries.nextDoubling(of: expiring)) / 4 : 0
         if let measured {
-            return KeyspaceMemory(values: keys * measured, keys: 0, tables: 0, expiries: 0, nextDoubling: doubling)
+            return KeyspaceMemory(
+                values: keys * measured, keys: 0, tables: 0, expiries: 0, nextDoubling: doubling,
+                previousTables: previous)
         }
         func tables(_ table: TableMemory, _ keys: Double) -> Double {
             layout.slot == nil ? table.bytes(of: keys) : table.bytes(of: keys, in: slots)
         }
-        let expiring = keys * expiring
         let tree = layout.hasSlotTree ? KeyMemory.tree(of: keys, in: slots, allocator: allocator) : 0
         return KeyspaceMemory(
             values: keys * value, keys: keys * name, tables: tables(table, keys) + tree,
-            expiries: expiring * time + tables(expiries, expiring), nextDoubling: doubling)
+            expiries: expiring * time + tables(expiries, expiring), nextDoubling: doubling,
+            previousTables: previous)
     }
 }

@@ -25,20 +25,26 @@ package struct ServerSizes: Sendable, Equatable {
     /// Memory is sized for this multiple of the workload.
     private static let memoryMargin = 1.05
     private static let volumeMargin = 1.1
-    /// Forks and full resyncs may take this many times as long as forecast, as they do if the child shares a core.
-    private static let slowdown = 2.0
+
+    /// Forks and full resyncs may take this many times as long as forecast. A stated speed halves if the child shares
+    /// a core. The default speed is for a whole core, but a busy worker gives a pod only its CPU request, which may be
+    /// a tenth of one.
+    private static func slowdown(_ server: Demand.Server) -> Double {
+        server.snapshotRate == Demand.Server().snapshotRate ? 10 : 2
+    }
 
     /// The model's own backlog and buffer limit count as minimums.
     ///
     /// - Parameter amounts: the workload, spread over the model's shards.
     package init(_ model: CapacityModel, for amounts: Demand) {
         let padded = amounts.scaled(by: Self.memoryMargin)
+        let slowdown = Self.slowdown(model.demand.server)
         var configured = model
         if model.model.shape.isReplicated {
             let uses = model.uses(amounts)
             let backlog = Self.rounded(uses.largest(\.memory.streamPerSecond) * Self.backlogSeconds)
             // A server ignores a buffer limit below its backlog.
-            let buffer = max(backlog, Self.rounded(uses.largest(\.memory.resyncBuffer) * Self.slowdown))
+            let buffer = max(backlog, Self.rounded(uses.largest(\.memory.resyncBuffer) * slowdown))
             (self.backlog, replicaBuffer) = (backlog, buffer)
             configured = model.withAtLeast(backlog: backlog, replicaBuffer: buffer)
         } else {
@@ -46,9 +52,9 @@ package struct ServerSizes: Sendable, Equatable {
         }
         let (uses, full) = (configured.uses(amounts), configured.uses(padded))
         let used = full.largest(\.memory.used)
-        maxMemory = Self.rounded(used, steps: 64)
+        maxMemory = Self.rounded(used + full.largest(\.memory.keyspace.previousTables), steps: 64)
         memoryRequest = Self.rounded(uses.largest(\.largest.resident))
-        let slowPeak = full.flatMap { $0.memory.slowed(by: Self.slowdown).stacks }.map(\.resident).max() ?? 0
+        let slowPeak = full.flatMap { $0.memory.slowed(by: slowdown).stacks }.map(\.resident).max() ?? 0
         memoryLimit = Self.rounded(slowPeak * maxMemory / max(used, 1))
         peak = uses.max { $0.largest.resident < $1.largest.resident }?.largest.state ?? .steady
         let files = uses.largest(\.files.peak)
