@@ -10,7 +10,7 @@ let layers: [String: [String]] = [
     "Domain": ["RedisCluster", "Kubernetes", "SystemModel", "Survival", "Runbook"],
     "Input": ["SavedText", "ContainerScripts", "ModelFile", "Dataset"],
     "Simulation": ["ClusterModel", "Clients", "Experiments"],
-    "Analysis": ["Assessment", "Availability", "Advice", "Findings", "Capacity", "Replay"],
+    "Analysis": ["Assessment", "Availability", "Advice", "Findings", "Capacity", "Design", "Replay"],
     "Live": [
         "RESP", "RedisClient", "LiveCluster", "LiveModel", "LiveCapacity", "Recording", "FlightRecorder",
         "StatusServer", "RequestTap", "Lab",
@@ -186,6 +186,10 @@ let package = Package(
                 "RedisCluster", "Kubernetes", "Randomness", "Wording", "Survival", "Assessment", "Availability",
                 "Runbook",
             ], resources: [.embedInCode("Scripts/failback.sh"), .embedInCode("Scripts/places.sh")]),
+        // The search for a new cluster that meets a goal, and its files.
+        seldom(
+            "Design",
+            ["Advice", "Capacity", "ModelFile", "Runbook", "Survival", "SystemModel", "RedisCluster", "Wording"]),
         // Bytes in, values out: RESP2 and RESP3. No I/O.
         busy("RESP"),
         // One connection to one server: sockets by Dispatch, TLS, AUTH, timeouts.
@@ -249,7 +253,7 @@ let package = Package(
                 "Runbook",
                 "YAML", "Wording", "JSON", "Reports", "RESP", "RedisClient", "Recording", "FlightRecorder",
                 "StatusServer", "Results", "Survival", "Assessment", "Availability",
-                "LiveCluster", "Lab", "Replay",
+                "LiveCluster", "Lab", "Replay", "Design",
                 "Advice", "Clients", "LiveModel", "LiveCapacity", "Dataset", "Findings", "Capacity", "ModelFile",
                 "SavedText", "Experiments",
                 "ClusterModel",
@@ -361,6 +365,7 @@ let package = Package(
             ]),
         tests("IncidentTests", ["Experiments", "ModelFile", "SystemModel", "Quantities", "Statistics"]),
         tests("ReportTests", ["Reports", "Results", "JSON"], resources: [.copy("OldResults")]),
+        tests("DesignTests", ["Design", "Capacity", "ModelFile", "SystemModel", "Survival", "RedisCluster"]),
         tests("CommandTests", ["Commands", "Reports", "Results", "JSON", "Wording"], resources: [.copy("Answers")]),
     ]
 )

@@ -18,13 +18,15 @@ package struct StepScript {
     package var asksForNamespace = false
     /// Options that choose the Kubernetes cluster, such as `--context prod`.
     package var kubectlOptions: [String] = []
+    /// The beginning of the script's first comment.
+    package var purpose = "Carries out the fixes in order"
 
     package init(_ model: SystemModel) { shell = ServerShell(model) }
 
     package func text(of sections: [Section]) -> String {
         let main = ["main() {"] + body(sections).map { $0.isEmpty ? "" : "  \($0)" } + ["}"]
         let header = [
-            "#!/bin/sh", "# Carries out the fixes in order, and stops at the first error. Read it before you run it.",
+            "#!/bin/sh", "# \(purpose), and stops at the first error. Read it before you run it.",
             "# Each wait gives up after WAIT_SECONDS (600). The exit status is 3 if steps had to be skipped.",
         ]
         let login = [

@@ -49,7 +49,12 @@ struct CapacityCommand: ParsableCommand {
     static let doesNotFit: Int32 = 2
     static let mostReplications = 1000
 
-    @OptionGroup var system: ModelOptions
+    @OptionGroup var input: OptionalModel
+
+    var system: ModelOptions { input.options }
+
+    @Option(help: GoalRequest.help)
+    var goal: String?
 
     @Option(
         help: ArgumentHelp("The demand; - is standard input. By default demand.yaml of the model.", valueName: "file"))
@@ -88,6 +93,10 @@ struct CapacityCommand: ParsableCommand {
     @OptionGroup var patch: PatchOptions
 
     func validate() throws {
+        if goal == nil { try system.validate() }
+        if goal != nil, !from.isEmpty {
+            throw ValidationError("--goal does not take --from: run rehearse import, and name its folder or demand.yaml")
+        }
         guard (2...CapacityCommand.mostReplications).contains(replications) else {
             throw ValidationError("--replications \(replications) is not in 2...\(CapacityCommand.mostReplications)")
         }
@@ -101,6 +110,11 @@ struct CapacityCommand: ParsableCommand {
     }
 
     func run() throws {
+        if let goal {
+            return try GoalRequest(
+                text: goal, system: system, demandFile: demand, later: later, seed: random.seed, patch: patch
+            ).run(output)
+        }
         try system.renderChart()
         let (loaded, wanted, files) = try inputs()
         InvariantFailure.install(context: "It happened in capacity of \(system.model) with --seed \(random.seed).")

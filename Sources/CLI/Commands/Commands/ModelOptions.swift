@@ -7,20 +7,20 @@ import SystemModel
 
 /// The options of every command that reads a model.
 struct ModelOptions: ParsableArguments {
-    @Argument(
-        help: ArgumentHelp(
-            "What kubectl get -o yaml or CLUSTER NODES printed, as files or piped in (-), or a model's directory; "
-                + "then a scenario's name, if the command takes one.",
-            valueName: "model"), completion: ModelCompletion.words)
+    static let wordsHelp = ArgumentHelp(
+        "What kubectl get -o yaml or CLUSTER NODES printed, as files or piped in (-), or a model's directory; "
+            + "then a scenario's name, if the command takes one.",
+        valueName: "model")
+    static let overridesHelp = ArgumentHelp(
+        "Change the model: a directive of redis.conf, cluster.masters, cluster.replicas-per-master, "
+            + "cluster.zones, cluster.racks-per-zone, engine, kubernetes, environment.PATH or scenario.NAME. "
+            + "Repeatable.",
+        valueName: "key=value")
+
+    @Argument(help: wordsHelp, completion: ModelCompletion.words)
     var words: [String] = []
 
-    @Option(
-        name: .customLong("set"),
-        help: ArgumentHelp(
-            "Change the model: a directive of redis.conf, cluster.masters, cluster.replicas-per-master, "
-                + "cluster.zones, cluster.racks-per-zone, engine, kubernetes, environment.PATH or scenario.NAME. "
-                + "Repeatable.",
-            valueName: "key=value"), completion: ModelCompletion.settings)
+    @Option(name: .customLong("set"), help: overridesHelp, completion: ModelCompletion.settings)
     var overrides: [String] = []
 
     @OptionGroup var chartOptions: ChartOptions

@@ -3,6 +3,7 @@ import Foundation
 /// The pages under docs/ for users, which are pages of the manual, too.
 enum Guide: String, CaseIterable {
     case models, scenarios, verdicts, availability, results, recordings, watch, accuracy, fixes, operators
+    case design
     case pullRequests = "pull-requests"
 
     init?(file: some StringProtocol) {
@@ -15,7 +16,7 @@ enum Guide: String, CaseIterable {
         switch self {
         case .models, .results, .recordings: 5
         case .scenarios, .availability, .watch: 1
-        case .verdicts, .accuracy, .pullRequests, .fixes, .operators: 7
+        case .verdicts, .accuracy, .pullRequests, .fixes, .operators, .design: 7
         }
     }
 
@@ -26,6 +27,7 @@ enum Guide: String, CaseIterable {
         case .scenarios: "what can go wrong, and how to say it"
         case .verdicts: "how survival is decided, missing evidence, and gates"
         case .fixes: "--patch: Helm values, patches, edited manifests and commands.sh"
+        case .design: "capacity --goal: the cheapest new cluster, or the smallest change, that meets a goal"
         case .operators: "RedisCluster and ValkeyCluster, and what their operators do"
         case .pullRequests: "diff on manifests or Helm values, and gates in CI"
         case .availability: "a year of failures and maintenance, SLOs, and the failback job"

@@ -19,6 +19,8 @@ struct Gate {
     private(set) var conditions: [Condition] = []
     /// The availabilities that a year must reach, as fractions.
     private(set) var availabilityTargets: [Double] = []
+    /// Each condition as it was given: `lose-worker:15s`.
+    private(set) var texts: [String] = []
 
     private var count: Int { conditions.count + availabilityTargets.count }
     var isEmpty: Bool { count == 0 }
@@ -28,12 +30,13 @@ struct Gate {
     /// - Parameters:
     ///   - text: `lose-worker:15s,drain`
     ///   - file: of such conditions, one a line; what follows `#` is a comment.
-    init(_ text: String?, file: String?) throws {
+    ///   - option: the option that `text` comes from.
+    init(_ text: String?, file: String?, option: String = "--fail-on") throws {
         // A comma between digits is a decimal comma.
         let list = text?.replacing(/([0-9]),([0-9])/) { "\($0.1).\($0.2)" }
-        for part in list?.split(separator: ",") ?? [] { try add(String(part), .start(of: "--fail-on")) }
+        for part in list?.split(separator: ",") ?? [] { try add(String(part), .start(of: option)) }
         // An empty variable in a pipeline must not make the gate pass.
-        if text != nil, isEmpty { throw ValidationError("--fail-on names no event, as in lose-worker:15s") }
+        if text != nil, isEmpty { throw ValidationError("\(option) names no event, as in lose-worker:15s") }
         guard let file else { return }
         let before = count
         guard let source = try? SourceFile.read(named: file) else {
@@ -53,6 +56,7 @@ struct Gate {
     private mutating func add(_ text: String, _ place: Place) throws {
         let parts = text.split(separator: ":", maxSplits: 1).map { $0.trimmingCharacters(in: .whitespaces) }
             .filter { !$0.isEmpty }
+        texts.append(parts.joined(separator: ":"))
         guard parts.first == AvailabilityGate.id else { return conditions.append(try Gate.condition(parts, place)) }
         guard parts.count > 1, let target = AvailabilityTarget.fraction(parts[1]) else {
             throw ModelError([

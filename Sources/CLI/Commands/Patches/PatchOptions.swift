@@ -31,13 +31,22 @@ struct PatchOptions: ParsableArguments {
             }
             return Console.error("--patch: \(reason), so nothing was written")
         }
+        let patch = try contents(proposals, of: loaded, from: system)
+        try PatchFolder(path: folder).write(patch.files)
+        for line in patch.summary { Console.error(line) }
+    }
+
+    /// The files of the folder, and the lines that describe them.
+    func contents(
+        _ proposals: [Proposal], of loaded: LoadedModel, from system: ModelOptions
+    ) throws -> (files: [PatchFolder.File], summary: [String]) {
         let change = proposals.reduce(FileChange()) { $0 + $1.files + $1.filesAfterSteps }
         let chart = try system.chart()
         let files = ChangedFiles(change, of: loaded, rereader: system.rereader())
         let layout = PatchLayout(files, loaded, outcome: outcome(of: proposals, loaded))
         let script = PatchScript(proposals, files, layout, model: loaded, chart: chart)
-        try PatchFolder(path: folder).write(layout.files + [.init(path: "commands.sh", text: script.text)])
-        for line in summary(files, layout, proposals, system) { Console.error(line) }
+        let all = layout.files + [.init(path: "commands.sh", text: script.text)]
+        return (all, summary(files, layout, proposals, system))
     }
 
     private func outcome(of proposals: [Proposal], _ loaded: LoadedModel) -> PatchOutcome {

@@ -271,3 +271,110 @@ replace_set() (
 await_rollout() {
   kube rollout status "$1" --timeout "$(($2 * ${WAIT_SECONDS:-600}))s"
 }
+
+# has_pool LABEL WORKERS ZONES: exactly that many workers have the label, evenly in that many zones. 1 is any zones.
+has_pool() {
+  kubectl get nodes -l "$1" -o 'jsonpath={range .items[*]}z{.metadata.labels.topology\.kubernetes\.io/zone}{"\n"}{end}' |
+    awk -v workers="$2" -v zones="$3" '
+      { count[$1]++ }
+      END {
+        for (zone in count) if (zone == "z" || count[zone] < int(workers / zones) || count[zone] >= workers / zones + 1) {
+          uneven = 1
+        } else {
+          found++
+        }
+        exit NR != workers || zones > 1 && (uneven || found != zones)
+      }'
+}
+
+# require_pool LABEL WORKERS ZONES DESCRIPTION
+require_pool() {
+  has_pool "$1" "$2" "$3" || manual "label $4" "kubectl label node NAME... $1"
+  has_pool "$1" "$2" "$3" || fail "the label $1 must be on $4, and on no other"
+}
+
+# create_password SECRET: a random one, unless the Secret exists.
+create_password() {
+  kube get secret "$1" >/dev/null 2>&1 ||
+    od -An -N24 -tx1 /dev/urandom | tr -d ' \n' | kube create secret generic "$1" --from-file=password=/dev/stdin
+}
+
+# create_objects FILE: it never replaces an object that exists.
+create_objects() {
+  kube create --dry-run=server -f "$1" >/dev/null ||
+    fail "nothing of $1 was created. If an earlier run of this script created its objects, set INSTALLED=yes"
+  kube apply -f "$1"
+}
+
+knows_all() { query "$1" CLUSTER INFO | grep -qx "cluster_known_nodes:$2"; }
+
+# create_cluster REPLICAS SERVER...: does nothing if the servers know each other already.
+create_cluster() (
+  replicas=$1 addresses=''
+  shift
+  ! knows_all "$1" $# || exit 0
+  for server; do addresses="$addresses $(address "$server")"; done
+  # shellcheck disable=SC2086 # The addresses are several words.
+  output=$(manage "$1" --cluster create $addresses --cluster-replicas "$replicas" --cluster-yes 2>&1) ||
+    fail "the cluster was not created: $output"
+)
+
+# pods_by_place POD...: prints "ZONE WORKER POD", the fullest zones first, and in each the fullest workers first.
+pods_by_place() (
+  for pod; do
+    worker=$(worker_of "$pod")
+    zone=$(kubectl get node "$worker" -o 'jsonpath={.metadata.labels.topology\.kubernetes\.io/zone}')
+    printf 'z%s %s %s\n' "$zone" "$worker" "$pod"
+  done | awk '
+    { line[NR] = $0; zone[NR] = $1; worker[NR] = $2; inZone[$1]++; onWorker[$2]++ }
+    END { for (n = 1; n <= NR; n++) print inZone[zone[n]], onWorker[worker[n]], line[n] }' |
+    sort -k1,1nr -k3,3 -k2,2nr -k4,4 -k5,5 | cut -d ' ' -f 3-
+)
+
+# planned_pairs PLAN POD...: prints POD=MASTER for each pod. PLAN has ZONE:WORKER:MASTER for each line of pods_by_place,
+# where MASTER is a line's number. It fails if two pods share a worker or a zone that the plan has them not share.
+planned_pairs() (
+  plan=$1
+  shift
+  pods_by_place "$@" | awk -v plan="$plan" -v pods=$# '
+    BEGIN { split(plan, seats, " ") }
+    {
+      split(seats[NR], seat, ":")
+      if (($1 in zone) && zone[$1] != seat[1] || ($2 in worker) && worker[$2] != seat[2]) crowded = 1
+      zone[$1] = seat[1]; worker[$2] = seat[2]; pod[NR] = $3; master[NR] = seat[3]
+    }
+    END {
+      if (crowded || NR != pods) exit 1
+      for (n = 1; n <= NR; n++) print pod[n] "=" pod[master[n]]
+    }'
+)
+
+follow() { [ "$(master_id "$1")" = "$(query "$2" CLUSTER MYID)" ] || replicate "$1" "$2"; }
+
+# assign_roles PLAN POD...: gives the servers of an empty cluster their roles, according to where the pods landed.
+assign_roles() (
+  plan=$1
+  shift
+  for server; do
+    await "$server knows all servers" knows_all "$server" $#
+    [ "$(query "$server" DBSIZE)" = 0 ] || fail "$server has keys, so this is no new cluster: run rehearse on it"
+  done
+  await_cluster "$@"
+  pairs=$(planned_pairs "$plan" "$@") || fail 'the pods are not spread as planned: see kubectl get pods -o wide'
+  masters=" $(printf '%s\n' "$pairs" | awk -F= '$1 == $2 { printf "%s ", $1 }')"
+  for new in $masters; do
+    ! has_role "$new" master || continue
+    for old; do
+      case $masters in *" $old "*) continue ;; esac
+      ! has_role "$old" master || break
+    done
+    follow "$new" "$old"
+    promote "$new"
+    await "$old is a replica" has_role "$old" slave
+  done
+  for pair in $pairs; do
+    [ "${pair%=*}" != "${pair#*=}" ] || continue
+    follow "${pair%=*}" "${pair#*=}"
+    await_sync "${pair%=*}"
+  done
+)

@@ -8,6 +8,7 @@ package enum ReportBuilder {
         TradeoffResult.self, RestartResult.self, MaintenanceResult.self, LossesResult.self, ClientsResult.self,
         CapacityResult.self, ReplayResult.self, CheckResult.self, ScenariosResult.self, PodPlacementResult.self,
         OverviewResult.self, DiffResult.self, AdviseResult.self, PlaceResult.self, AvailabilityResult.self,
+        DesignResult.self,
     ]
 
     /// One report for each result, in their order. What recordings say of the simulation (`replay`) is the validation

@@ -1,0 +1,47 @@
+import Kubernetes
+package import Runbook
+import Survival
+package import SystemModel
+
+/// The advised scheduling rules, hook, probe and failback job, for a cluster that does not exist yet.
+package struct Safeguards {
+    package let change: FileChange
+    /// Steps for the user, if the failback job can't log in by itself.
+    package let manualSteps: [Step]
+
+    package static let hostnameKey = "kubernetes.io/hostname"
+    package static let zoneKey = "topology.kubernetes.io/zone"
+
+    /// - Parameters:
+    ///   - pool: the label of the workers that may run the pods.
+    ///   - hasWorkerPerPod: only then is there a PodDisruptionBudget. Pods wait for their own worker, so a budget would
+    ///     block the drain of a worker that has several.
+    package init(
+        _ model: SystemModel, pool: (key: String, value: String), spreadsOverZones: Bool, hasWorkerPerPod: Bool,
+        hasFailback: Bool
+    ) {
+        let proposals = Proposals(ClusterState(model))
+        let selector = proposals.roster?.selector
+        func spread(over key: String) -> FileChange.Edit {
+            let constraint = TopologySpreadConstraint(maxSkew: 1, topologyKey: key, labelSelector: selector)
+            return .podItem("topologySpreadConstraints", constraint.fragment)
+        }
+        let inPool: Fragment = ["key": .string(pool.key), "operator": "In", "values": [.string(pool.value)]]
+        let terms: Fragment = ["nodeSelectorTerms": [["matchExpressions": [inPool]]]]
+        var change = FileChange([
+            .pod([.init("affinity", ["nodeAffinity": ["requiredDuringSchedulingIgnoredDuringExecution": terms]])])
+        ])
+        if hasWorkerPerPod {
+            let term = PodAffinityTerm(labelSelector: selector, topologyKey: Self.hostnameKey)
+            change.edits.append(.pod([.init("affinity", Proposals.required(term))]))
+            change.edits += proposals.disruptionBudget?.files.edits ?? []
+        } else {
+            change.edits.append(spread(over: Self.hostnameKey))
+        }
+        if spreadsOverZones { change.edits.append(spread(over: Self.zoneKey)) }
+        if model.shape.isReplicated { change = change + SyncProbe.change(for: model) + HandOverHook.change(for: model) }
+        let job = hasFailback ? FailbackProposal(proposals.state)?.proposal : nil
+        self.change = change + (job?.files ?? FileChange())
+        manualSteps = job?.steps ?? []
+    }
+}

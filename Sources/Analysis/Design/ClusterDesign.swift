@@ -1,0 +1,61 @@
+package import Capacity
+
+/// One entry of the menu, with the sizes and the safeguards that follow from it.
+package struct ClusterDesign: Sendable, Equatable {
+    package let layout: ClusterLayout
+    package let sizes: ServerSizes
+    /// `cluster-node-timeout`, ms.
+    package var nodeTimeout: Int64
+    package let workerSafety: RoleRules.Safety
+    package let zoneSafety: RoleRules.Safety
+
+    package init(_ layout: ClusterLayout, sizes: ServerSizes, nodeTimeout: Int64) {
+        (self.layout, self.sizes, self.nodeTimeout) = (layout, sizes, nodeTimeout)
+        let rules = RoleRules(layout)
+        (workerSafety, zoneSafety) = (rules.safety(losing: .worker), rules.safety(losing: .zone))
+    }
+
+    package var hasFailback: Bool { workerSafety == .withFailback || zoneSafety == .withFailback }
+    package var hasWorkerPerPod: Bool { layout.podsPerWorker == 1 }
+
+    package var worker: WorkerSize { WorkerSize(pods: layout.podsPerWorker, sizes) }
+
+    /// Workers, cores and GiB, and then the simpler layout. Compare it lexicographically.
+    package var cost: [Int] {
+        [layout.workers, layout.workers * worker.cores, layout.workers * worker.gibibytes, layout.servers, layout.zones]
+    }
+
+    /// The ways in which one design can be safer than another. More is safer.
+    private var margins: [Int] {
+        func rank(_ safety: RoleRules.Safety) -> Int { safety == .always ? 2 : safety.isSurvived ? 1 : 0 }
+        return [rank(workerSafety), rank(zoneSafety), layout.replicas, hasWorkerPerPod && layout.replicas > 0 ? 1 : 0]
+    }
+
+    var safetyRank: Int { margins.reduce(0, +) }
+
+    /// The advantages over another design, as clauses; empty unless it is at least as safe in every way.
+    package func gains(over other: ClusterDesign) -> [String] {
+        guard zip(margins, other.margins).allSatisfy({ $0 >= $1 }) else { return [] }
+        func clause(_ safety: RoleRules.Safety, _ place: String) -> String {
+            "survives the loss of a \(place)" + (safety == .always ? " wherever the masters are" : "")
+        }
+        let clauses = [
+            clause(workerSafety, "worker"), clause(zoneSafety, "zone"), "has another copy of each shard",
+            "has a PodDisruptionBudget that paces drains",
+        ]
+        return clauses.indices.filter { margins[$0] > other.margins[$0] }.map { clauses[$0] }
+    }
+}
+
+/// The allocatable resources that a worker needs for its pods.
+package struct WorkerSize: Sendable {
+    /// One more than the pods request, for snapshots and AOF rewrites.
+    package let cores: Int
+    /// Enough for all pods to reach their limits at once.
+    package let gibibytes: Int
+
+    init(pods: Int, _ sizes: ServerSizes) {
+        cores = Int((Double(pods) * sizes.cores - 1e-9).rounded(.up)) + 1
+        gibibytes = Int((Double(pods) * sizes.memoryLimit / 0x1p30).rounded(.up))
+    }
+}

@@ -1,0 +1,50 @@
+package import SystemModel
+import Wording
+
+/// The numbers of shards, replicas, workers and zones, and the place and role of each server.
+///
+/// Servers are in seats, which are ordered by zone and then by worker, the fullest first. The servers of a shard are
+/// `shards` seats apart, and each run of `replicas + 1` seats has one master. Real pods can be sorted in the same way,
+/// so they get the planned roles wherever the scheduler has put them.
+package struct ClusterLayout: Sendable, Hashable {
+    package let shards: Int
+    /// For each shard.
+    package let replicas: Int
+    package let workers: Int
+    package let zones: Int
+
+    /// There must be no more zones than workers.
+    package init(shards: Int, replicas: Int, workers: Int, zones: Int) {
+        (self.shards, self.replicas, self.workers, self.zones) = (shards, replicas, workers, zones)
+    }
+
+    package var servers: Int { shards * (replicas + 1) }
+    /// On the fullest worker.
+    package var podsPerWorker: Int { (servers + workers - 1) / workers }
+
+    package func zone(ofWorker worker: Int) -> Int { worker % zones }
+    package static func name(ofWorker worker: Int) -> String { "worker-\(worker + 1)" }
+
+    /// The worker of each seat.
+    package var seats: [Int] {
+        (0..<servers).map { $0 % workers }.sorted { (zone(ofWorker: $0), $0) < (zone(ofWorker: $1), $1) }
+    }
+
+    /// The planned roles, with servers numbered by seat.
+    package var situation: Situation {
+        let copies = replicas + 1
+        // If both numbers have a common divisor, the first seats of the runs would repeat shards.
+        let divisor = (1...copies).last { shards.isMultiple(of: $0) && copies.isMultiple(of: $0) } ?? 1
+        let members = (0..<shards).map { run -> [Int] in
+            let master = run * copies + run * divisor / shards
+            return [master] + stride(from: master % shards, to: servers, by: shards).filter { $0 != master }
+        }
+        return Situation(machines: seats.map(Self.name(ofWorker:)), shards: members)
+    }
+
+    /// "3 shards with 1 replica each, on 3 workers in 3 zones"
+    package var summary: String {
+        let copies = replicas == 0 ? "without replicas" : "with \(Phrase.count(replicas, "replica")) each"
+        return "\(shards) shards \(copies), on \(workers) workers in \(Phrase.count(zones, "zone"))"
+    }
+}

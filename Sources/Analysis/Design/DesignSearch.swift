@@ -1,0 +1,106 @@
+/// Runs the gate on a design. Each function returns nil if the design passes.
+package protocol DesignJudge {
+    /// A quick test with the search's seed.
+    mutating func screen(_ design: ClusterDesign) throws -> Shortfall?
+    /// The whole gate, with a seed that no earlier test has used.
+    mutating func prove(_ design: ClusterDesign) throws -> Shortfall?
+}
+
+/// Finds the cheapest design of a menu that meets a goal: by arithmetic, then by the rules of quorum, and then by
+/// simulating the designs that are left, the cheapest first.
+package struct DesignSearch {
+    package private(set) var cheapest: ClusterDesign?
+    /// The next design that is safer and meets the goal too.
+    package private(set) var safer: ClusterDesign?
+    /// One for each reason why a cheaper or simpler choice fails.
+    package private(set) var rejections: [Rejection]
+    /// If no design meets the goal, the reason why the safest one does not.
+    package private(set) var obstacle: Rejection?
+    /// The designs that the rules allow, but that were left out to save time.
+    package private(set) var skipped = 0
+
+    private let goal: Goal
+    private var timeouts: [Int64] = []
+    /// The sum of the servers of all screened designs.
+    private var work = 0
+
+    /// After this much work, only the designs with the fewest shards are simulated, and only if the safest one passes.
+    private static let mostWork = 100
+    private static let mostSaferDesigns = 2
+
+    package init(_ menu: DesignMenu, goal: Goal, judge: inout some DesignJudge) throws {
+        (self.goal, rejections) = (goal, menu.tooSmall)
+        timeouts = menu.nodeTimeouts.filter { goal.rejection(ofNodeTimeout: $0) == nil }
+        let tooLong = menu.nodeTimeouts.compactMap(goal.rejection(ofNodeTimeout:)).last
+        obstacle = timeouts.isEmpty ? tooLong : menu.tooSmall.last
+        guard !timeouts.isEmpty else { return }
+        try findCheapest(in: menu.designs, &judge)
+        guard let cheapest else { return }
+        obstacle = nil
+        rejections += [tooLong, goal.rejectionWithoutFailback(of: cheapest)].compactMap(\.self)
+        let candidates = menu.designs.drop { $0.layout != cheapest.layout }.filter {
+            !$0.gains(over: cheapest).isEmpty && goal.rejection(of: $0) == nil
+        }
+        for var design in candidates.prefix(Self.mostSaferDesigns) where safer == nil {
+            design.nodeTimeout = cheapest.nodeTimeout
+            if try judge.prove(design) == nil { safer = design }
+        }
+    }
+
+    private mutating func findCheapest(in designs: [ClusterDesign], _ judge: inout some DesignJudge) throws {
+        let allowed = designs.filter { goal.rejection(of: $0) == nil }
+        let fewestShards = allowed.map(\.layout.shards).min()
+        // The cheapest of the safest.
+        let safest = (allowed.isEmpty ? designs : allowed).max { $0.safetyRank < $1.safetyRank }
+        var isReachable: Bool?
+        for design in designs where cheapest == nil {
+            var rejection = goal.rejection(of: design)
+            if rejection == nil {
+                if work > Self.mostWork, isReachable == nil, let safest {
+                    obstacle = try screenWithShortestTimeout(safest, &judge)
+                    isReachable = obstacle == nil
+                }
+                if let isReachable, !isReachable || design.layout.shards != fewestShards {
+                    skipped += 1
+                    continue
+                }
+                rejection = try simulate(design, &judge)
+            }
+            guard let rejection else { continue }
+            if design == safest { obstacle = rejection }
+            if !rejections.contains(where: { $0.subject == rejection.subject }) { rejections.append(rejection) }
+        }
+        if cheapest == nil, obstacle == nil { obstacle = rejections.last }
+    }
+
+    /// Tries the node timeouts, the longest first. Returns nil if one passes.
+    private mutating func simulate(_ design: ClusterDesign, _ judge: inout some DesignJudge) throws -> Rejection? {
+        var design = design
+        var last: (timeout: Int64, shortfall: Shortfall)?
+        for timeout in timeouts {
+            design.nodeTimeout = timeout
+            work += design.layout.servers
+            guard let shortfall = try judge.screen(design) ?? judge.prove(design) else {
+                cheapest = design
+                if let last { rejections.append(Rejection(Rejection.subject(nodeTimeout: last.timeout), last.shortfall)) }
+                return nil
+            }
+            let isFirstOfYear = shortfall.cause == .slowYear && last?.shortfall.cause != .slowYear
+            last = (timeout, shortfall)
+            if shortfall.cause == .other { break }
+            if isFirstOfYear, timeout != timeouts.last, let rejection = try screenWithShortestTimeout(design, &judge) {
+                return rejection
+            }
+        }
+        return last.map { Rejection(design.layout.summary, $0.shortfall) }
+    }
+
+    private mutating func screenWithShortestTimeout(
+        _ design: ClusterDesign, _ judge: inout some DesignJudge
+    ) throws -> Rejection? {
+        var design = design
+        design.nodeTimeout = timeouts.last ?? design.nodeTimeout
+        work += design.layout.servers
+        return try judge.screen(design).map { Rejection(design.layout.summary, $0) }
+    }
+}

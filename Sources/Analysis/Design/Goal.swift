@@ -1,0 +1,100 @@
+package import Survival
+import Wording
+
+/// The events that a design must survive, as far as rules decide that without a simulation.
+package struct Goal: Sendable {
+    /// Limits are in ns; nil is the event's default limit.
+    private let events: [(kind: FaultKind, limit: Int64?)]
+
+    package init(events: [(kind: FaultKind, limit: Int64?)]) { self.events = events }
+
+    /// A lost or frozen master is replaced only after the node timeout.
+    package func rejection(ofNodeTimeout timeout: Int64) -> Rejection? {
+        let missed = events.first { $0.kind.isLasting && $0.limit ?? .max <= timeout * 1_000_000 }
+        return missed.map { event in
+            let reason = "a failover begins only after the node timeout, and the limit is "
+            return Rejection(
+                Rejection.subject(nodeTimeout: timeout), reason + Phrase.setting(Double(event.limit ?? 0)),
+                condition: event.kind.rawValue)
+        }
+    }
+
+    package func rejection(of design: ClusterDesign) -> Rejection? {
+        let layout = design.layout
+        for (kind, place, safety) in losses(of: design) where !safety.isSurvived {
+            let (subject, reason): (String, String)
+            if place == .zone, layout.zones == 1 {
+                (subject, reason) = ("1 zone", "all servers are lost with it")
+            } else if layout.replicas == 0 {
+                (subject, reason) = ("without replicas", "a lost \(place) takes its shards with it")
+            } else {
+                let places = place == .zone ? "in \(layout.zones) zones" : "on \(layout.workers) workers"
+                subject = "\(layout.shards) shards \(places)"
+                reason =
+                    safety == .losesShard
+                    ? "one \(place) has every server of a shard" : "one \(place) can keep half of the masters"
+            }
+            return Rejection(subject, reason, condition: kind.rawValue)
+        }
+        return nil
+    }
+
+    /// The reason why the design would miss the goal without its failback job; nil if it would not.
+    func rejectionWithoutFailback(of design: ClusterDesign) -> Rejection? {
+        losses(of: design).first { $0.safety == .withFailback }.map { loss in
+            Rejection(
+                "without the failback job", "failovers can leave half of the masters or more in one \(loss.place)",
+                condition: loss.kind.rawValue)
+        }
+    }
+
+    private func losses(
+        of design: ClusterDesign
+    ) -> [(kind: FaultKind, place: RoleRules.Place, safety: RoleRules.Safety)] {
+        let all: [(kind: FaultKind, place: RoleRules.Place, safety: RoleRules.Safety)] = [
+            (.loseZone, .zone, design.zoneSafety), (.loseWorker, .worker, design.workerSafety),
+        ]
+        return all.filter { loss in events.contains { $0.kind == loss.kind } }
+    }
+}
+
+/// A choice that was ruled out, and why.
+package struct Rejection: Sendable, Equatable {
+    /// "1 zone", "without replicas"
+    package let subject: String
+    package let reason: String
+    /// The ID of the goal's condition that it misses; nil if it can't hold the workload.
+    package let condition: String?
+    /// The gate could neither pass nor fail it.
+    package let isUndecided: Bool
+
+    package init(_ subject: String, _ reason: String, condition: String? = nil, isUndecided: Bool = false) {
+        (self.subject, self.reason, self.condition, self.isUndecided) = (subject, reason, condition, isUndecided)
+    }
+
+    package init(_ subject: String, _ shortfall: Shortfall) {
+        self.init(subject, shortfall.finding, condition: shortfall.condition, isUndecided: shortfall.isUndecided)
+    }
+
+    static func subject(nodeTimeout: Int64) -> String { "a node timeout of \(Phrase.setting(Double(nodeTimeout) * 1e6))" }
+}
+
+/// The first condition of the gate that a simulated cluster does not pass.
+package struct Shortfall: Sendable {
+    package enum Cause: Sendable {
+        /// An event's downtime is over its limit, or too close to it. A shorter node timeout may help.
+        case slowEvent
+        /// A year's downtime is too long. A shorter node timeout seldom helps.
+        case slowYear
+        case other
+    }
+
+    package let condition: String
+    package let finding: String
+    package let cause: Cause
+    package let isUndecided: Bool
+
+    package init(condition: String, finding: String, cause: Cause, isUndecided: Bool) {
+        (self.condition, self.finding, self.cause, self.isUndecided) = (condition, finding, cause, isUndecided)
+    }
+}

@@ -1,0 +1,90 @@
+package import Advice
+import ModelFile
+package import Runbook
+package import SystemModel
+import Wording
+
+/// The workers and the roles of a design: as files for the gate, and as steps that bring them about.
+package struct PlannedSite {
+    private let design: ClusterDesign
+    private let name: String
+    private var layout: ClusterLayout { design.layout }
+
+    /// The label of the workers that run the servers. Its value is the cluster's name.
+    package static let poolKey = "redis-pool"
+
+    package init(_ design: ClusterDesign, name: String) { (self.design, self.name) = (design, name) }
+
+    package func safeguards(for model: SystemModel) -> Safeguards {
+        Safeguards(
+            model, pool: (Self.poolKey, name), spreadsOverZones: layout.zones > 1,
+            hasWorkerPerPod: design.hasWorkerPerPod, hasFailback: design.hasFailback)
+    }
+
+    // MARK: Files
+
+    /// Node objects, which describe the planned workers and are not applied.
+    package var workersText: String {
+        let nodes = (0..<layout.workers).map { worker -> Fragment in
+            let host = Fragment.string(ClusterLayout.name(ofWorker: worker))
+            let labels: Fragment = [
+                Safeguards.hostnameKey: host, Safeguards.zoneKey: .string("zone-\(layout.zone(ofWorker: worker) + 1)"),
+                Self.poolKey: .string(name),
+            ]
+            let allocatable: Fragment = [
+                "cpu": .plain("\(design.worker.cores)"), "memory": .string("\(design.worker.gibibytes)Gi"), "pods": 110,
+            ]
+            return [
+                "apiVersion": "v1", "kind": "Node", "metadata": ["name": host, "labels": labels],
+                "status": ["allocatable": allocatable],
+            ]
+        }
+        return Fragment.file(of: nodes, comments: ["The planned workers, for Rehearse. Don't apply this file."])
+    }
+
+    /// The `spec` of environment.yaml: the first pods are the masters, and each pod is on its planned worker.
+    package func environment(statefulSet: String) -> Fragment {
+        let situation = layout.situation
+        let seats = situation.masters + situation.replicas
+        let follows = situation.replicas.compactMap { seat in situation.shards.firstIndex { $0.contains(seat) } }
+        let placement = seats.enumerated().map { pod, seat in
+            Fragment.Entry("\(statefulSet)-\(pod)", .string(situation.machines[seat] ?? ""))
+        }
+        let shape: [Fragment.Entry] = [
+            .init("masters", .plain("\(layout.shards)")), .init("replicasPerMaster", .plain("\(layout.replicas)")),
+            .init("follows", .list(follows.map { .plain("\($0)") })),
+        ]
+        return ["cluster": .map(shape), "kubernetes": ["placement": .map(placement)]]
+    }
+
+    // MARK: Steps
+
+    /// "3 workers in 3 zones, each with 2 cores and 9 GiB allocatable"
+    package var workerSummary: String {
+        let zones = layout.zones > 1 ? " spread evenly over \(layout.zones) zones" : ""
+        return "\(layout.workers) workers\(zones), each with \(design.worker.cores) cores and "
+            + "\(design.worker.gibibytes) GiB allocatable"
+    }
+
+    package var checkOfWorkers: Step {
+        let words = ["\(Self.poolKey)=\(name)", "\(layout.workers)", "\(layout.zones)", workerSummary]
+        return Step(script: ["require_pool " + words.map(Phrase.shellQuoted).joined(separator: " ")])
+    }
+
+    /// The first argument of `assign_roles`: the zone, the worker and the master's line for each seat.
+    package var rolePlan: String {
+        let shards = layout.situation.shards
+        return layout.seats.enumerated().map { seat, worker in
+            let master = shards.first { $0.contains(seat) }?.first ?? seat
+            return "\(layout.zone(ofWorker: worker) + 1):\(worker + 1):\(master + 1)"
+        }.joined(separator: " ")
+    }
+
+    /// - Parameter createsCluster: false if the chart does that.
+    package func formation(of model: SystemModel, createsCluster: Bool) -> [Step] {
+        let (shell, servers) = (ServerShell(model), 0..<layout.servers)
+        let pods = servers.map { Phrase.shellQuoted(shell.target($0)) }.joined(separator: " ")
+        let creation = createsCluster ? ["create_cluster \(layout.replicas) \(pods)"] : []
+        return servers.map(shell.awaitStart) + [Step(script: creation + ["assign_roles '\(rolePlan)' \(pods)"])]
+    }
+}

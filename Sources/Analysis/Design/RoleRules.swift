@@ -1,0 +1,58 @@
+import SystemModel
+
+/// Whether a layout survives the loss of a worker or a zone, with every assignment of roles that failovers can leave.
+package struct RoleRules {
+    package enum Place: String, Sendable { case worker, zone }
+
+    package enum Safety: Sendable, Equatable {
+        /// No assignment of roles makes a loss fatal.
+        case always
+        /// Some assignments do, and the failback job ends each of them.
+        case withFailback
+        /// Some place has every server of a shard.
+        case losesShard
+        /// Some place keeps too many masters for an election, even after the failback job has run.
+        case losesQuorum
+
+        package var isSurvived: Bool { self == .always || self == .withFailback }
+    }
+
+    private let layout: ClusterLayout
+    private let planned: Situation
+    private let seats: [Int]
+
+    /// With more assignments than this, the failback job is tried only on the worst one for each place.
+    private static let mostAssignments = 1024.0
+
+    package init(_ layout: ClusterLayout) { (self.layout, planned, seats) = (layout, layout.situation, layout.seats) }
+
+    package func safety(losing place: Place) -> Safety {
+        let placeOfSeat = place == .worker ? seats : seats.map(layout.zone(ofWorker:))
+        let places = Set(placeOfSeat).sorted()
+        func losses(_ situation: Situation) -> [Situation.Loss] {
+            places.map { lost in situation.losing { placeOfSeat[$0] == lost } }
+        }
+        func survives(_ situation: Situation) -> Bool { losses(situation).allSatisfy(\.recovers) }
+        guard losses(planned).allSatisfy(\.shardsWithoutCopy.isEmpty) else { return .losesShard }
+        guard survives(planned) else { return .losesQuorum }
+        // The worst assignment for a place makes every server there a master.
+        let worst = places.map { lost in seats.indices.filter { placeOfSeat[$0] == lost }.reduce(planned, promoting) }
+        if worst.allSatisfy(survives) { return .always }
+        return (assignments ?? worst).allSatisfy { survives(afterFailback($0)) } ? .withFailback : .losesQuorum
+    }
+
+    private func promoting(_ situation: Situation, _ seat: Int) -> Situation { situation.promoting(seat) }
+
+    /// Every assignment of roles; nil if there are too many.
+    private var assignments: [Situation]? {
+        guard planned.shards.reduce(1.0, { $0 * Double($1.count) }) <= Self.mostAssignments else { return nil }
+        return planned.shards.reduce([planned]) { found, shard in found.flatMap { shard.map($0.promoting) } }
+    }
+
+    private func afterFailback(_ situation: Situation) -> Situation {
+        let plan = FailbackPlan(
+            shards: situation.shards, masters: situation.masters, workerOfServer: seats,
+            zoneOfWorker: (0..<layout.workers).map(layout.zone(ofWorker:)))
+        return plan.promotions.reduce(situation, promoting)
+    }
+}

@@ -1,0 +1,115 @@
+import ArgumentParser
+import Assessment
+import Design
+import Foundation
+import Results
+import Wording
+
+/// `capacity --goal`: a design for a new cluster, or the smallest change of an existing one.
+struct GoalRequest {
+    static let help = ArgumentHelp(
+        "Find the cheapest new cluster that meets these conditions of --fail-on, as in "
+            + "lose-zone:15s,availability:99.95%. With a model: its smallest change. See rehearse man design.",
+        valueName: "conditions")
+
+    let text: String
+    let system: ModelOptions
+    let demandFile: String?
+    /// `--in`, as it was given.
+    let later: String?
+    let seed: Int
+    let patch: PatchOptions
+
+    var months: Double? { later.flatMap(MonthsArgument.init)?.months }
+
+    /// The options that repeat the answer, after those of the model.
+    var arguments: [String] {
+        let pairs = [("--demand", demandFile), ("--in", later), ("--goal", text), ("--seed", "\(seed)")]
+        return pairs.flatMap { name, value in value.map { [name, $0] } ?? [] }
+    }
+
+    func run(_ output: AnswerOptions<DetailedFormats>) throws {
+        let gate = GoalGate(try Gate(text, file: nil, option: "--goal"), seed: seed)
+        Interruption.install()
+        InvariantFailure.install(context: "It happened in capacity --goal \(text) with --seed \(seed).")
+        let answer: GoalAnswer
+        do {
+            answer = try system.words.isEmpty ? NewCluster(self, gate).answer() : SmallestChange(self, gate).answer()
+        } catch is Interrupted {
+            Console.error("interrupted before the goal was decided: nothing was written")
+            throw ExitCode(Interruption.exitStatus)
+        }
+        var result = answer.result
+        if let folder = patch.folder, !answer.files.isEmpty {
+            try PatchFolder(path: folder).write(answer.files)
+            result.patch = folder
+        }
+        try output.give(result)
+        if patch.folder != nil {
+            let reason = result.outcome == .met ? "no change is needed" : "nothing meets the goal"
+            let lines = answer.files.isEmpty ? ["--patch: \(reason), so nothing was written"] : answer.instructions
+            lines.forEach { Console.error($0) }
+        }
+        switch result.outcome {
+        case .met: return
+        case .unmet: throw ExitCode(ExpectationStatus.missed)
+        case .undecided: throw ExitCode(ExpectationStatus.undecided)
+        }
+    }
+}
+
+/// A result, and the files that `--patch` writes for it.
+struct GoalAnswer {
+    var result: DesignResult
+    var files: [PatchFolder.File] = []
+    /// Lines for standard error once the files are written.
+    var instructions: [String] = []
+
+    init(_ gate: GoalGate) {
+        let header = ResultHeader(format: DesignResult.format, version: Rehearse.version)
+        result = DesignResult(header: header, seed: gate.seed, goal: gate.gate.texts)
+    }
+
+    mutating func accept(_ proof: GoalGate.Judgement) {
+        (result.outcome, result.proofSeed) = (.met, proof.seed)
+        result.gate = OverviewResult.Gate(passed: true, conditions: proof.conditions)
+    }
+
+    mutating func refuse(because obstacle: Rejection) {
+        (result.outcome, result.obstacle) = (obstacle.isUndecided ? .undecided : .unmet, .init(obstacle))
+    }
+}
+
+extension DesignResult.Rejection {
+    init(_ rejection: Rejection) {
+        self.init(subject: rejection.subject, reason: rejection.reason, condition: rejection.condition)
+    }
+}
+
+extension Gate {
+    /// The name has no extension that the readers of a model's folder open.
+    static let policyName = "rehearse.policy"
+
+    var policyFile: PatchFolder.File {
+        let lines = ["# The goal of these files, for --policy."] + texts.map { $0.replacing(":", with: ": ") }
+        return PatchFolder.File(path: Self.policyName, text: lines.joined(separator: "\n") + "\n")
+    }
+}
+
+extension PatchFolder {
+    /// Writes files to a private temporary folder, which is removed once `body` has read them.
+    static func withTemporary<Value>(_ files: [File], _ body: (String) throws -> Value) throws -> Value {
+        let parent = FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID().uuidString)")
+        do {
+            try FileManager.default.createDirectory(
+                at: parent, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
+        } catch {
+            Console.error("\(parent.path): no temporary folder can be made: set TMPDIR to a writable folder")
+            throw ExitCode(ResultStream.writeFailure)
+        }
+        defer { try? FileManager.default.removeItem(at: parent) }
+        let folder = parent.appending(path: "design").path
+        try PatchFolder(path: folder).write(files)
+        return try body(folder)
+    }
+}

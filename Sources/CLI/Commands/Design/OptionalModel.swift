@@ -1,0 +1,21 @@
+import ArgumentParser
+
+/// The options of `ModelOptions`, for a command that may do without a model. Validate `options` where one is needed.
+struct OptionalModel: ParsableArguments {
+    @Argument(help: ModelOptions.wordsHelp, completion: ModelCompletion.words)
+    var words: [String] = []
+
+    @Option(name: .customLong("set"), help: ModelOptions.overridesHelp, completion: ModelCompletion.settings)
+    var overrides: [String] = []
+
+    @OptionGroup var chartOptions: ChartOptions
+
+    @Option(name: [.customShort("f"), .long], help: ChartOptions.valuesHelp, completion: .file())
+    var values: [String] = []
+
+    var options: ModelOptions {
+        var options = ModelOptions(words: words, overrides: overrides)
+        (options.chartOptions, options.values) = (chartOptions, values)
+        return options
+    }
+}

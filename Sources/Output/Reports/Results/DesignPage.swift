@@ -1,0 +1,67 @@
+package import Results
+import Wording
+
+extension DesignResult: Reportable {
+    package func report(in room: Report.Room) -> Report { DesignPage(result: self).report }
+}
+
+/// A design or a change that meets a goal (`rehearse.design/v1`) as a report.
+struct DesignPage {
+    let result: DesignResult
+
+    var report: Report {
+        let goal = result.goal.joined(separator: ", ")
+        var report = Report(
+            title: "A design for \(goal)", question: "What is the least that meets \(goal)?", answer: [result.answer])
+        Envelope(result.header, result.provenance, seed: result.seed).fill(&report)
+        report.sections = [designs, changes, gate, rejected].filter { !$0.isEmpty }
+        report.closing = result.notes.map { .paragraph($0) }
+        return report
+    }
+
+    private var designs: Report.Section {
+        func row(_ name: String, _ cell: (DesignResult.Design) -> String) -> [String] {
+            [name] + result.designs.map(cell)
+        }
+        func yes(_ isSet: Bool) -> String { isSet ? "yes" : "no" }
+        let rows = [
+            row("workers") { "\($0.workers) in \(Phrase.count($0.zones, "zone"))" },
+            row("each worker") { "\($0.workerCores) cores, \($0.workerGiB) GiB" },
+            row("in total") { "\($0.workers * $0.workerCores) cores, \($0.workers * $0.workerGiB) GiB" },
+            row("shards") { "\($0.shards)" }, row("replicas per shard") { "\($0.replicasPerMaster)" },
+            row("memory request", \.memoryRequest), row("memory limit", \.memoryLimit), row("maxmemory", \.maxmemory),
+            row("CPU request", \.cpuRequest), row("volume", \.volume),
+            row("node timeout") { Phrase.setting(Double($0.nodeTimeoutMs) * 1e6) },
+            row("preStop hook, readiness probe") { yes($0.hook) },
+            row("PodDisruptionBudget") { yes($0.disruptionBudget) }, row("failback job") { yes($0.failback) },
+        ]
+        let header = [""] + result.designs.map { $0.role == .cheapest ? "cheapest" : "next safer" }
+        let table = Report.Block.table(header, rows, left: [0, 1, 2])
+        return Report.Section("Designs", result.designs.isEmpty ? [] : [table], isPlain: true)
+    }
+
+    private var changes: Report.Section {
+        let blocks = result.changes.enumerated().flatMap { index, change -> [Report.Block] in
+            // The folder has the commands and the files.
+            [.paragraph("\(index + 1). \(change.title)")] + (result.patch == nil ? [.code(change.apply)] : [])
+        }
+        return Report.Section("Changes", blocks)
+    }
+
+    private var gate: Report.Section {
+        let lines = (result.gate?.conditions ?? []).map { condition in
+            "\(condition.verdict.rawValue) \(condition.id): \(condition.found)"
+                + (condition.allowed == "-" ? "" : ". Allowed: \(condition.allowed)")
+        }
+        let commands = (result.gate?.conditions ?? []).flatMap { $0.needs ?? [] }.compactMap(\.command)
+        let distinct = commands.enumerated().filter { commands.firstIndex(of: $0.element) == $0.offset }.map(\.element)
+        let heading = result.proofSeed.map { "The gate on the files, with seed \($0)" } ?? "The gate today"
+        let help: [Report.Block] = distinct.isEmpty ? [] : [.paragraph("To add the missing input:"), .code(distinct)]
+        return Report.Section(heading, lines.isEmpty ? [] : [.list(lines)] + help)
+    }
+
+    private var rejected: Report.Section {
+        let lines = result.rejected.map { "Not \($0.subject): \($0.reason)." }
+        return Report.Section(result.outcome == .met ? "Why not less" : "Tried", lines.isEmpty ? [] : [.list(lines)])
+    }
+}
