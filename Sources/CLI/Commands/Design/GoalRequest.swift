@@ -28,7 +28,7 @@ struct GoalRequest {
         return pairs.flatMap { name, value in value.map { [name, $0] } ?? [] }
     }
 
-    func run(_ output: AnswerOptions<DetailedFormats>) throws {
+    func run(_ output: AnswerOptions<some OutputFormats>) throws {
         let gate = GoalGate(try Gate(text, file: nil, option: "--goal"), seed: seed)
         Interruption.install()
         InvariantFailure.install(context: "It happened in capacity --goal \(text) with --seed \(seed).")
@@ -44,7 +44,7 @@ struct GoalRequest {
             try PatchFolder(path: folder).write(answer.files)
             result.patch = folder
         }
-        try output.give(result)
+        try output.give(result) { _, stream in stream.write(JUnit.text(of: result.testCases)) }
         if patch.folder != nil {
             let reason = result.outcome == .met ? "no change is needed" : "nothing meets the goal"
             let lines = answer.files.isEmpty ? ["--patch: \(reason), so nothing was written"] : answer.instructions
@@ -77,6 +77,16 @@ struct GoalAnswer {
 
     mutating func refuse(because obstacle: Rejection) {
         (result.outcome, result.obstacle) = (obstacle.isUndecided ? .undecided : .unmet, .init(obstacle))
+    }
+}
+
+extension DesignResult {
+    /// The gate's conditions, or one for a goal that no design meets.
+    fileprivate var testCases: [OverviewResult.Condition] {
+        let missed = OverviewResult.Condition(
+            id: obstacle?.condition ?? "workload", cluster: "design",
+            verdict: outcome == .undecided ? .undecided : .failed, found: answer, allowed: "-")
+        return gate?.conditions ?? [missed]
     }
 }
 
