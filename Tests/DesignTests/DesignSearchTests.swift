@@ -1,1 +1,114 @@
+import Capacity
+import Design
+import RedisCluster
+import Survival
+import SystemModel
 import Testing
+
+@Suite("The search for a design")
+struct DesignSearchTests {
+    /// Decides by a function of the design, in place of a simulation.
+    private struct RuleJudge: DesignJudge {
+        let verdict: (ClusterDesign) -> Shortfall.Cause?
+        var failsProof: (ClusterDesign) -> Bool = { _ in false }
+        var screened = 0
+
+        mutating func screen(_ design: ClusterDesign) -> Shortfall? {
+            screened += 1
+            return verdict(design).map { Shortfall(condition: "drain", finding: "slow", cause: $0, isUndecided: false) }
+        }
+
+        mutating func prove(_ design: ClusterDesign) -> Shortfall? {
+            guard failsProof(design) else { return screen(design) }
+            return Shortfall(condition: "drain", finding: "too close", cause: .slowEvent, isUndecided: true)
+        }
+    }
+
+    private func menu(keys: Double = 1e6, writes: Double = 1000) -> DesignMenu {
+        var demand = Demand()
+        (demand.keys, demand.writes) = (Demand.Amount(keys), Demand.Amount(writes))
+        let sample = SystemModel(
+            name: "sample", engine: .redis74, conf: Engine.redis74.defaults,
+            shape: ClusterShape(masters: 3, replicasPerMaster: 0),
+            deployment: .processes(ProcessDeployment(hosts: ["a"], placement: [0, 0, 0], storage: .local)),
+            environment: Environment())
+        return DesignMenu(like: sample, directives: SizingDirectives(), demand: demand, fixed: .init())
+    }
+
+    private let zoneGoal = Goal(events: [(.loseZone, 15_000_000_000)])
+
+    @Test("Each shard has one master, and its servers are on different workers and in different zones")
+    func layouts() {
+        for design in menu(keys: 2e9).designs + menu().designs {
+            let (layout, situation) = (design.layout, design.layout.situation)
+            #expect(situation.shards.joined().sorted() == Array(0..<layout.servers), "\(layout)")
+            for shard in situation.shards {
+                let workers = shard.map { layout.seats[$0] }
+                #expect(Set(workers).count == layout.replicas + 1, "\(layout)")
+                #expect(Set(workers.map(layout.zone)).count == min(layout.zones, layout.replicas + 1), "\(layout)")
+            }
+        }
+    }
+
+    @Test(
+        "The rules cover the roles that failovers leave",
+        arguments: [
+            (3, 1, 3, RoleRules.Safety.withFailback, RoleRules.Safety.withFailback), (3, 1, 6, .always, .withFailback),
+            (4, 1, 8, .always, .losesQuorum), (5, 1, 3, .withFailback, .withFailback),
+            (3, 0, 3, .losesShard, .losesShard),
+        ])
+    func rules(shards: Int, replicas: Int, workers: Int, worker: RoleRules.Safety, zone: RoleRules.Safety) {
+        let rules = RoleRules(ClusterLayout(shards: shards, replicas: replicas, workers: workers, zones: 3))
+        #expect(rules.safety(losing: .worker) == worker)
+        #expect(rules.safety(losing: .zone) == zone)
+    }
+
+    @Test("Trying the whole menu finds nothing cheaper", arguments: [1e6, 5e7, 1e9], [3, 6, 9])
+    func exhaustive(keys: Double, leastWorkers: Int) throws {
+        let menu = menu(keys: keys)
+        var judge = RuleJudge { design in
+            if design.layout.workers < leastWorkers { return .other }
+            return design.nodeTimeout > 5000 ? .slowEvent : nil
+        }
+        let search = try DesignSearch(menu, goal: zoneGoal, judge: &judge)
+        let found = try #require(search.cheapest)
+        let passing = menu.designs.filter { $0.zoneSafety.isSurvived && $0.layout.workers >= leastWorkers }
+        let cheaper = passing.filter { $0.cost.lexicographicallyPrecedes(found.cost) }
+        #expect(cheaper.isEmpty && found.nodeTimeout == 5000 && found.layout.workers >= leastWorkers)
+        #expect(try #require(search.safer).gains(over: found).count > 0)
+    }
+
+    @Test("Each cheaper choice has a reason")
+    func reasons() throws {
+        var judge = RuleJudge { $0.nodeTimeout > 5000 ? .slowEvent : nil }
+        let search = try DesignSearch(menu(), goal: zoneGoal, judge: &judge)
+        #expect(search.cheapest?.layout == ClusterLayout(shards: 3, replicas: 1, workers: 3, zones: 3))
+        let subjects = Set(search.rejections.map(\.subject))
+        #expect(
+            subjects.isSuperset(of: [
+                "in 1 zone", "without replicas", "with a node timeout of 15 s", "with a node timeout of 10 s",
+                "without the failback job",
+            ]))
+    }
+
+    @Test("A design that passes the search but not its proof is not the answer")
+    func unproven() throws {
+        var judge = RuleJudge(verdict: { _ in nil }, failsProof: { $0.nodeTimeout == 10000 })
+        #expect(try DesignSearch(menu(), goal: zoneGoal, judge: &judge).cheapest?.nodeTimeout == 5000)
+    }
+
+    @Test("A goal that nothing meets names its condition after a bounded search")
+    func unmet() throws {
+        var judge = RuleJudge { _ in .slowYear }
+        let search = try DesignSearch(menu(), goal: Goal(events: []), judge: &judge)
+        #expect(search.cheapest == nil && search.obstacle?.condition == "drain")
+        #expect(search.skipped > 0 && judge.screened < 30)
+    }
+
+    @Test("Writes that would fill a thread need more shards")
+    func thread() {
+        let menu = menu(writes: 400_000)
+        #expect(menu.designs.allSatisfy { $0.layout.shards > 3 && $0.sizes.cores <= 0.7 } && !menu.designs.isEmpty)
+        #expect(menu.tooSmall.first?.reason.contains("thread") == true)
+    }
+}

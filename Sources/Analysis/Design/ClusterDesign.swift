@@ -22,7 +22,10 @@ package struct ClusterDesign: Sendable, Equatable {
 
     /// Workers, cores and GiB, and then the simpler layout. Compare it lexicographically.
     package var cost: [Int] {
-        [layout.workers, layout.workers * worker.cores, layout.workers * worker.gibibytes, layout.servers, layout.zones]
+        [
+            layout.workers, layout.workers * worker.cores, layout.workers * worker.gibibytes, layout.servers,
+            layout.zones,
+        ]
     }
 
     /// The ways in which one design can be safer than another. More is safer.

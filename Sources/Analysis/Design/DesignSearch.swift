@@ -82,7 +82,9 @@ package struct DesignSearch {
             work += design.layout.servers
             guard let shortfall = try judge.screen(design) ?? judge.prove(design) else {
                 cheapest = design
-                if let last { rejections.append(Rejection(Rejection.subject(nodeTimeout: last.timeout), last.shortfall)) }
+                if let last {
+                    rejections.append(Rejection(Rejection.subject(nodeTimeout: last.timeout), last.shortfall))
+                }
                 return nil
             }
             let isFirstOfYear = shortfall.cause == .slowYear && last?.shortfall.cause != .slowYear

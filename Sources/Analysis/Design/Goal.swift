@@ -76,7 +76,9 @@ package struct Rejection: Sendable, Equatable {
         self.init(subject, shortfall.finding, condition: shortfall.condition, isUndecided: shortfall.isUndecided)
     }
 
-    static func subject(nodeTimeout: Int64) -> String { "a node timeout of \(Phrase.setting(Double(nodeTimeout) * 1e6))" }
+    static func subject(nodeTimeout: Int64) -> String {
+        "a node timeout of \(Phrase.setting(Double(nodeTimeout) * 1e6))"
+    }
 }
 
 /// The first condition of the gate that a simulated cluster does not pass.

@@ -1,6 +1,6 @@
 import Foundation
 
-/// Times `rehearse CLUSTER` and `availability` as a whole process, on clusters of several sizes.
+/// Times `rehearse CLUSTER`, `availability` and `capacity --goal` as a whole process, on clusters of several sizes.
 struct OverviewBenchmark {
     /// The programs to time. Targets apply to the first; the others are there for comparison.
     let programs: [String]
@@ -13,7 +13,13 @@ struct OverviewBenchmark {
         let goal: Double
         /// Other builds may lack an option, or take hours.
         var isCompared = true
+        var threads = ["--jobs", "1"]
     }
+
+    private static let design = [
+        "capacity", "--set", "demand.keys=40M", "--set", "demand.writes=20k", "--goal",
+        "lose-zone:15s,availability:99.95%",
+    ]
 
     private struct Cost {
         var cpu: Double
@@ -42,16 +48,18 @@ struct OverviewBenchmark {
                 name: "a year of 60 pods",
                 arguments: ["availability"] + (try dump(masters: 30, replicas: 1, workers: 12)), goal: 60,
                 isCompared: false),
+            // One minute on two cores. Even one thread has to keep that.
+            Case(name: "a design", arguments: Self.design, goal: 60, isCompared: false, threads: []),
             Case(
                 name: "300 pods", arguments: try dump(masters: 150, replicas: 1, workers: 60), goal: 300,
                 isCompared: false),
         ]
-        print("The overview and availability with default settings and one thread, in CPU seconds")
+        print("The overview and availability with one thread, and a design, with default settings, in CPU seconds")
         for one in cases where word.map(one.name.contains) ?? true { try measure(one, &targets) }
     }
 
     private func measure(_ one: Case, _ targets: inout Targets) throws {
-        let cost = try Self.cost(of: programs[0], one.arguments)
+        let cost = try Self.cost(of: programs[0], one.arguments + one.threads)
         var line =
             "  \(one.name): \(String(format: "%.1f", cost.cpu)) s "
             + targets.judge(one.name, cost.cpu <= one.goal, "\(Int(one.goal)) s")
@@ -62,7 +70,7 @@ struct OverviewBenchmark {
                 + "; \(Int(cost.megabytes)) MB " + targets.judge("\(one.name), memory", cost.megabytes <= 1000, "1 GB")
         }
         for other in programs.dropFirst() where one.isCompared {
-            line += String(format: "; %.1f s with ", try Self.cost(of: other, one.arguments).cpu) + other
+            line += String(format: "; %.1f s with ", try Self.cost(of: other, one.arguments + one.threads).cpu) + other
         }
         print(line)
     }
@@ -78,7 +86,7 @@ struct OverviewBenchmark {
         }
         let (process, pipe) = (Process(), Pipe())
         process.executableURL = URL(filePath: program)
-        process.arguments = arguments + ["--jobs", "1"]
+        process.arguments = arguments
         (process.standardOutput, process.standardError) = (pipe, pipe)
         let (before, start) = (usage().cpu, ContinuousClock.now)
         try process.run()

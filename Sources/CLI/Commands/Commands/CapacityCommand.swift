@@ -95,7 +95,8 @@ struct CapacityCommand: ParsableCommand {
     func validate() throws {
         if goal == nil { try system.validate() }
         if goal != nil, !from.isEmpty {
-            throw ValidationError("--goal does not take --from: run rehearse import, and name its folder or demand.yaml")
+            throw ValidationError(
+                "--goal does not take --from: run rehearse import, and name its folder or demand.yaml")
         }
         guard (2...CapacityCommand.mostReplications).contains(replications) else {
             throw ValidationError("--replications \(replications) is not in 2...\(CapacityCommand.mostReplications)")

@@ -18,7 +18,8 @@ struct DesignSettings {
 
     private static var choices: [Choice] {
         [
-            ("cluster.masters", \.shards, 3...DesignMenu.mostShards), ("cluster.replicas-per-master", \.replicas, 0...5),
+            ("cluster.masters", \.shards, 3...DesignMenu.mostShards),
+            ("cluster.replicas-per-master", \.replicas, 0...5),
             ("cluster.workers", \.workers, 3...600), ("cluster.zones", \.zones, 1...9),
             ("cluster-node-timeout", \.nodeTimeout, 500...600_000),
         ]

@@ -180,7 +180,9 @@ extension DesignResult.Design {
         let (design, layout, sizes) = (proof.design, proof.design.layout, proof.design.sizes)
         self.init(role: role)
         (shards, replicasPerMaster, workers, zones) = (layout.shards, layout.replicas, layout.workers, layout.zones)
-        (nodeTimeoutMs, workerCores, workerGiB) = (Int(design.nodeTimeout), design.worker.cores, design.worker.gibibytes)
+        (nodeTimeoutMs, workerCores, workerGiB) = (
+            Int(design.nodeTimeout), design.worker.cores, design.worker.gibibytes
+        )
         memoryRequest = ClusterDesign.quantity(sizes.memoryRequest)
         memoryLimit = ClusterDesign.quantity(sizes.memoryLimit)
         (maxmemory, cpuRequest, volume) = (ClusterDesign.quantity(sizes.maxMemory), design.cpu, design.volume)

@@ -54,7 +54,8 @@ struct SmallestChange {
         var rejections = [Rejection("as it is", shortfall)]
         // No change can make up for missing input.
         let lacksInput = shortfall.isUndecided && shortfall.cause == .other
-        var queue = lacksInput ? [] : try sequences(for: model) + withShorterTimeouts(.init(unchanged: model), shortfall)
+        var queue =
+            lacksInput ? [] : try sequences(for: model) + withShorterTimeouts(.init(unchanged: model), shortfall)
         while let index = queue.indices.min(by: { queue[$0].size.lexicographicallyPrecedes(queue[$1].size) }) {
             let sequence = queue.remove(at: index)
             guard let missed = try gate.screen(sequence.model) ?? prove(sequence, &gate, &answer) else {
@@ -114,7 +115,8 @@ struct SmallestChange {
         let proof = try gate.prove(changed.modelWithWorkload)
         guard proof.shortfall == nil else { return proof.shortfall }
         answer.accept(proof)
-        answer.result.answer = "\(loaded.model.name) meets the goal with \(Phrase.count(sequence.proposals.count, "change"))."
+        answer.result.answer =
+            "\(loaded.model.name) meets the goal with \(Phrase.count(sequence.proposals.count, "change"))."
         answer.result.changes = sequence.proposals.map { .init(title: $0.title, apply: $0.apply) }
         answer.result.notes += Self.drift(of: changed.model)
         (answer.files, answer.instructions) = (files, patch.summary)
@@ -124,6 +126,8 @@ struct SmallestChange {
     /// A gate on events judges today's roles only.
     private static func drift(of model: SystemModel) -> [String] {
         guard model.environment.operations.failback == nil, model.shape.isReplicated else { return [] }
-        return ["Failovers move masters, and nothing moves them back. rehearse availability shows whether that matters."]
+        return [
+            "Failovers move masters, and nothing moves them back. rehearse availability shows whether that matters."
+        ]
     }
 }

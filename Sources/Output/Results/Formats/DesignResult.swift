@@ -69,7 +69,7 @@ package struct DesignResult: CommandResult {
     package var notes: [String] = []
     /// The folder of `--patch`, if it was written.
     package var patch: String?
-    @Inline package var provenance: ResultProvenance?
+    @InlineIfPresent package var provenance: ResultProvenance?
 
     package init(header: ResultHeader, seed: UInt64, goal: [String]) {
         (self.header, self.seed, self.goal) = (header, seed, goal)
