@@ -1,4 +1,4 @@
-package import Capacity
+import Capacity
 import RedisCluster
 package import SystemModel
 import Wording

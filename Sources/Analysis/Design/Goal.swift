@@ -24,7 +24,7 @@ package struct Goal: Sendable {
         for (kind, place, safety) in losses(of: design) where !safety.isSurvived {
             let (subject, reason): (String, String)
             if place == .zone, layout.zones == 1 {
-                (subject, reason) = ("1 zone", "all servers are lost with it")
+                (subject, reason) = ("in 1 zone", "all servers are lost with it")
             } else if layout.replicas == 0 {
                 (subject, reason) = ("without replicas", "a lost \(place) takes its shards with it")
             } else {
@@ -60,7 +60,7 @@ package struct Goal: Sendable {
 
 /// A choice that was ruled out, and why.
 package struct Rejection: Sendable, Equatable {
-    /// "1 zone", "without replicas"
+    /// It follows "not": "in 1 zone", "without replicas"
     package let subject: String
     package let reason: String
     /// The ID of the goal's condition that it misses; nil if it can't hold the workload.
@@ -77,7 +77,7 @@ package struct Rejection: Sendable, Equatable {
     }
 
     static func subject(nodeTimeout: Int64) -> String {
-        "a node timeout of \(Phrase.setting(Double(nodeTimeout) * 1e6))"
+        "with a node timeout of \(Phrase.setting(Double(nodeTimeout) * 1e6))"
     }
 }
 

@@ -1,8 +1,10 @@
 import Advice
+import Capacity
 import Dataset
 import Design
 import Kubernetes
 import ModelFile
+import RedisCluster
 import Runbook
 import SavedText
 import Survival
