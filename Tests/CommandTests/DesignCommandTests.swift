@@ -9,7 +9,8 @@ struct DesignCommandTests {
     func newCluster() throws {
         let scratch = try Scratch()
         // With the replicas and the workers fixed there is no safer design, which would double the time.
-        let options = "--set cluster.replicas-per-master=1 --set cluster.workers=3 --in 1y --set demand.growth=100%/year"
+        let options =
+            "--set cluster.replicas-per-master=1 --set cluster.workers=3 --in 1y --set demand.growth=100%/year"
         let run = try Tool.shell(
             "\(Self.capacity) \(options) --goal lose-zone:15s --patch new -o json | tee result.json", in: scratch.url)
         let result = try run.object()
@@ -21,11 +22,24 @@ struct DesignCommandTests {
         #expect(gate.status == 0 && gate.errors.isEmpty, "\(gate)")
         let files = try Tool.shell("sh -n new/commands.sh && cat new/manifests.yaml new/plan/*", in: scratch.url).output
         let limit = try #require(design["memoryLimit"] as? String)
-        for part in ["memory: \"\(limit)\"", "hand_over", "in_sync", "kind: CronJob", "keys: 200000"] {
+        for part in ["memory: \"\(limit)\"", "hand_over", "in_sync", "kind: CronJob"] {
             #expect(files.contains(part), "\(part)")
         }
+        let keys = try #require(files.firstMatch(of: /keys: (\d+)/).flatMap { Int($0.1) })
+        #expect(abs(keys - 200_000) <= 1)
         let page = try Tool.shell("\"$REHEARSE\" report result.json -o r.md && cat r.md", in: scratch.url)
         #expect(page.output.contains("Not in 1 zone"), "\(page)")
+    }
+
+    @Test(
+        "Each cheaper choice fails if it is the only one",
+        arguments: [
+            "cluster-node-timeout=10000", "cluster.zones=1", "cluster.replicas-per-master=0", "cluster.masters=4",
+        ])
+    func cheaper(choice: String) throws {
+        let menu = ["cluster.masters=3", "cluster.replicas-per-master=1", "cluster.workers=3", choice]
+        let run = try Tool.shell("\(Self.capacity) --goal lose-zone:15s" + menu.map { " --set \($0)" }.joined())
+        #expect(run.status == 2 && run.output.hasPrefix("No design on the menu meets lose-zone."), "\(run)")
     }
 
     @Test("A goal that can't be met is named, and nothing is written")

@@ -10,7 +10,7 @@ package protocol DesignJudge {
 /// simulating the designs that are left, the cheapest first.
 package struct DesignSearch {
     package private(set) var cheapest: ClusterDesign?
-    /// The next design that is safer and meets the goal too.
+    /// The next design with as many shards that is safer and meets the goal too.
     package private(set) var safer: ClusterDesign?
     /// One for each reason why a cheaper or simpler choice fails.
     package private(set) var rejections: [Rejection]
@@ -23,6 +23,14 @@ package struct DesignSearch {
     private var timeouts: [Int64] = []
     /// The sum of the servers of all screened designs.
     private var work = 0
+    /// The index among `rejections` of the first simulated layout with a number of replicas that missed a condition.
+    private var firstMisses: [Miss: Int] = [:]
+
+    private struct Miss: Hashable {
+        let replicas: Int
+        let condition: String?
+        let isUndecided: Bool
+    }
 
     /// After this much work, only the designs with the fewest shards are simulated, and only if the safest one passes.
     private static let mostWork = 100
@@ -39,7 +47,8 @@ package struct DesignSearch {
         obstacle = nil
         rejections += [tooLong, goal.rejectionWithoutFailback(of: cheapest)].compactMap(\.self)
         let candidates = menu.designs.drop { $0.layout != cheapest.layout }.filter {
-            !$0.gains(over: cheapest).isEmpty && goal.rejection(of: $0) == nil
+            $0.layout.shards == cheapest.layout.shards && !$0.gains(over: cheapest).isEmpty
+                && goal.rejection(of: $0) == nil
         }
         for var design in candidates.prefix(Self.mostSaferDesigns) where safer == nil {
             design.nodeTimeout = cheapest.nodeTimeout
@@ -68,9 +77,21 @@ package struct DesignSearch {
             }
             guard let rejection else { continue }
             if design == safest { obstacle = rejection }
-            if !rejections.contains(where: { $0.subject == rejection.subject }) { rejections.append(rejection) }
+            note(rejection, of: design)
         }
         if cheapest == nil, obstacle == nil { obstacle = rejections.last }
+    }
+
+    /// Each rule is listed once, and so are simulated layouts that fail alike.
+    private mutating func note(_ rejection: Rejection, of design: ClusterDesign) {
+        guard !rejections.contains(where: { $0.subject == rejection.subject }) else { return }
+        if goal.rejection(of: design) == nil {
+            let miss = Miss(
+                replicas: design.layout.replicas, condition: rejection.condition, isUndecided: rejection.isUndecided)
+            if let first = firstMisses[miss] { return rejections[first].similar += 1 }
+            firstMisses[miss] = rejections.count
+        }
+        rejections.append(rejection)
     }
 
     /// Tries the node timeouts, the longest first. Returns nil if one passes.

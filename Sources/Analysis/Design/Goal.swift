@@ -67,6 +67,8 @@ package struct Rejection: Sendable, Equatable {
     package let condition: String?
     /// The gate could neither pass nor fail it.
     package let isUndecided: Bool
+    /// The other layouts with as many replicas that miss the same condition.
+    package internal(set) var similar = 0
 
     package init(_ subject: String, _ reason: String, condition: String? = nil, isUndecided: Bool = false) {
         (self.subject, self.reason, self.condition, self.isUndecided) = (subject, reason, condition, isUndecided)

@@ -15,9 +15,19 @@ run_commands
 check "commands.sh succeeds" [ "${commands_status:?}" = 0 ]
 wait_until "the cluster is healthy" is_healthy 6
 check "every pod becomes Ready" kube rollout status statefulset/cache --timeout 60s
+
+# redis-cli may have chosen the planned roles by chance, so the script has to repair the worst ones too.
+sed "s/assign_roles '[^']*'/assign_roles '1:1:1 1:1:2 2:2:3 2:2:3 3:3:1 3:3:2'/" fix/commands.sh >fix/misplace.sh
+INSTALLED=yes sh fix/misplace.sh
+check "two masters share a worker" not masters_are_spread
+check "a replica is on its master's worker" not replicas_are_elsewhere
+INSTALLED=yes run_commands
+check "commands.sh succeeds again" [ "$commands_status" = 0 ]
+wait_until "the cluster is healthy again" is_healthy 6
 check "no replica is on its master's worker" replicas_are_elsewhere
 check "the masters are on three workers" masters_are_spread
 start_writer
+# Without INSTALLED it refuses to touch a cluster that exists.
 commands_fail
 
 step "the running cluster passes the design's policy"

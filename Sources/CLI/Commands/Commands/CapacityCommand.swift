@@ -17,6 +17,7 @@ struct CapacityCommand: ParsableCommand {
         abstract: "Size memory, CPU, volumes, shards and workers, and say when each is full.",
         discussion: """
               rehearse capacity cluster.yaml --set demand.keys=40M
+              rehearse capacity --set demand.keys=40M --goal lose-zone:15s --patch new
               rehearse capacity models/two-nodes-six-pods
               rehearse capacity models/two-nodes-six-pods --set demand.keys=2M --set demand.writes=5k
               rehearse capacity models/two-nodes-six-pods --demand black-friday.yaml -o markdown

@@ -142,11 +142,13 @@ struct ManifestForm: DesignForm {
         let plain = try PatchFolder.withTemporary(plan + [.init(path: Self.fileName, text: text)], read)
         let safeguards = PlannedSite(design, name: settings.name).safeguards(for: plain.model)
         let edited = plain.files(with: safeguards.change).texts.first?.value ?? text
+        let release = settings.engine.release
+        let caution = "The image is a release candidate, \(release). Choose a stable version with --set engine."
         return DesignDeployment(
             files: [.init(path: Self.fileName, text: edited)],
             installation: [
                 "create_password \(settings.name)", "create_objects \(DesignDeployment.path(Self.fileName))",
-            ], manualSteps: safeguards.manualSteps)
+            ], manualSteps: safeguards.manualSteps, notes: release.contains("-rc") ? [caution] : [])
     }
 
     func read(_ folder: String) throws -> LoadedModel { try ModelWithDataset.read([folder]) }

@@ -92,7 +92,8 @@ extension DesignResult {
 
 extension DesignResult.Rejection {
     init(_ rejection: Rejection) {
-        self.init(subject: rejection.subject, reason: rejection.reason, condition: rejection.condition)
+        let others = rejection.similar > 0 ? ", nor \(Phrase.count(rejection.similar, "similar layout"))" : ""
+        self.init(subject: rejection.subject + others, reason: rejection.reason, condition: rejection.condition)
     }
 }
 

@@ -4,6 +4,7 @@ import Design
 import ModelFile
 import Results
 import Runbook
+import Survival
 import SystemModel
 import Wording
 
@@ -76,7 +77,8 @@ struct NewCluster {
             "The cheapest design that meets the goal has \(design.layout.summary): \(cost[1]) cores and \(cost[2]) GiB."
         answer.result.designs = [.init(best, as: .cheapest)] + [safer].compactMap { $0.map { .init($0, as: .safer) } }
         answer.result.notes += best.written.notes
-        if !design.hasWorkerPerPod, design.layout.replicas > 0 {
+        let judgesUpgrades = gate.gate.conditions.contains { $0.kind == .upgradeWorkers }
+        if !design.hasWorkerPerPod, design.layout.replicas > 0, !judgesUpgrades {
             answer.result.notes.append(
                 "A PodDisruptionBudget would block the drain of a worker with \(design.layout.podsPerWorker) pods. "
                     + "Wait until all pods are Ready before you drain the next worker, or add upgrade-workers to the "

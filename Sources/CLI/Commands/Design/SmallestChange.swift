@@ -19,9 +19,6 @@ struct SmallestChange {
 
     private var system: ModelOptions { request.system }
 
-    /// The most rejected changes to list.
-    private static let mostListed = 6
-
     init(_ request: GoalRequest, _ gate: GoalGate) throws {
         try request.system.validate()
         guard request.later == nil, request.demandFile == nil else {
@@ -59,7 +56,7 @@ struct SmallestChange {
         while let index = queue.indices.min(by: { queue[$0].size.lexicographicallyPrecedes(queue[$1].size) }) {
             let sequence = queue.remove(at: index)
             guard let missed = try gate.screen(sequence.model) ?? prove(sequence, &gate, &answer) else {
-                answer.result.rejected = rejections.prefix(Self.mostListed).map { .init($0) }
+                answer.result.rejected = Self.listed(rejections)
                 return answer
             }
             rejections.append(Rejection("with " + sequence.proposals.map(Self.name).joined(separator: "; "), missed))
@@ -73,8 +70,14 @@ struct SmallestChange {
             : "No advised change makes \(model.name) meet \(obstacle.condition ?? shortfall.condition). "
                 + "Leave out the model to design a new cluster."
         answer.result.gate = OverviewResult.Gate(passed: false, conditions: today.conditions)
-        answer.result.rejected = rejections.dropFirst().suffix(Self.mostListed).map { .init($0) }
+        answer.result.rejected = Array(Self.listed(rejections).dropFirst())
         return answer
+    }
+
+    /// Leaves out the changes that make no difference to the gate.
+    private static func listed(_ rejections: [Rejection]) -> [DesignResult.Rejection] {
+        var reasons = Set<String>()
+        return rejections.filter { reasons.insert($0.reason).inserted }.map { .init($0) }
     }
 
     private static func name(of proposal: Proposal) -> String { "\"\(proposal.title)\"" }
