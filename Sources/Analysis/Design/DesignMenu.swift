@@ -68,8 +68,8 @@ package struct DesignMenu {
             return "a server's thread would be over \(Digits.fixed(mostThread * 100, 0)) % busy"
         }
         guard sizes.memoryRequest > largestServer else { return nil }
-        return
-            "a server would peak at \(Phrase.bytes(sizes.memoryRequest)), and the most is \(Phrase.bytes(largestServer))"
+        return "a server would peak at \(Phrase.bytes(sizes.memoryRequest)), and the most is "
+            + Phrase.bytes(largestServer)
     }
 
     private mutating func add(shards: Int, replicas: Int, _ sizes: ServerSizes, _ fixed: Fixed) {
