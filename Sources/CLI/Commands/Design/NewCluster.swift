@@ -47,6 +47,9 @@ struct NewCluster {
         answer.result.notes = [workload]
         if let best = judge.proofs.first {
             describe(best, safer: judge.proofs.dropFirst().first, in: &answer)
+            let (claim, cost) = (search.skipped > 0 ? "found" : "that meets the goal", best.design.cost)
+            answer.result.answer =
+                "The cheapest design \(claim) has \(best.design.layout.summary): \(cost[1]) cores and \(cost[2]) GiB."
         } else if let obstacle = search.obstacle {
             answer.refuse(because: obstacle)
             answer.result.answer = Self.refusal(obstacle)
@@ -71,10 +74,8 @@ struct NewCluster {
     // MARK: The answer
 
     private func describe(_ best: FileJudge.Proof, safer: FileJudge.Proof?, in answer: inout GoalAnswer) {
-        let (design, cost) = (best.design, best.design.cost)
+        let design = best.design
         answer.accept(best.judgement)
-        answer.result.answer =
-            "The cheapest design that meets the goal has \(design.layout.summary): \(cost[1]) cores and \(cost[2]) GiB."
         answer.result.designs = [.init(best, as: .cheapest)] + [safer].compactMap { $0.map { .init($0, as: .safer) } }
         answer.result.notes += best.written.notes
         let judgesUpgrades = gate.gate.conditions.contains { $0.kind == .upgradeWorkers }
