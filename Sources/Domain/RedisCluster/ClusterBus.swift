@@ -1,12 +1,12 @@
-/// The state that all nodes of one simulation share: messages in flight, the slot sets that they name, and the text of
-/// IDs and addresses. Flat buffers reused for ever: sending allocates nothing once the high-water mark is reached.
+/// The state that all nodes of one simulation share: messages in flight, the slot sets that they refer to, and the text
+/// of IDs and addresses. The flat buffers are reused, so sending allocates nothing once the high-water mark is reached.
 package struct ClusterBus: ~Copyable {
     package var slots: SlotSets
     /// The 40 hex digits behind each `NodeID`.
     package private(set) var names: [NodeName] = []
     /// The text behind each `Address`, index 0 being none.
     package private(set) var addresses: [AddressText] = [AddressText(ip: "", port: 0)]
-    /// The high bits of the id of the shard that has each part of the slots.
+    /// For each slot part, the high bits of the ID of the shard that owns it.
     private var shardKeys: [UInt64] = []
 
     /// The known pairs of node and address.
@@ -22,7 +22,7 @@ package struct ClusterBus: ~Copyable {
     private var free = FlatArray<MessageRef>(minimumCapacity: 64)
     private var freeWithoutRoom = FlatArray<MessageRef>()
     private var capacity = 0
-    /// The usual maximum of entries per message: a tenth of a large cluster.
+    /// The usual maximum of entries per message: 10 % of the nodes of a large cluster.
     private let usualRoom: Int
     /// Allocates that storage.
     private let memory: Allocator
@@ -86,7 +86,7 @@ package struct ClusterBus: ~Copyable {
         drawing.drawn.deallocate()
     }
 
-    /// Forgets messages, names and addresses; for the next replication.
+    /// Clears messages, names and addresses for the next run.
     package mutating func reset() {
         slots.removeAll()
         names.removeAll(keepingCapacity: true)
@@ -105,19 +105,19 @@ package struct ClusterBus: ~Copyable {
         return NodeID(names.count - 1)
     }
 
-    /// Says which shard ids the parts' masters were created with, in the order of the parts.
+    /// Sets the shard IDs that the parts' masters were created with, in part order.
     package mutating func nameShards(_ keys: [UInt64]) { shardKeys = keys }
 
     /// A key that sorts shards like their IDs; the part's index if no IDs were set.
     package func shardKey(ofPart part: Int) -> UInt64 { part < shardKeys.count ? shardKeys[part] : UInt64(part) }
 
-    /// The first `count` slots of a part become the last part, which goes to another shard.
+    /// Splits off the first `count` slots of a part as a new last part, which moves to another shard.
     package mutating func cutSlots(_ part: Int, first count: Int) {
         slots.cut(part, first: count)
         if !shardKeys.isEmpty { shardKeys.append(shardKeys[part]) }
     }
 
-    /// Slots have moved to another shard.
+    /// Records that a part has moved to another shard.
     package mutating func nameShard(ofPart part: Int, _ key: UInt64) {
         if part < shardKeys.count { shardKeys[part] = key }
     }
@@ -182,8 +182,8 @@ package struct ClusterBus: ~Copyable {
         package let hasGossip: Bool
     }
 
-    /// How long a message is, see `ClusterMessage.bytes`. Other modules ask for it each time one is sent, and to reach
-    /// the message itself from there allocates.
+    /// The size of a message; see `ClusterMessage.bytes`. Other modules need it for every send, and accessing the
+    /// message itself from there would allocate.
     package mutating func size(of ref: MessageRef) -> MessageSize {
         let message = messages + Int(ref)
         return MessageSize(bytes: message.pointee.bytes, hasGossip: message.pointee.type.hasGossip)
@@ -195,8 +195,8 @@ package struct ClusterBus: ~Copyable {
         return start[index]
     }
 
-    /// Where a message's entries are, in order; with room for `room` of them. Like others that are called for each
-    /// message it is `mutating` for speed alone: else the whole value is copied for it.
+    /// A pointer to a message's entries, with capacity for `room` of them. Like other per-message functions, it is
+    /// `mutating` only for speed: otherwise the whole value is copied.
     @inline(__always)
     mutating func gossipEntries(_ ref: MessageRef, room: Int) -> UnsafeMutablePointer<GossipEntry> {
         if room <= Int(rooms[Int(ref)].size), let start = rooms[Int(ref)].start { return start }
@@ -210,12 +210,12 @@ package struct ClusterBus: ~Copyable {
     }
     package var usualGossipBytes: Int { mutating get { usualRoom * MemoryLayout<GossipEntry>.stride } }
 
-    /// For the gossip of the next message.
+    /// Begins drawing the gossip for the next message.
     @inline(__always)
     mutating func nextDrawing() -> Drawing {
         drawing.stamp &+= 1
         if drawing.stamp == 0 {
-            // Marks of four billion messages ago would count again.
+            // The stamp has wrapped around, so marks from four billion messages ago would count again.
             drawing.drawn.update(repeating: 0, count: drawing.count)
             drawing.stamp = 1
         }

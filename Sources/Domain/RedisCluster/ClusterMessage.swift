@@ -75,7 +75,7 @@ package struct ClusterMessage: Sendable, BitwiseCopyable {
 
     package static let headerBytes = 2256
 
-    /// Length on the bus in bytes (cluster.h 7.0.15; measured), without what some versions add to pings.
+    /// Length on the bus in bytes (cluster.h 7.0.15; measured), without the ping extensions of some versions.
     package var bytes: Int {
         switch type {
         case .ping, .pong, .meet: Self.headerBytes + GossipEntry.bytes * Int(gossipCount)
@@ -91,8 +91,8 @@ package struct ClusterMessage: Sendable, BitwiseCopyable {
 package struct GossipEntry: Sendable, BitwiseCopyable {
     package static let bytes = 104
 
-    /// The contact's number, the flags, and the second of the pong: whole seconds are what makes gossip understate a
-    /// pong's time by up to 1 s.
+    /// The contact number, the flags, and the pong time in whole seconds. The rounding makes gossip understate a pong's
+    /// time by up to 1 s.
     let bits: UInt64
 
     @inline(__always)

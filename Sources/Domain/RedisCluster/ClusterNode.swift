@@ -4,30 +4,30 @@ package import Randomness
 /// differences of other versions in `EngineRules`.
 ///
 /// It reads no clock, opens no socket and writes no file: time, random streams and input come in, effects go out. The
-/// same value runs in simulated time and is compared with live servers. Large state lies in flat arrays that are
+/// same value runs in simulated time and is compared with live servers. Large state is stored in flat arrays that are
 /// reused.
 package struct ClusterNode: ~Copyable, Sendable {
     // MARK: Fields that every message reads, stored together
 
     package var todo: Todo = []
-    /// The next tick is not quiet: it does all that a tick can do, with the peers that are due.
+    /// The next tick is not quiet: it runs in full, for the peers that are due.
     var looksAtAll = true
     /// Some peer may have no outbound link: the next tick connects, whatever else it does.
     package var lacksLinks = true
     /// The number of links lost so far; code that predicts ticks must recompute when it changes.
     package var linksLost: UInt32 = 0
-    /// No tick before this can do more than connect where a link is missing, and the random ping; see `Cron`.
+    /// Ticks before this time only reconnect missing links and send the random ping; see `Cron`.
     package var quietUntil: Milliseconds = 0
-    /// clusterCron's iteration counter, as what is left of the present ten.
+    /// clusterCron's iteration counter, as the ticks remaining in the current cycle of ten.
     package var ticksUntilRandomPing = 10
-    /// PFAIL peers as counted at the start of the last tick: what gossip may append (stats_pfail_nodes).
+    /// The number of PFAIL peers at the start of the last tick, which gossip may append (stats_pfail_nodes).
     var gossipedPfailCount = 0
     package var currentEpoch: UInt64 = 0
     package let rules: EngineRules
     package var table = NodeTable()
     var messagesSent = MessageCounts()
     var messagesReceived = MessageCounts()
-    /// Nodes that CLUSTER FORGET has removed not long ago.
+    /// Nodes recently removed by CLUSTER FORGET.
     var forgotten = FlatArray<Forgotten>()
     package var manualFailover = ManualFailover()
     /// The replication state that cluster.c reads. The host writes it.
@@ -47,7 +47,7 @@ package struct ClusterNode: ~Copyable, Sendable {
     var notClaimed = FlatArray<Bool>()
     package var firstStateCall: Milliseconds = 0
     var amongMinorityTime: Milliseconds = 0
-    /// A master that has just started waits for news of its replacement.
+    /// A master that has just started is waiting to learn whether it has been replaced.
     var isHeldBack = false
     /// The next tick that is not quiet looks at every peer, due or not.
     var deadlinesAreStale = true
@@ -73,7 +73,8 @@ package struct ClusterNode: ~Copyable, Sendable {
     package var master: PeerIndex { @inline(__always) get { table.peers[0].master } }
     package var quorum: Int { size / 2 + 1 }
 
-    // For hosts that ask often. They are `mutating` for speed alone: else another module copies the whole node first.
+    // Accessors for hot paths. They are `mutating` only for speed: otherwise another module copies the whole node
+    // first.
     package mutating func address(of peer: PeerIndex) -> Address { table.peers[Int(peer)].address }
     package mutating func link(to peer: PeerIndex) -> LinkState { table.peers[Int(peer)].link }
 
@@ -99,7 +100,7 @@ package struct ClusterNode: ~Copyable, Sendable {
     /// - Parameters:
     ///   - now: this node's wall clock, ms.
     ///   - dice: the node's own random streams.
-    ///   - effects: appended to, in order.
+    ///   - effects: receives the effects, in order.
     package mutating func handle(
         _ input: Input, at now: Milliseconds, dice: inout NodeDice, bus: inout ClusterBus, effects: inout Effects
     ) {
@@ -112,7 +113,7 @@ package struct ClusterNode: ~Copyable, Sendable {
         case .connectFailed(let peer), .linkLost(let peer): forgetLink(peer)
         case .connectFailedSynchronously(let peer):
             forgetLink(peer)
-            // Failure detection could not work without a ping in flight, so one is claimed to have been sent.
+            // Failure detection needs an outstanding ping, so record one as sent.
             if table.peers[Int(peer)].pingSent == 0 { table.peers[Int(peer)].pingSent = now }
         case .meet(let address): startHandshake(address, now, &dice, &bus)
         case .replicate(let master, let hasKeys): replicate(master, hasKeys: hasKeys, now, &dice, &bus, &effects)
@@ -125,7 +126,7 @@ package struct ClusterNode: ~Copyable, Sendable {
         }
     }
 
-    /// clusterBeforeSleep: what was put off until the end of the loop iteration, in the server's order.
+    /// clusterBeforeSleep: the work deferred to the end of the loop iteration, in the server's order.
     private mutating func beforeSleep(
         _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
@@ -145,7 +146,7 @@ package struct ClusterNode: ~Copyable, Sendable {
         if due.contains(.broadcast) { broadcastPong(siblings: false, now, &dice, &bus, &effects) }
     }
 
-    /// clusterSaveConfigOrDie: what it writes need not be written again before sleep.
+    /// clusterSaveConfigOrDie. It makes a pending save before sleep unnecessary.
     mutating func save(fsync: Bool, _ effects: inout Effects) {
         todo.remove(.save)
         effects.append(.save(fsync: fsync))
@@ -157,7 +158,7 @@ package struct ClusterNode: ~Copyable, Sendable {
         forgetRefusedLink(peer)
     }
 
-    /// The same after a refused connect, which the host has foreseen.
+    /// Like `forgetLink`, after a refused connect that the host predicted.
     package mutating func forgetRefusedLink(_ peer: PeerIndex) {
         table.peers[Int(peer)].link = .none
         lacksLinks = true
@@ -169,7 +170,7 @@ package struct ClusterNode: ~Copyable, Sendable {
         effects.append(.disconnect(peer))
     }
 
-    /// Something changed that a quiet tick would not look at.
+    /// Forces a full tick after a change that a quiet tick would miss.
     package mutating func wakeCron() {
         quietUntil = 0
         looksAtAll = true

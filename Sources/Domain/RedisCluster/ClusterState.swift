@@ -1,6 +1,6 @@
 /// clusterUpdateState: whether this node serves keys.
 extension ClusterNode {
-    /// CLUSTER_WRITABLE_DELAY: a master that starts waits, so that news of its replacement can arrive first.
+    /// CLUSTER_WRITABLE_DELAY: a starting master waits, so that it can first learn whether it has been replaced.
     package static let writableDelay: Milliseconds = 2000
 
     mutating func updateState(_ now: Milliseconds, _ effects: inout Effects) {
@@ -21,7 +21,7 @@ extension ClusterNode {
             amongMinorityTime = now
         }
         guard ok != stateIsOk else { return }
-        // A master back from a minority waits, for the same reason as one that starts.
+        // A master that rejoins from a minority partition waits, for the same reason as a starting one.
         let rejoinDelay = min(max(conf.nodeTimeout, 500), 5000)
         if ok, isMaster, now - amongMinorityTime < rejoinDelay { return }
         stateIsOk = ok

@@ -112,11 +112,11 @@ extension ClusterNode {
     /// CLUSTER SLOTS as redis-cli prints it.
     package func clusterSlotsText(_ bus: borrowing ClusterBus) -> String { clusterSlots(bus).text }
 
-    /// ROLE (roleCommand): what replication, not the cluster, thinks this server is.
+    /// ROLE (roleCommand): the server's role according to replication, not the cluster.
     ///
     /// - Parameters:
-    ///   - replicas: those in sync, as only the host knows them; a master lists them.
-    ///   - link: the state of a replica's link, where the host knows more than up or down.
+    ///   - replicas: the replicas in sync, which a master lists. Only the host knows them.
+    ///   - link: the state of a replica's link, if the host knows more than up or down.
     package func role(
         _ bus: borrowing ClusterBus, replicas: [AttachedReplica] = [], link: ReplicaLinkState? = nil
     ) -> Reply {
@@ -160,7 +160,7 @@ package struct AttachedReplica: Sendable, Equatable {
 package enum ReplicaLinkState: String, Sendable { case none, connect, connecting, handshake, sync, connected }
 
 extension SavedConfig {
-    /// The file's text, but for times: pings and pongs are 1 if there were any. `port` is the writer's own, printed if
+    /// The file's text, except that ping and pong times are 1 if set. `port` is the writer's own, which is printed if
     /// it does not know its address yet.
     package func text(_ bus: borrowing ClusterBus, port: Int) -> String {
         var nodes: [ClusterView.Node] = []

@@ -2,7 +2,7 @@
 ///
 /// Reads what Redis 4 to 8 and Valkey print (hostnames, auxiliary fields, slots in migration, `noaddr`, IPv6), and
 /// prints it back unchanged. The simulator renders its own nodes through the same type, so that simulated and real
-/// clusters are compared in the same words.
+/// clusters are compared in the same format.
 package struct ClusterView: Sendable, Equatable {
     package var nodes: [Node] = []
     /// The last line of nodes.conf; CLUSTER NODES has none.
@@ -13,7 +13,7 @@ package struct ClusterView: Sendable, Equatable {
         self.vars = vars
     }
 
-    /// The same with other nodes' lines as a later view has them.
+    /// A copy with the lines of `subjects` taken from a later view.
     package func replacing(_ subjects: [NodeName], from later: ClusterView) -> ClusterView {
         var view = self
         view.nodes.removeAll { subjects.contains($0.id) }
@@ -36,7 +36,7 @@ package struct ClusterView: Sendable, Equatable {
         /// An outbound link object exists, or the line is about the observer itself.
         package var isConnected: Bool
         package var slots: [ClosedRange<Int>]
-        /// Slots in migration; servers print them on their own line only.
+        /// Slots in migration. A server prints them only on the line about itself.
         package var moves: [SlotMove]
 
         package init(
@@ -67,7 +67,7 @@ package struct ClusterView: Sendable, Equatable {
         }
     }
 
-    /// A slot on its way to another node, or from one.
+    /// A slot that is migrating to another node, or importing from one.
     package struct SlotMove: Sendable, Equatable {
         package var slot: Int
         package var direction: Direction
@@ -127,12 +127,12 @@ package struct ClusterView: Sendable, Equatable {
 
 /// `ip:port[@busport][,hostname[,name=value...]]`.
 package struct NodeAddress: Sendable, Equatable {
-    /// Empty where the node has no address, or does not know its own.
+    /// Empty if the node has no address, or does not know its own.
     package var ip: String
     package var port: Int
     /// Absent before Redis 4: the port plus 10000.
     package var busPort: Int?
-    /// Since Redis 7.0; empty where only auxiliary fields follow.
+    /// Since Redis 7.0; empty if only auxiliary fields follow.
     package var hostname: String?
     /// Since Redis 7.2: `shard-id=...` and similar fields, in the order read.
     package var auxiliary: [String]

@@ -37,7 +37,7 @@ extension ClusterViewError.Reason {
 }
 
 extension ClusterView {
-    /// Far above any cluster (servers recommend 1,000), far below what a hostile text could make us hold.
+    /// Far above any real cluster (the recommended maximum is 1,000), but bounds the memory that hostile input can use.
     package static let maximumNodes = 20_000
     /// clusterLoadConfig's own bound: 1024 + 16384 x 128.
     package static let maximumLineBytes = 1024 + SlotLayout.slotCount * 128

@@ -1,4 +1,4 @@
-/// Why a server refuses an operator's command (clusterCommand), and what it answers then.
+/// Why a server refuses an operator's command (clusterCommand), with its error reply.
 package enum CommandRefusal: Int64, Sendable, CaseIterable {
     case unknownNode = 1, ownReplica, replicaOfReplica, notEmpty, ownForgetting, forgottenMaster, keys, slotsOfReplica
     case slotsForReplica

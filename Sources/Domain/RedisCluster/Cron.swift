@@ -1,21 +1,21 @@
 /// clusterCron, ten times a second.
 extension ClusterNode {
     /// Most ticks of a healthy cluster find nothing due. `table.deadlines` holds the earliest time at which a pass
-    /// could act on each peer, and `quietUntil` the least of them: a tick before that costs a comparison, and one after
-    /// it looks at the peers that are due. It is a cache, never a rule: whatever could make a pass act earlier calls
-    /// `wakeCron`, after which a tick checks every peer; a test compares runs with and without it. Where only a link is
-    /// missing (`lacksLinks`), ticks connect and do nothing else: a dead peer costs little, however long.
+    /// could act on each peer, and `quietUntil` is their minimum. An earlier tick costs one comparison, and a later one
+    /// checks the peers that are due. This is only a cache: anything that could make a pass act earlier calls
+    /// `wakeCron`, after which a tick checks every peer. A test compares runs with and without it. If only a link is
+    /// missing (`lacksLinks`), ticks just reconnect, so a dead peer is cheap to simulate.
     ///
-    /// The host asks this first: true if the tick is over with that, but for missing links; see `nextToConnect`.
+    /// The host calls this first. True if the tick has no more work except for missing links; see `nextToConnect`.
     package mutating func passQuietTick(at now: Milliseconds) -> Bool {
         guard now <= quietUntil, ticksUntilRandomPing > 1 else { return false }
         ticksUntilRandomPing -= 1
         return true
     }
 
-    /// A deadline may be stale: gossip updates pong times without postponing it. True if a tick whose work would be
-    /// done at `now` finds nothing due after all, which `quietUntil` says from then on; false changes nothing that a
-    /// tick would do.
+    /// A deadline may be stale, because gossip updates pong times without postponing it. Returns true, and updates
+    /// `quietUntil`, if a tick at `now` has nothing due after all. If it returns false, the tick's behaviour is
+    /// unchanged.
     package mutating func findsNothingDue(at now: Milliseconds) -> Bool {
         guard !looksAtAll, gossipedPfailCount == 0 else { return false }
         let deadlines = table.deadlines.start
@@ -29,7 +29,7 @@ extension ClusterNode {
         return true
     }
 
-    /// `Input.cron`, for a host that has many of them.
+    /// A fast path for `Input.cron`.
     package mutating func cron(
         _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
@@ -88,7 +88,7 @@ extension ClusterNode {
         return noPeer
     }
 
-    /// True if all peers without an established link, to which ticks connect, live at addresses that `satisfy`.
+    /// Whether the addresses of all peers that ticks try to reconnect to pass `satisfy`.
     package mutating func missingPeers(_ satisfy: (Address) -> Bool) -> Bool {
         for position in table.order.indices {
             let flags = table.pulse(inOrder: position).flags
@@ -101,7 +101,7 @@ extension ClusterNode {
         return true
     }
 
-    /// How far a quiet tick has come with its connects.
+    /// The progress of a quiet tick's reconnects.
     package struct ReconnectPass {
         fileprivate var position = 0
         fileprivate var attemptsLeft: Milliseconds = 0
@@ -159,7 +159,7 @@ extension ClusterNode {
         if oldest != noPeer { sendPing(.ping, to: oldest, now, &dice, &bus, &effects) }
     }
 
-    /// The second pass: drop silent links, force pings, flag PFAIL; then what follows it in clusterCron.
+    /// The second pass: drops silent links, forces pings and flags PFAIL. Then runs the rest of clusterCron.
     private mutating func failurePass(
         _ now: Milliseconds, all: Bool, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
@@ -167,7 +167,7 @@ extension ClusterNode {
         looksAtAll = false
         deadlinesAreStale = false
         var flagged = false
-        // `examine` changes entries, and neither their number nor their order.
+        // `examine` changes entries, but not their number or order.
         let (order, deadlines) = (table.order.start, table.deadlines.start)
         for position in table.order.indices {
             let index = order[position]

@@ -41,7 +41,7 @@ package struct Observation: Sendable, Equatable, BitwiseCopyable {
     package var kind: Kind
     /// The node it is about, or `noNode`.
     package var subject: NodeID
-    /// A delay in ms, an epoch, a rank, an offset; by kind.
+    /// A delay in ms, an epoch, a rank or an offset, depending on the kind.
     package var value: Int64
     package var other: NodeID
 
@@ -59,9 +59,9 @@ package struct Observation: Sendable, Equatable, BitwiseCopyable {
         case unsuspected
         /// A master's (`other`) new failure report about `subject` arrived.
         case reported
-        /// That report was taken back.
+        /// That report was withdrawn.
         case reportWithdrawn
-        /// A majority: this node sets FAIL.
+        /// The quorum was reached, and this node set FAIL.
         case failed
         /// FAIL learnt from `other`'s message.
         case failLearned
@@ -71,7 +71,7 @@ package struct Observation: Sendable, Equatable, BitwiseCopyable {
         case electionScheduled
         /// The rank became `value` after the election was scheduled: more delay, or less.
         case rankRaised
-        /// Votes asked in epoch `value`.
+        /// Votes requested in epoch `value`.
         case electionStarted
         /// This node voted for `subject` in epoch `value`.
         case voteGranted
@@ -79,7 +79,7 @@ package struct Observation: Sendable, Equatable, BitwiseCopyable {
         case voteRefused
         /// Won with epoch `value`.
         case electionWon
-        /// Master without a vote (TAKEOVER).
+        /// Became master without a vote (CLUSTER FAILOVER TAKEOVER).
         case takenOver
         /// cluster_state turned ok, or fail.
         case stateOk
@@ -99,7 +99,7 @@ package struct Observation: Sendable, Equatable, BitwiseCopyable {
         case handshakeEnded
         /// Own config epoch became `value` after a collision with `subject`.
         case epochBumped
-        /// `subject` now owns slots here; a role change seen.
+        /// `subject` now owns slots in this node's view, or a role change was seen.
         case slotsMoved
         case becameMaster
         case becameReplica
@@ -107,7 +107,7 @@ package struct Observation: Sendable, Equatable, BitwiseCopyable {
         case cannotFailover
         case manualFailoverStarted
         case manualFailoverTimedOut
-        /// An operator's command; `value` is a `CommandRefusal`.
+        /// An operator's command was refused; `value` is a `CommandRefusal`.
         case commandRefused
         /// CLUSTER FORGET removed `subject`, here or at a node that propagated it.
         case forgotten

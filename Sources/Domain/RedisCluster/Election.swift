@@ -1,7 +1,7 @@
 import Randomness
 
-/// The election state of a replica. In 7.0.15 nothing resets it but a restart: not a win, a loss, or a change of
-/// master; later versions set `time` back to 0.
+/// The election state of a replica. In 7.0.15 only a restart resets it; a win, a loss or a change of master does not.
+/// Later versions set `time` back to 0.
 package struct Election: Sendable, Equatable {
     /// When votes may be asked for (failover_auth_time).
     package var time: Milliseconds = 0
@@ -68,8 +68,8 @@ extension ClusterNode {
             && (dead.pointee.ownsSlots || rules.electsWithoutSlots)
     }
 
-    /// Whole seconds since the master was last heard, less the timeout that marking it FAIL took. Since the epoch, if
-    /// no link was ever up: so a replica that restarted while its master was down is never elected.
+    /// The data's age is the whole seconds since the master was last heard, minus the node timeout. If no link was ever
+    /// up, it counts from the Unix epoch, so a replica that restarted while its master was down is never elected.
     private func dataIsTooOld(_ now: Milliseconds) -> Bool {
         let since = replication.linkUp ? replication.lastInteraction : replication.downSince
         var age = (now / 1000 - since) * 1000
@@ -116,7 +116,8 @@ extension ClusterNode {
     /// The extra delay of a replica without data since Valkey 9, ms: it may not know its siblings yet.
     static let newcomersDelay: Milliseconds = 500
 
-    /// clusterGetSlaveRank: siblings known to have more data. In 7.0.15 equal offsets share a rank; the dead count too.
+    /// clusterGetSlaveRank: the number of siblings known to have more data. In 7.0.15 equal offsets share a rank, and
+    /// failed siblings count too.
     package func rank(_ bus: borrowing ClusterBus) -> Int {
         guard master != noPeer, !conf.ignoresRank else { return 0 }
         var ahead = 0
@@ -158,7 +159,7 @@ extension ClusterNode {
         owners.firstIndex { $0 == index }.map { bus.shardKey(ofPart: $0) }
     }
 
-    /// No other replica is better, and all of the shard have seen their master FAIL
+    /// No other replica is better, and all replicas of the shard see their master as FAIL
     /// (clusterAllReplicasThinkPrimaryIsFail).
     private var isBestReplica: Bool {
         guard rules.bestReplicaHurries, replication.offset != 0, election.rank == 0, election.shardRank == 0 else {
@@ -183,7 +184,7 @@ extension ClusterNode {
         if isBestReplica { election.time = now }
     }
 
-    /// Another master has an epoch that this replica's election can't beat any more: a new one may begin at once.
+    /// Ends an election that can no longer beat another master's epoch, so that a new one may begin at once.
     mutating func endElectionLost(to epoch: UInt64) {
         guard election.time != 0, election.requestSent, epoch >= election.epoch else { return }
         election.time = 0
@@ -241,8 +242,8 @@ extension ClusterNode {
         schedule(.handleFailover)
     }
 
-    /// A voter says no (FAILOVER_AUTH_NACK, Valkey 9.2). Once too few are left that may say yes, the next attempt
-    /// begins at once, and not after four node timeouts.
+    /// Counts a refused vote (FAILOVER_AUTH_NACK, Valkey 9.2). Once a majority is out of reach, the next attempt begins
+    /// at once instead of after four node timeouts.
     mutating func countRefusal(_ message: ClusterMessage, _ sender: PeerIndex) {
         let voter = table.peers[Int(sender)]
         guard voter.isMaster, voter.ownsSlots, message.aboutEpoch == election.epoch else { return }
@@ -271,7 +272,7 @@ extension ClusterNode {
         send(refusal, to: sender, &bus, &effects)
     }
 
-    /// The voter's tests, in the server's order. Before Valkey 9.2 there is no message for "no".
+    /// The voter's checks, in the server's order. Before Valkey 9.2 a refusal sends no message.
     mutating func considerVote(
         _ request: ClusterMessage, _ sender: PeerIndex, _ now: Milliseconds,
         _ bus: inout ClusterBus, _ effects: inout Effects

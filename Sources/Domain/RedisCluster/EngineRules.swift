@@ -4,16 +4,16 @@
 /// the releases that `EngineVersion` names. The default file is `cluster.c`, or `cluster_legacy.c` since Valkey 8. The
 /// initial values are those of 7.0.15.
 ///
-/// Left out are:
-/// - the second timer of 100 ms that Valkey has since 8.1 (clientsTimeProc): it begins together with serverCron, and on
-///   five of six servers of 9.1.2 still woke the event loop together with it after 2.5 minutes;
-/// - that masters of Redis 8 ping their replicas only after a period without other data (replicationCron): without
-///   writes that is as often as before, and with writes replicas hear of their master all the time.
+/// Not modelled:
+/// - Valkey's second 100 ms timer since 8.1 (clientsTimeProc). It starts together with serverCron, and on five of six
+///   9.1.2 servers both still woke the event loop together after 2.5 minutes.
+/// - Redis 8 masters ping their replicas only after a period without other data (replicationCron). Without writes the
+///   rate is unchanged, and with writes replicas hear from their master all the time.
 package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     // MARK: Links and gossip
 
-    /// An accepted link belongs to a node once that has been heard on it, and is closed when the node opens another.
-    /// Not in 6.2, which looks the sender of every packet up (getNodeFromLinkAndMsg, 7.0).
+    /// An accepted link is tied to a node once a packet from that node arrives on it, and is closed when the node opens
+    /// another. Not in 6.2, which looks up the sender of every packet (getNodeFromLinkAndMsg, 7.0).
     var tiesLinksToNodes = true
     /// A gossip section may carry its receiver, which takes its own pong time from there. Not in Redis 7.4 and Valkey 8
     /// (clusterSendPing, clusterProcessGossipSection).
@@ -23,37 +23,37 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// A failure flag from any sender makes the receiver recount its reports, and a healthy entry from any sender
     /// withdraws that sender's report; before, only masters' entries did (Valkey 8.1: clusterProcessGossipSection).
     var weighsEveryEntry = false
-    /// Reports about a node that is FAIL already are kept. Not in Valkey 9 (#2434).
+    /// Reports about a node that is already FAIL are kept. Not in Valkey 9 (#2434).
     var keepsReportsOfFailed = true
     /// Gossiped pongs of a node that is PFAIL or FAIL here postpone the next ping to it. Not in Valkey 9
     /// (clusterProcessGossipSection, nodeInNormalState), which therefore notices its return sooner.
     var believesPongsOfFailed = true
-    /// A report counts as of the end of its second, and so lives up to a second longer (Valkey 9:
+    /// A report's time is rounded up to a whole second, so it lasts up to 1 s longer (Valkey 9:
     /// encodeFailureReportKey).
     var roundsReportTimes = false
     /// A replica whose master's address is learnt by gossip follows it there at once (Valkey 8, #965).
     var followsGossipedAddress = false
-    /// A link that is still connecting counts as an unanswered ping: peers of a server that was killed suspect it a
-    /// node timeout after its end, within 0.2 s of each other. Up to 5.0 (clusterCron; since 6.0
-    /// clusterLinkConnectHandler).
+    /// A link that is still connecting counts as an unanswered ping: peers flag a killed server PFAIL one node timeout
+    /// after it dies, within 0.2 s of each other. Up to 5.0 (clusterCron; since 6.0 clusterLinkConnectHandler).
     var connectingAsks = false
-    /// Any data from a peer postpone its PFAIL; before 5.0.10 and 6.0.2 only a PONG does (clusterCron).
+    /// Any data from a peer postpones its PFAIL; before 5.0.10 and 6.0.2 only a PONG does (clusterCron).
     var anyDataReassures = true
     /// MEET is sent again at every reconnect until the node is heard (Valkey 8, #461); before, once.
     var meetsUntilAnswered = false
-    /// A peer without a link of its own to us is connected to once in a 20th of the node timeout, unless the tick's
-    /// number of attempts allows more (Valkey 9, #2154: clusterNodeCronHandleReconnect); before, in every tick.
+    /// A peer without an inbound link is reconnected at most once per 1/20 of the node timeout, unless the tick's
+    /// attempt limit allows more (Valkey 9, #2154: clusterNodeCronHandleReconnect); before, on every tick.
     var spacesReconnects = false
     /// A link on which a ping is unanswered for a node timeout is reconnected, whatever else comes from the peer
     /// (Valkey 9.2).
     var renewsUnansweredLinks = false
-    /// A gossip section takes neighbours in the table of nodes from a random place on (Valkey 9.1: clusterSendPing with
-    /// dictGetSomeKeys, 9.0 not yet); before, each entry is drawn independently, and one drawn twice is carried once.
+    /// A gossip section takes consecutive entries of the node table, from a random position (Valkey 9.1:
+    /// clusterSendPing with dictGetSomeKeys, 9.0 not yet); before, each entry is drawn independently, and one drawn
+    /// twice is carried once.
     var gossipsNeighbours = false
-    /// A node at whose address another answers is FAIL from then on, and this is broadcast (Valkey 8.1, #1191).
+    /// A node is marked FAIL if a different node answers at its address, and this is broadcast (Valkey 8.1, #1191).
     var failsLostAddresses = false
 
-    /// Bytes that a ping, pong or MEET has behind its gossip: the sender's shard and its header (7.2:
+    /// The bytes after the gossip in a ping, pong or MEET: the shard ID extension with its header (7.2:
     /// clusterMsgPingExtShardId); before, none.
     package var pingExtensionBytes = 0
 
@@ -64,20 +64,20 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     var replicasTellFail = true
     /// The size before the first count: 0 since 7.2, 1 before (clusterInit).
     var sizeBeforeCount = 1
-    /// The only master makes its own PFAIL a FAIL at once (clusterCron, 7.2).
+    /// A cluster's only master promotes its own PFAIL flags to FAIL at once (clusterCron, 7.2).
     var loneMasterCondemns = false
-    /// Any master with slots counts its failure reports as soon as it suspects a node itself, and not only at the next
-    /// flagged entry (Valkey 8.1, #1061).
+    /// Any master with slots counts its failure reports as soon as it flags a node PFAIL itself, and not only at the
+    /// next flagged entry (Valkey 8.1, #1061).
     var suspicionCondemns = false
 
     // MARK: Roles and slots
 
     /// Slots that their owner's header leaves out may be assigned to any node (owner_not_claiming_slot, 7.0).
     var notesUnclaimedSlots = true
-    /// A replica whose master has become a replica follows that one's master; the check comes with slots since 7.0,
-    /// with roles in Valkey 8 (#944), not at all in 6.2.
+    /// A replica whose master has become a replica follows that node's master. The check is part of slot updates since
+    /// 7.0 and of role updates in Valkey 8 (#944). 6.2 has no such check.
     var followsGrandMaster = GrandMasterCheck.withSlots
-    /// A replica's own epoch is loaded as it was saved, its master's; 0 since 7.0 (clusterLoadConfig).
+    /// A replica loads its epoch as saved, which is its master's epoch. Since 7.0 it is set to 0 (clusterLoadConfig).
     var loadsReplicasEpochs = false
     /// Only headers of masters update a config epoch, bind slots and are answered by UPDATE (Valkey 8, #754).
     var onlyMastersTeach = false
@@ -87,7 +87,7 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// The slots move to the new master at the same time (clusterMoveNodeSlots; Redis 7.4, Valkey 9).
     var demotionMovesSlots = false
     /// A header that announces its sender as a replica, with an epoch older than the known one, ends the packet's
-    /// processing (Valkey 8.0.3); before, the role is believed and only the slots are not.
+    /// processing (Valkey 8.0.3); before, the role is accepted and only the slots are ignored.
     var dropsStaleDemotions = false
     /// Likewise a header whose sender is itself known in a newer epoch: it was sent while that node was still the
     /// other's replica (Valkey 9.1).
@@ -95,15 +95,15 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// A node that becomes a replica because of slots, and a master that resolves an epoch collision, broadcasts that
     /// before it sleeps (Valkey 8.1, #1295; Redis 8.6, #14504).
     var announcesRoleAndEpoch = false
-    /// So does a replica that follows another master, which it saves too (Valkey 9, Redis 8.6).
+    /// A replica that switches to another master also broadcasts and saves the change (Valkey 9, Redis 8.6).
     var announcesMoves = false
     /// Other immediate broadcasts are deferred until before sleep too: an election win, a new master set by command,
     /// and imported slots (Valkey 8.1: CLUSTER_TODO_BROADCAST_ALL; Redis 8.6: CLUSTER_TODO_BROADCAST_PONG).
     var announcesBeforeSleep = false
-    /// So do the saves of nodes.conf after a promotion, and after a collision of epochs (Valkey 8.1); before, and in
-    /// Redis 8.6, they are done at once.
+    /// Saves of nodes.conf after a promotion or an epoch collision are deferred until before sleep (Valkey 8.1).
+    /// Earlier versions and Redis 8.6 save at once.
     var savesBeforeSleep = false
-    /// Others' demotions are saved with fsync (Valkey 9).
+    /// Demotions of other nodes are saved with fsync (Valkey 9).
     var syncsDemotions = false
 
     // MARK: Elections
@@ -116,9 +116,9 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     var rankMayImprove = false
     /// A change of master ends an election and its timeouts (Valkey 8, #782).
     var newMasterEndsElection = false
-    /// So does a win (Valkey 8.1, #1711).
+    /// A win ends the election and its timeouts (Valkey 8.1, #1711).
     var winEndsElection = false
-    /// So does another master's config epoch that is not below the election's (Valkey 8.0.5, #1009).
+    /// An election ends when another master's config epoch reaches the election's epoch (Valkey 8.0.5, #1009).
     var claimEndsElection = false
     /// Replicas of several dead masters hold elections in turn, in the order of the shards' ids (Valkey 8.1, #1018).
     var ranksFailedMasters = false
@@ -126,19 +126,19 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     var scalesElectionDelay = false
     /// A replica without any data waits 500 ms longer (Valkey 9, #2449).
     var delaysEmptyReplicas = false
-    /// FAIL of the own master is acted upon before the loop sleeps, not at the next tick (Valkey 9, #2209).
+    /// A replica reacts to its master's FAIL before the loop sleeps, not at the next tick (Valkey 9, #2209).
     var electsBeforeSleep = false
     /// An election without delay, that is a manual one, starts in the step that schedules it (Valkey 8.1); before, in
     /// the next.
     var startsWhatIsDue = false
-    /// The best replica of the first dead master does not wait at all, once all of the shard's replicas say that their
-    /// master is FAIL; its request is granted by masters that do not know of the FAIL yet (Valkey 9.1, #2227).
+    /// The best replica of the first dead master skips the delay once all of the shard's replicas report their master
+    /// as FAIL. Masters grant its request even if they have not seen the FAIL yet (Valkey 9.1, #2227).
     var bestReplicaHurries = false
-    /// A master votes once in 2 x node-timeout about the same dead one. Not in Valkey 8.1 (#1356).
+    /// A master votes at most once per 2 x node-timeout for replicas of the same master. Not in Valkey 8.1 (#1356).
     var sparesVotes = true
-    /// A restarted master votes while it waits for news of its replacement. Not in Valkey 9.1 (safe_to_join).
+    /// A restarted master votes while it waits to learn whether it has been replaced. Not in Valkey 9.1 (safe_to_join).
     var votesWhileStarting = true
-    /// A candidate that claims slots of a newer owner is told of that one (Valkey 7.2.10 and 8.0.5:
+    /// A candidate that claims slots of a newer owner is informed of that owner (Valkey 7.2.10 and 8.0.5:
     /// clusterSendFailoverAuthIfNeeded).
     var correctsCandidates = false
     /// A voter that refuses sends a refusal, and a candidate that can't win any more tries again at once (Valkey 9.2).
@@ -146,8 +146,8 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// A replica that has seen its master FAIL forgets that once the master is back, or another one takes its place
     /// (Valkey 9.2).
     var forgetsMastersFailure = false
-    /// Before sleep the state is updated first, then elections go on (Valkey 9: clusterBeforeSleep); before, the other
-    /// way round.
+    /// Before sleep, the state is updated before elections proceed (Valkey 9: clusterBeforeSleep). Earlier versions use
+    /// the opposite order.
     var updatesStateFirst = false
 
     // MARK: Manual failover
@@ -160,8 +160,8 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// time.
     package var endsPause = true
 
-    /// A master that is to hand over pings at once, and the replica that has all of its stream starts its election
-    /// before it sleeps (6.2); before, both wait for their next tick.
+    /// In a manual failover the master pings at once, and the replica starts its election before it sleeps once it has
+    /// caught up (6.2); before, both wait for their next tick.
     var handsOverBetweenTicks = true
 
     // MARK: Operators' commands
@@ -169,38 +169,39 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// Pings and pongs list the nodes that their sender has forgotten, so that one CLUSTER FORGET reaches all nodes;
     /// CLUSTER RESET clears the list (7.2: clusterMsgPingExtForgottenNode, clusterReset).
     package var spreadsForgetting = false
-    /// CLUSTER REPLICATE is broadcast at once (Valkey 8, Redis 8.6); before, the others hear of it by the next ping or
-    /// pong.
+    /// CLUSTER REPLICATE is broadcast at once (Valkey 8, Redis 8.6); before, other nodes learn of it from the next ping
+    /// or pong.
     var announcesReplicas = false
     /// CLUSTER REPLICATE of the current master is a no-op (Valkey 8); before, the replica reconnects.
     var keepsOwnMaster = false
     /// A master that CLUSTER SETSLOT leaves without slots follows the new owner of its last slot (7.0).
     var followsLastSlot = true
-    /// CLUSTER SETSLOT reaches replicas too, and before their master does it (Valkey 8, #445).
+    /// CLUSTER SETSLOT is replicated, and replicas apply it before their master does (Valkey 8, #445).
     package var replicatesSlotMoves = false
 
     // MARK: What the host does
 
-    /// Each message is a write of its own, so that Nagle's rule holds back the second that leaves together with a first
-    /// (clusterWriteHandler, 7.2); before, all that is queued for a link is one write.
+    /// Each message is a separate write, so Nagle's algorithm delays the second of two that are sent together
+    /// (clusterWriteHandler, 7.2); before, all data queued for a link is one write.
     package var writesEachMessage = false
-    /// The event loop's timeout is computed after what is done before it sleeps (aeProcessEvents, 7.2); before, a save
-    /// in there put the next tick off by its length.
+    /// The event loop's timeout is computed after the before-sleep work (aeProcessEvents, 7.2); before, a save in that
+    /// work delayed the next tick by its duration.
     package var reckonsTimeoutLast = false
     /// nodes.conf is written beside the old one and renamed over it, with a second fsync of the directory (7.2). The
     /// lock stays with the replaced file.
     package var replacesNodesConf = false
     /// SHUTDOWN saves nodes.conf with fsync (Valkey 8, #822).
     package var savesAtShutdown = false
-    /// A master that loads an RDB keeps its history as the former one, so that replicas that had all of it continue
-    /// (loadDataFromDisk, 7.0); a replica's is kept in every version.
+    /// A master that loads an RDB keeps its replication ID as the secondary ID, so that up-to-date replicas can resync
+    /// partially (loadDataFromDisk, 7.0). A replica's ID is kept in every version.
     package var restoresMastersHistory = true
-    /// A replica's files tell it where it was (loadDataFromDisk, 5.0.7); before, a restarted one copies everything.
+    /// A replica restores its replication offset from disk (loadDataFromDisk, 5.0.7); before, a restart needs a full
+    /// resync.
     package var restoresReplicasHistory = true
     /// A replica that loses its source, or gets another, connects at once (replication.c, 6.2); before, at its next
     /// replicationCron.
     package var reconnectsAtOnce = true
-    /// Replicas of a replica keep their links while that moves to another source (replicationSetMaster, 7.0).
+    /// Sub-replicas keep their links when their source switches to another master (replicationSetMaster, 7.0).
     package var keepsReplicasWhenMoving = true
     /// `appendfsync everysec` counts from the last fsync on, in ms (aof.c, Redis 7.4 and Valkey 8.0); before, in
     /// seconds of the wall clock, so that all servers flush together.
@@ -212,31 +213,32 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     package var answersWhileEmptying = false
     /// SHUTDOWN waits for replicas that lag, with writes paused (7.0).
     package var waitsForReplicas = true
-    /// `shutdown-on-sigterm failover` is known: a master hands over to a replica in sync as it exits (Valkey 9, #2292).
+    /// `shutdown-on-sigterm failover` is supported: a master hands over to a replica in sync as it exits (Valkey 9,
+    /// #2292).
     package var handsOverAtShutdown = false
     /// `cluster-config-save-behavior best-effort` saves nodes.conf on another thread (Valkey 9.2).
     package var savesInBackground = false
-    /// How often a server sleeps for 10 ms as it starts, to learn how fast the processor's clock ticks
-    /// (monotonicInit_x86linux, not on ARM: three times since Valkey 9.1, once since Redis 8.12).
+    /// How often a server sleeps for 10 ms as it starts, to calibrate the CPU clock (monotonicInit_x86linux, not on
+    /// ARM: three times since Valkey 9.1, once since Redis 8.12).
     package var clockCalibrations = 0
     /// A replica that moves to another shard forgets its offset until it is in sync (Valkey 8, #885).
     var forgetsOffsetOfOldShard = false
 
     // MARK: What its configuration means, and what it logs
 
-    /// The word behind an option's bare name is its value, dashes or not (server.c, main, 7.0); before, every word with
-    /// dashes begins a line.
+    /// The argument after a bare option name is its value, even if it has leading dashes (server.c, main, 7.0); before,
+    /// every such argument begins a new directive.
     package var optionsTakeDashes = true
-    /// A line of `save` has any number of points (7.0); before, one, and the server ignores other lines (config.c,
-    /// loadServerConfigFromString).
+    /// A `save` line may have any number of save points (7.0); before, only one, and the server ignores lines with more
+    /// (config.c, loadServerConfigFromString).
     package var savesInOneLine = true
     /// redis.conf may have directives of modules, which have a dot in their names (7.0).
     package var knowsModulesDirectives = true
-    /// `protected-mode` holds for servers that are bound to an address too (networking.c, clientAcceptHandler, 7.0).
+    /// `protected-mode` also applies to servers that are bound to an address (networking.c, clientAcceptHandler, 7.0).
     package var protectsBoundServers = true
-    /// Suspected nodes are logged at level notice (Valkey 8); before, at debug.
+    /// PFAIL is logged at level notice (Valkey 8); before, at debug.
     package var tellsSuspicions = false
-    /// Masters log it too. Not since Valkey 8.1 (clusterCron).
+    /// Masters log PFAIL too. Not since Valkey 8.1 (clusterCron).
     package var mastersLogSuspicions = true
 
     enum GrandMasterCheck: UInt8, Sendable, BitwiseCopyable { case never, withSlots, withRoles }

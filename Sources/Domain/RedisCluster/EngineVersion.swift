@@ -1,18 +1,18 @@
-/// A version of a server whose rules are modelled, and all that sets it apart.
+/// A modelled server version and its differences from the others.
 ///
-/// All other code consults this table for what `engine` and `--set` take, what an image's tag stands for, which
-/// directives are refused, and what messages say of versions. So a new version is an entry here.
+/// This table defines the values of `engine` and `--set`, the meaning of image tags, the rejected directives and the
+/// version names in messages. To add a version, add an entry here.
 package struct EngineVersion: Sendable {
     package let version: ServerVersion
-    /// The release whose sources were read; for 8.2.0, 8.4.0 and 8.8.0, the sources that they were cut from, a few days
-    /// before.
+    /// The release whose sources were read. For 8.2.0, 8.4.0 and 8.8.0, the sources are from a few days before the
+    /// release.
     package let release: String
     /// The oldest version whose directives were read with it (config.c).
     private(set) var oldestRead: ServerVersion
     package private(set) var rules = EngineRules()
     /// The configuration that an empty redis.conf gives (config.c).
     package private(set) var defaults = RedisConf()
-    /// The allocator that is built with it, as INFO names it (deps/jemalloc/VERSION).
+    /// The bundled allocator, as INFO names it (deps/jemalloc/VERSION).
     package private(set) var allocator = "jemalloc-5.2.1"
 
     /// Oldest first, Redis before Valkey.

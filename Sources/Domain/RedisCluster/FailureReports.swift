@@ -1,8 +1,8 @@
 /// Failure reports about all peers of one node (clusterNodeAddFailureReport and related functions). A report is a
 /// master's claim that a peer is PFAIL or FAIL; it expires 2 x node-timeout after its last refresh.
 ///
-/// The source keeps a list for each peer. Here a peer that is reported has a sheet, a row with one slot per reporter:
-/// when hundreds have failed each ping carries all of them, and every one of these reports has to be found.
+/// Redis keeps a list for each peer. Here each reported peer has a sheet: a row with one slot per reporter. When
+/// hundreds of nodes have failed, each ping carries all of them, so finding a report must be fast.
 package struct FailureReports: ~Copyable, Sendable {
     /// By sheet and reporter.
     private var stamps = FlatArray<Stamp>()
@@ -11,14 +11,14 @@ package struct FailureReports: ~Copyable, Sendable {
     /// Slots per sheet: more than the highest reporter index.
     private var width = 8
 
-    /// Not private, because other modules destroy what holds them.
+    /// Not private, because other modules destroy values that contain it.
     package struct Sheet: Sendable, BitwiseCopyable {
         var count: Int32 = 0
-        /// No report on it is older.
+        /// A lower bound on the times of the sheet's reports.
         var oldest = Stamp.none
     }
 
-    /// When a report was last refreshed, in half a word: the lowest bit says that there is one, the others are
+    /// When a report was last refreshed, in 32 bits. The lowest bit marks that a report exists; the others are
     /// milliseconds, which wrap around after 24 days.
     package struct Stamp: Sendable, BitwiseCopyable {
         private var bits: UInt32
@@ -32,15 +32,15 @@ package struct FailureReports: ~Copyable, Sendable {
 
         var isReport: Bool { @inline(__always) get { bits != 0 } }
 
-        /// ms by which it is later than another; negative if it is earlier, by a day at most.
+        /// The difference from another stamp, ms. Negative if this one is earlier, by at most a day.
         @inline(__always)
         func later(than other: Stamp) -> Milliseconds {
             let twice = bits &- other.bits
             return twice > UInt32.max - Stamp.mostEarlier ? -Milliseconds((0 &- twice) / 2) : Milliseconds(twice / 2)
         }
 
-        /// Half milliseconds, 28 hours. A report may be dated a second ahead (`roundsReportTimes`), so that the time it
-        /// is compared with is the earlier one.
+        /// 28 hours in half milliseconds. A report may be dated up to 1 s ahead (`roundsReportTimes`), so the time that
+        /// it is compared with can be earlier.
         private static var mostEarlier: UInt32 { @inline(__always) get { 200_000_000 } }
     }
 
@@ -68,7 +68,7 @@ package struct FailureReports: ~Copyable, Sendable {
         return isNew
     }
 
-    /// True if there was one.
+    /// Returns true if there was a report to remove.
     package mutating func remove(_ sheet: inout Int16, from reporter: PeerIndex) -> Bool {
         guard sheet >= 0, Int(reporter) < width else { return false }
         let place = Int(sheet) * width + Int(reporter)

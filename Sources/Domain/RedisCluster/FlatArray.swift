@@ -2,7 +2,7 @@
 ///
 /// Swift's own array checks before each change whether its storage is shared, which costs more than most changes a
 /// simulated event makes. This one cannot be shared, because it cannot be copied. Storage is kept when elements are
-/// removed, so a steady state allocates nothing; it starts a cache line.
+/// removed, so a steady state allocates nothing; it is aligned to a cache line.
 @frozen
 public struct FlatArray<Element: BitwiseCopyable>: ~Copyable, @unchecked Sendable {
     @usableFromInline var base: UnsafeMutablePointer<Element>
@@ -37,7 +37,7 @@ public struct FlatArray<Element: BitwiseCopyable>: ~Copyable, @unchecked Sendabl
     @inlinable
     public var indices: Range<Int> { @inline(__always) get { Range(uncheckedBounds: (0, length)) } }
 
-    /// Where the elements are, for a loop that reads and writes many of them; until the next `append`.
+    /// A pointer to the elements for bulk loops; valid until the next `append`.
     @inlinable
     public var start: UnsafeMutablePointer<Element> { @inline(__always) get { base } }
 

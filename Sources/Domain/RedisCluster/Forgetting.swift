@@ -1,16 +1,16 @@
-/// CLUSTER FORGET, and how long gossip does not bring a forgotten node back (nodes_black_list).
+/// CLUSTER FORGET, and the blacklist that keeps gossip from re-adding a forgotten node (nodes_black_list).
 extension ClusterNode {
     package struct Forgotten: Sendable, BitwiseCopyable {
         var contact: Contact
         var id: NodeID { contact.node }
-        /// The last second of Unix time in which it stays out.
+        /// The last second of Unix time in which the node is blacklisted.
         var until: Int64
     }
 
     mutating func forget(_ target: NodeID, _ now: Milliseconds, _ bus: inout ClusterBus, _ effects: inout Effects) {
         let index = table.index(of: target)
         guard index != noPeer else {
-            // Since 7.2 another node may have said so already.
+            // Since 7.2, another node may have propagated the FORGET already.
             if !rules.spreadsForgetting || !isForgotten(target, now) { refuse(.unknownNode, about: target, &effects) }
             return
         }

@@ -11,7 +11,7 @@ extension ClusterNode {
         if position < count { processGossip(ref, from: position, sender: sender, now, &dice, &bus, &effects) }
     }
 
-    /// The rest of a section, from an entry on that is not the common case.
+    /// The slow path for the rest of a section, starting at the first uncommon entry.
     @inline(never)
     private mutating func processGossip(
         _ ref: MessageRef, from start: Int, sender: PeerIndex, _ now: Milliseconds,
@@ -34,8 +34,8 @@ extension ClusterNode {
         }
     }
 
-    /// `learn` in the common case: the node is known, and is neither flagged by the sender nor suspected or reported
-    /// here. Returns the position of the first entry that is another case, or `end`.
+    /// The fast path of `learn`: the node is known, is not flagged by the sender, and has no PFAIL flag or reports
+    /// here. Returns the position of the first entry that needs the slow path, or `end`.
     @inline(__always)
     private mutating func learnPongs(
         _ entries: UnsafeMutablePointer<GossipEntry>, from start: Int, to end: Int, _ now: Milliseconds
@@ -93,7 +93,7 @@ extension ClusterNode {
         }
     }
 
-    /// Only masters' opinions count; in 7.0.15 they need no slots for that.
+    /// Only reports from masters count; in 7.0.15 they don't need to own slots.
     private func isReporter(_ index: PeerIndex) -> Bool {
         table.peers[Int(index)].isMaster && (!rules.reportersNeedSlots || table.peers[Int(index)].ownsSlots)
     }
@@ -147,7 +147,7 @@ extension ClusterNode {
         wakeCron()
     }
 
-    /// Valid reports about `index`, this node's own opinion not among them.
+    /// The number of valid reports about `index`, excluding this node's own.
     @inline(__always)
     package mutating func reportCount(_ index: PeerIndex, _ now: Milliseconds) -> Int {
         if table.peers[Int(index)].reports < 0 { return 0 }
@@ -183,7 +183,7 @@ extension ClusterNode {
         broadcastFail(of: index, &bus, &effects)
     }
 
-    /// A FAIL message: believed without counting, unless it is about myself or already known.
+    /// A FAIL message is accepted without a quorum check, unless it is about this node or already known.
     mutating func processFail(_ message: ClusterMessage, _ now: Milliseconds, _ effects: inout Effects) {
         let index = table.index(of: message.about)
         guard index != noPeer, !table.peers[Int(index)].flags.has([.fail, .myself]) else { return }

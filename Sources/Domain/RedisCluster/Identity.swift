@@ -1,4 +1,4 @@
-/// A node id as a dense index into `ClusterBus.names`; what 40 hex digits are on the real bus.
+/// A node ID as a dense index into `ClusterBus.names`. It replaces the 40 hex digits on the real bus.
 package typealias NodeID = UInt16
 
 /// "No node": an absent master, an unknown sender.

@@ -38,7 +38,8 @@ extension ClusterNode {
         wakeCron()
     }
 
-    /// clusterDelNode: slots unassigned, reports by it withdrawn, link closed, and its master has a replica less.
+    /// clusterDelNode: unassigns the node's slots, withdraws its reports, closes its link and detaches it from its
+    /// master.
     mutating func removePeer(_ index: PeerIndex, _ bus: inout ClusterBus, _ effects: inout Effects) {
         for part in owners.indices where owners[part] == index { setOwner(of: part, to: noPeer, &bus) }
         for other in table.peers.indices where table.peers[other].inUse {
@@ -54,7 +55,7 @@ extension ClusterNode {
         wakeCron()
     }
 
-    /// nodeUpdateAddressIfNeeded: a PING came in from somewhere else than the table says.
+    /// nodeUpdateAddressIfNeeded: a PING arrived from an address other than the one in the table.
     @inline(__always)
     mutating func updateAddress(
         of index: PeerIndex, to address: Address, _ bus: inout ClusterBus, _ effects: inout Effects

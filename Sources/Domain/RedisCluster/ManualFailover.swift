@@ -1,6 +1,6 @@
 /// CLUSTER FAILOVER, on both sides (mf_* of clusterState).
 package struct ManualFailover: Sendable, Equatable {
-    /// When it is given up; 0 if none is under way.
+    /// When the manual failover times out; 0 if none is in progress.
     package var end: Milliseconds = 0
     /// Master side: the replica that asked.
     package var replica: PeerIndex = noPeer

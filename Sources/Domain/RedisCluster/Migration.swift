@@ -20,7 +20,7 @@ extension ClusterNode {
             && peer.flags.has(.migrateTo) && workingReplicas(of: PeerIndex(index)) == 0
     }
 
-    /// True while ticks have to look at migration; clusterCron's condition before it calls the handler.
+    /// Whether ticks must check for migration: clusterCron's condition for calling the handler.
     private var migrationIsPossible: Bool {
         guard isReplica, conf.allowReplicaMigration, master != noPeer else { return false }
         guard table.peers.indices.contains(where: { isOrphan($0) }) else { return false }
@@ -68,13 +68,13 @@ extension ClusterNode {
             now - table.seldomTimes(target).orphaned > ClusterNode.migrationDelay
         else { return }
         effects.append(.observed(Observation(.migrated, table.peers[Int(target)].id)))
-        // Without a save only the next unrelated event writes the new master down.
+        // There is no save here, so the new master is only persisted by the next unrelated save.
         becomeReplica(of: target, &effects)
         if rules.announcesMoves { schedule([.save, .fsync, .broadcast]) }
         if rules.forgetsOffsetOfOldShard { effects.append(.forgetOffset) }
     }
 
-    /// My master keeps more than the barrier: its replicas that are neither FAIL nor PFAIL.
+    /// This node's master has more replicas that are neither FAIL nor PFAIL than the migration barrier.
     private var sparesRemain: Bool {
         var healthy = 0
         for index in table.peers.indices where table.peers[index].inUse && table.peers[index].master == master {

@@ -1,4 +1,4 @@
-/// A node's flag word (cluster.h): what it is, and what the table's owner thinks of it.
+/// A node's flags (cluster.h): its role, and its state as seen by the table's owner.
 package struct NodeFlags: OptionSet, Sendable, BitwiseCopyable, Hashable {
     package let rawValue: UInt16
 

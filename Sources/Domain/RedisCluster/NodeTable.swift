@@ -7,9 +7,9 @@ package struct NodeTable: ~Copyable, Sendable {
     package var peers = Peers()
     /// The numbers of the peers' contacts in iteration order, which is what gossip draws.
     private var contactsInOrder = FlatArray<ContactNumber>()
-    /// Where each non-empty bucket's chain begins in `order`, and at last where the last one ends.
+    /// The start of each non-empty bucket's chain in `order`, followed by the end of the last chain.
     private var chains = FlatArray<UInt16>()
-    /// How many entries a ping or pong carries: a tenth, at least three, neither its sender nor its receiver
+    /// How many entries a ping or pong carries: 10 % of the nodes, at least three, excluding sender and receiver
     /// (clusterSendPing).
     private(set) var gossipShare = 0
     /// Entries in iteration order: bucket by bucket, newest first inside a chain.
@@ -18,11 +18,11 @@ package struct NodeTable: ~Copyable, Sendable {
     var deadlines = FlatArray<Milliseconds>()
     /// When the outbound link object to each peer was created, by index: connect start, not completion.
     package var linksCreated = FlatArray<Milliseconds>()
-    /// Each peer's known shard, by index: the id of the master that it began with (updateShardId).
+    /// Each peer's known shard, by index: the ID of its original master (updateShardId).
     private var shards = FlatArray<NodeID>()
     /// Index by NodeID, or `noPeer`.
     private var indexByID = FlatArray<PeerIndex>()
-    /// The same by the number of the contact that this table has.
+    /// Index by the contact number that this table has for the peer.
     private var indexByContact = FlatArray<PeerIndex>()
     private var buckets = 4
     package private(set) var count = 0 {
@@ -157,8 +157,7 @@ package struct NodeTable: ~Copyable, Sendable {
         return index
     }
 
-    /// Adds many at once: a table as it is after a long life. Each one's last pong is taken to have come at its
-    /// `dataReceived`.
+    /// Adds many entries at once, as in a long-running cluster. Each entry's last pong time is its `dataReceived`.
     package mutating func add(contentsOf entries: [Peer], linkedAt time: Milliseconds, _ dice: inout RandomStream) {
         for entry in entries {
             var entry = entry
@@ -251,7 +250,7 @@ package struct NodeTable: ~Copyable, Sendable {
         indexByContact[Int(contact.number)] = noPeer
     }
 
-    /// Sorts the entries by bucket, keeping their order inside each chain; `newest` leads its own.
+    /// Sorts the entries by bucket, keeping their order inside each chain; `newest` comes first in its chain.
     private mutating func rebuildOrder(newest: PeerIndex) {
         withUnsafeTemporaryAllocation(of: PeerIndex.self, capacity: count) { sequence in
             var length = 0
@@ -321,7 +320,7 @@ struct RandomPicks {
     @inline(__always)
     func draw(_ dice: inout RandomStream) -> PeerIndex { order[place(&dice)] }
 
-    /// The same as the number of its contact.
+    /// The same pick, as a contact number.
     @inline(__always)
     func drawContact(_ dice: inout RandomStream) -> ContactNumber { contacts[place(&dice)] }
 

@@ -45,8 +45,8 @@ extension ClusterNode {
             hasAnswered: table.pongReceived(index) != 0)
     }
 
-    /// A process without nodes.conf: a new id, a master without peers. It owns no slots, but claims those it has keys
-    /// for (verifyClusterConfigWithData) if `dataset` is given.
+    /// Starts without nodes.conf, as a master with a new ID and no peers. It owns no slots, but if `dataset` is given,
+    /// it claims those for which it has keys (verifyClusterConfigWithData).
     package mutating func startFresh(
         id: NodeID, at address: Address = noAddress, dataset: SlotSetID = SlotSets.empty, _ dice: inout NodeDice,
         _ bus: inout ClusterBus
@@ -57,8 +57,8 @@ extension ClusterNode {
         for part in bus.slots.parts(of: dataset) { setOwner(of: part, to: ClusterNode.myself, &bus) }
     }
 
-    /// clusterLoadConfig: flags come back as printed, PFAIL and FAIL included (dated now); pings and pongs are dated
-    /// now if they ever happened; a replica's own epoch is forced to 0 (since 7.0). The node's own address is the saved
+    /// clusterLoadConfig. Flags are restored as printed, including PFAIL and FAIL, which are dated now. Nonzero ping
+    /// and pong times become now. A replica's own epoch is forced to 0 (since 7.0). The node's own address is the saved
     /// one, however stale. Lines are read in order, which decides which nodes get MIGRATE_TO: masters with replicas,
     /// and masters whose slots come after a replica's line.
     package mutating func start(

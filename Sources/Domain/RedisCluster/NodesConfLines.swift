@@ -10,18 +10,18 @@ struct NodesConfLine: Sendable, Equatable, BitwiseCopyable {
     var isConnected: Bool
     /// A ping was unanswered.
     var isAsked: Bool
-    /// A pong had ever come.
+    /// A pong had been received at least once.
     var hasAnswered: Bool
 }
 
-/// The lines in all nodes.conf of a simulation, each of which has a number.
+/// The numbered, shared lines of all nodes.conf files in a simulation.
 ///
-/// Two thousand files have four million lines, and nearly all of them say what some other file says too.
+/// 2,000 files have four million lines, and nearly all of them are duplicates.
 struct NodesConfLines: ~Copyable, Sendable {
     private var lines = FlatArray<NodesConfLine>()
-    /// By line: the one before it about the same contact, or -1.
+    /// For each line, the previous line about the same contact, or -1.
     private var former = FlatArray<Int32>()
-    /// By number of the contact: the last line about it, or -1.
+    /// For each contact number, the last line about it, or -1.
     private var latest = FlatArray<Int32>()
 
     /// The number of a contact's most recent lines searched for a duplicate. An older duplicate gets a new number,

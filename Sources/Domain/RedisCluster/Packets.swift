@@ -1,6 +1,6 @@
 /// clusterProcessPacket: one whole packet, already read.
 extension ClusterNode {
-    /// `Input.received`, for a host that has many of them.
+    /// A fast path for `Input.received`.
     package mutating func receive(
         _ ref: MessageRef, _ link: LinkRef, from address: Address, local: Address, at now: Milliseconds,
         dice: inout NodeDice, bus: inout ClusterBus, effects: inout Effects
@@ -37,7 +37,7 @@ extension ClusterNode {
         table.peers[Int(sender)].flags.formSymmetricDifference(.masterFailed)
     }
 
-    /// getNodeFromLinkAndMsg: a link's node, once known, is believed over the header. Not in 6.2.
+    /// getNodeFromLinkAndMsg: once a link's node is known, it takes precedence over the header. Not in 6.2.
     @inline(__always)
     private mutating func senderIndex(
         of message: ClusterMessage, _ link: LinkRef, _ effects: inout Effects
@@ -60,7 +60,7 @@ extension ClusterNode {
         }
     }
 
-    /// Takes over what every header from a known node carries: epochs, offset, the paused master's offset.
+    /// Applies the fields in every header from a known node: epochs, offset, and the paused master's offset.
     @inline(__always)
     private mutating func absorbHeader(_ message: ClusterMessage, _ sender: PeerIndex) {
         let peer = table.peers.start + Int(sender)
@@ -143,7 +143,7 @@ extension ClusterNode {
         }
     }
 
-    /// The first packet on an outbound link names the peer. False if the link is gone and the packet is done with.
+    /// The first packet on an outbound link identifies the peer. False if the link was closed and processing must stop.
     @inline(__always)
     private mutating func settleHandshake(
         _ message: ClusterMessage, _ peer: PeerIndex, _ sender: inout PeerIndex, from address: Address,
@@ -186,7 +186,7 @@ extension ClusterNode {
         return false
     }
 
-    /// A PONG on my outbound link: the only thing that answers my ping and clears PFAIL.
+    /// A PONG on the outbound link. Nothing else answers this node's ping or clears PFAIL.
     @inline(__always)
     private mutating func pongArrived(from peer: PeerIndex, _ now: Milliseconds, _ effects: inout Effects) {
         let entry = table.peers.start + Int(peer)
@@ -204,7 +204,7 @@ extension ClusterNode {
         refreshDeadline(peer)
     }
 
-    /// Role switches announced by the header's master field. False for a packet that is done with.
+    /// Role switches announced by the header's master field. False if processing must stop.
     @inline(__always)
     private mutating func learnRole(
         _ message: ClusterMessage, _ sender: PeerIndex, _ bus: inout ClusterBus, _ effects: inout Effects
@@ -233,7 +233,7 @@ extension ClusterNode {
         return true
     }
 
-    /// nodeEpoch: a replica has its master's.
+    /// nodeEpoch: a replica uses its master's epoch.
     private func epoch(of index: PeerIndex) -> UInt64 {
         let master = table.peers[Int(index)].master
         return table.peers[Int(master == noPeer ? index : master)].configEpoch

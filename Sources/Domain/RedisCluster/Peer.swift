@@ -1,7 +1,7 @@
 /// One entry of a node's table (clusterNode, cluster.h): what this node knows of another, or of itself.
 ///
-/// The fields that gossip uses are in its `Pulse`, and times that few peers have in `SeldomTimes`: a cluster of two
-/// thousand has four million of these, and each is a cache line, which every packet reads.
+/// The fields that gossip uses are in its `Pulse`, and rarely set times are in `SeldomTimes`. A cluster of 2,000 nodes
+/// has four million entries, and every packet reads one, so each fits in a cache line.
 package struct Peer: Sendable, BitwiseCopyable {
     /// Only the table changes it, since it indexes peers by it; see `NodeTable.move`.
     package internal(set) var contact: Contact
@@ -10,7 +10,7 @@ package struct Peer: Sendable, BitwiseCopyable {
     /// False for a hole left by a deleted entry.
     package var inUse = true
     package var master: PeerIndex = noPeer
-    /// Where the per-process random hash puts the entry: tables have no more buckets than it has values.
+    /// The entry's per-process random hash. Tables never have more buckets than this type has values.
     package var hash: UInt16 = 0
     package var slots: SlotSetID = SlotSets.empty
     /// This peer's sheet of `FailureReports`, or -1 if it has no reports.
@@ -46,12 +46,12 @@ package enum LinkState: UInt8, Sendable, BitwiseCopyable { case none, connecting
 /// Timestamps that few peers need, ms; 0 if unset.
 struct SeldomTimes: BitwiseCopyable {
     var failed: Milliseconds = 0
-    /// A replica of this master got this node's vote.
+    /// When this node voted for a replica of this master.
     var voted: Milliseconds = 0
     var orphaned: Milliseconds = 0
     /// The beginning of a handshake.
     var met: Milliseconds = 0
-    /// The last pong, to the second, where it came too early for a `Pulse`.
+    /// The last pong, to the second, if it is too old for a `Pulse` to represent.
     var earlyPong: Milliseconds = 0
     /// When the last outbound connection was tried (outbound_link_attempt_time, Valkey 9).
     var connectTried: Milliseconds = 0

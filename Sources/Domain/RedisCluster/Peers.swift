@@ -23,7 +23,7 @@ package struct Peers: ~Copyable, Sendable {
     /// through it, call `refresh`.
     var start: UnsafeMutablePointer<Peer> { @inline(__always) get { entries.start } }
 
-    /// By the number of a contact below `pulseCount`, until the table next grows.
+    /// Indexed by contact number, below `pulseCount`; valid until the table next grows.
     var pulses: UnsafeMutablePointer<Pulse> { @inline(__always) get { beats.start } }
     var pulseCount: Int { @inline(__always) get { beats.count } }
 
@@ -43,7 +43,7 @@ package struct Peers: ~Copyable, Sendable {
     mutating func reservePulses(_ count: Int, in slab: inout Slab) { beats.reserve(count, in: &slab) }
     mutating func reserve(_ count: Int, in slab: inout Slab) { entries.reserve(count, in: &slab) }
 
-    /// Puts a peer at an index that is a hole, or the next one.
+    /// Stores a peer in a hole, or appends it at the next index.
     mutating func put(_ peer: Peer, at index: Int, pongReceived: Milliseconds) {
         if index == entries.count { entries.append(peer) } else { entries[index] = peer }
         entries[index].pongHeard = UInt32(truncatingIfNeeded: pongReceived)

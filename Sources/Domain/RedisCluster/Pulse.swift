@@ -4,8 +4,8 @@
 /// tables have a million entries in all, so each lookup is a cache miss. These bytes are therefore stored contiguously,
 /// sixteen pulses to a cache line, indexed by the contact number that gossip entries carry.
 struct Pulse: BitwiseCopyable {
-    /// The flags, and above them the second of the last pong, counted from the table's `firstSecond`: 0 if it is not
-    /// later than that, in which case it is in the peer's `SeldomTimes`.
+    /// The flags, and in the upper bits the second of the last pong, counted from the table's `firstSecond`. If the
+    /// pong is not later than that, the value is 0 and the time is in the peer's `SeldomTimes`.
     private(set) var bits: UInt32
 
     init(flags: NodeFlags, seconds: UInt32) { bits = UInt32(flags.rawValue) | seconds << 16 }
@@ -52,7 +52,8 @@ extension NodeFlags {
     static let unconnected = NodeFlags(rawValue: 32768)
     static let ofPulse: NodeFlags = [.unlinked, .asked, .reported, .unconnected]
 
-    /// Flags that take a gossip entry off the fast path: its node is suspected, or not in the table.
+    /// Flags that take a gossip entry off the fast path: its node is flagged or reported as failing, or not in the
+    /// table.
     static let uncommon: NodeFlags = [.pfail, .fail, .reported, .forgotten]
 
     /// The flags for a peer's pulse.

@@ -40,7 +40,7 @@ package struct RedisConf: Sendable, Equatable {
     /// `replica-lazy-flush`: a replica's old data are freed on another thread.
     package var emptiesInBackground = false
     package var disklessLoad = DisklessLoad.disabled
-    /// `repl-rdb-channel`: a diskless full copy uses a separate connection.
+    /// `repl-rdb-channel`: a diskless full resync uses a separate connection.
     package var copiesOnOwnConnection = false
     /// `rdb-del-sync-files`: a server that persists nothing keeps no file of a synchronisation.
     package var deletesSyncFiles = false
@@ -57,7 +57,7 @@ package struct RedisConf: Sendable, Equatable {
     package var configSaving = ConfigSaving.sync
     /// `shutdown-timeout`, s.
     package var shutdownTimeoutSeconds: Int64 = 10
-    /// `shutdown-on-sigterm failover`, if the version knows it.
+    /// `shutdown-on-sigterm failover`, if the version supports it.
     package var failoverAtShutdown = false
     package var hz: Int64 = 10
     package var port: Int = 6379
@@ -89,7 +89,7 @@ extension RedisConf {
     package enum ReplicaFailover: String, Sendable {
         case stands = "no"
         case never = "yes"
-        /// Not without data (Valkey 9.2).
+        /// Only if the replica has data (Valkey 9.2).
         case unlessEmpty = "if-empty"
     }
 

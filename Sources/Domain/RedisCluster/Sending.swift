@@ -16,7 +16,7 @@ extension ClusterNode {
         return message
     }
 
-    /// Queues on the outbound link, if there is one; a link that is still connecting takes it too.
+    /// Queues a message on the outbound link, if there is one, even if it is still connecting.
     mutating func send(
         _ message: ClusterMessage, to index: PeerIndex, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
@@ -47,7 +47,7 @@ extension ClusterNode {
         effects.append(.send(gossipMessage(type, to: index, &dice, &bus), to: index))
     }
 
-    /// After a ping or a pong: when a tick has to look at the peer again.
+    /// Updates the peer's tick deadline after a ping or pong.
     @inline(__always)
     mutating func refreshDeadline(_ index: PeerIndex) {
         let deadline = deadline(of: Int(index))
@@ -96,8 +96,8 @@ extension ClusterNode {
         return ref
     }
 
-    /// The gossip section of Valkey 9.1: two more entries than are wanted, from a random place in the table on, less
-    /// this node, the receiver and those that are not gossiped.
+    /// The gossip section of Valkey 9.1. Takes two more entries than wanted from a random position in the table, then
+    /// drops this node, the receiver and nodes that are not gossiped.
     private mutating func gossipNeighbours(
         _ ref: MessageRef, to receiver: PeerIndex, _ dice: inout NodeDice, _ bus: inout ClusterBus
     ) {
@@ -136,8 +136,8 @@ extension ClusterNode {
         let ahead = table.gossipShare
         var stream = dice
         for position in 0..<ahead { entries[position] = .drawn(picks.drawContact(&stream)) }
-        // Whether a draw hits this node, an excluded one or one drawn before cannot be foreseen: it is written down
-        // anyway, and counts if its node is new.
+        // It is unpredictable whether a draw hits this node, an excluded one or a duplicate. So the entry is always
+        // written, but only counted if its node is new.
         drawn[Int(table.peers[0].contact.number)] = stamp
         if excluded != noPeer { drawn[Int(table.peers[Int(excluded)].contact.number)] = stamp }
         var (position, carried) = (0, 0)

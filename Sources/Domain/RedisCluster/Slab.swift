@@ -4,13 +4,13 @@ public struct Slab: ~Copyable {
     private let size: Int
     private var used = 0
 
-    /// The memory has to outlive all that is in it.
+    /// The memory must outlive everything that is allocated from it.
     public init(_ base: UnsafeMutableRawPointer, byteCount: Int) {
         self.base = base
         size = byteCount
     }
 
-    /// The next bytes, from the start of a cache line on.
+    /// Allocates the next bytes, aligned to a cache line.
     mutating func take(_ byteCount: Int) -> UnsafeMutableRawPointer {
         let place = base + used
         used += Self.rounded(byteCount)

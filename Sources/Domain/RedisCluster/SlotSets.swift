@@ -1,9 +1,9 @@
-/// The 16384 hash slots, cut into the parts that ever move together.
+/// The 16384 hash slots, divided into parts that always move as a unit.
 ///
-/// Only a resharding cuts a part in two, for all nodes at once, so a set of slots is a set of parts, and two equal
-/// bitmaps are two equal numbers. What costs Redis a `memcmp` of 2048 bytes a packet costs one comparison here.
+/// Only resharding splits a part, and it does so for all nodes at once. So a set of slots is a set of parts, and equal
+/// bitmaps have equal IDs. One comparison here replaces Redis's `memcmp` of 2048 bytes per packet.
 package struct SlotLayout: Sendable, Equatable {
-    /// First and last slot of each part, ascending but for those that were cut off later.
+    /// The first and last slot of each part, ascending except for parts that were split off later.
     package private(set) var parts: [ClosedRange<Int>]
     /// The parts by their slots, ascending.
     package private(set) var order: [Int]
@@ -13,7 +13,7 @@ package struct SlotLayout: Sendable, Equatable {
         order = Array(parts.indices)
     }
 
-    /// The first `count` slots of a part, and not all of them, become a part of their own, which comes last.
+    /// Splits off the first `count` slots of a part as a new last part. `count` must be less than the part's size.
     fileprivate mutating func cut(_ part: Int, first count: Int) {
         let (first, last) = (parts[part].lowerBound, parts[part].upperBound)
         parts[part] = first + count...last
@@ -45,7 +45,7 @@ package typealias SlotSetID = UInt32
 /// Interned sets of slot parts: append-only, shared by all nodes of a simulation. Equal sets have equal ids.
 package struct SlotSets: Sendable {
     package private(set) var layout: SlotLayout
-    /// As it is before anything is cut.
+    /// The layout before any split.
     private let original: SlotLayout
     private var members: [[Bool]]
 
@@ -88,7 +88,7 @@ package struct SlotSets: Sendable {
 
     package mutating func single(_ part: Int) -> SlotSetID { changing(SlotSets.empty, part: part, to: true) }
 
-    /// Forgets all but the empty set; for the next replication.
+    /// Removes all sets but the empty one, for the next run.
     package mutating func removeAll() {
         members.removeSubrange(1...)
         guard layout.parts.count != original.parts.count else { return }

@@ -12,7 +12,7 @@ extension ClusterNode {
             let first = !table.peers[Int(owner)].ownsSlots
             let set = table.peers[Int(owner)].slots
             table.peers[Int(owner)].slots = bus.slots.changing(set, part: part, to: true)
-            // A master with its first slot may be migrated to, if masters here have replicas at all.
+            // A master that gets its first slot becomes a target for replica migration, if any master has replicas.
             if first, table.peers.contains(where: { $0.inUse && $0.master != noPeer }) {
                 table.peers[Int(owner)].flags.insert(.migrateTo)
             }
@@ -21,7 +21,8 @@ extension ClusterNode {
 
     private func isUnclaimed(_ part: Int) -> Bool { owners[part] == noPeer || notClaimed[part] }
 
-    /// Compares the header's slots with the local view: rebind, tell a stale sender, resolve equal epochs.
+    /// Compares the header's slots with the local view: rebinds slots, updates a stale sender, resolves epoch
+    /// collisions.
     ///
     /// - Parameter formerMaster: the sender's master in this node's view until this packet, or `noPeer`.
     @inline(__always)
@@ -53,7 +54,7 @@ extension ClusterNode {
             if owners[part] == sender || isUnclaimed(part) { continue }
             guard table.peers[Int(owners[part])].configEpoch > message.configEpoch else { continue }
             sendUpdate(about: owners[part], to: sender, &bus, &effects)
-            // Only about the first such slot's owner, as in 7.0.15.
+            // Only the owner of the first such slot is reported, as in 7.0.15.
             break
         }
     }
@@ -127,7 +128,7 @@ extension ClusterNode {
         if rules.followsGrandMaster == .withSlots { followGrandMaster(&effects) }
     }
 
-    /// Replicas of replicas are not wanted.
+    /// Avoids chains of replicas.
     mutating func followGrandMaster(_ effects: inout Effects) {
         guard master != noPeer else { return }
         let grandMaster = table.peers[Int(master)].master

@@ -26,8 +26,8 @@ extension ServerShell {
 
     // MARK: Roles
 
-    /// Gives replicas other masters. The script waits for their sync only after the last one: a master that is left
-    /// without a replica for 5 seconds attracts one by replica migration.
+    /// Assigns replicas to new masters. The script waits for their sync only after the last assignment, because a
+    /// master without a replica for 5 seconds triggers replica migration.
     package func replicate(_ pairs: [(replica: Int, master: Int)]) -> [Step] {
         guard !pairs.isEmpty else { return [] }
         let steps = pairs.map { replica, master in
@@ -87,7 +87,8 @@ extension ServerShell {
     }
 
     /// Reconnects pods that all have new addresses. CLUSTER MEET often leaves a replica that still tries its master's
-    /// old address: CLUSTER NODES looks whole, but that replica can't take over. CLUSTER REPLICATE resets the address.
+    /// old address: CLUSTER NODES looks healthy, but that replica can't take over. CLUSTER REPLICATE resets the
+    /// address.
     package var reconnection: [Step] {
         let all = Array(0..<model.shape.nodes)
         let meetings = all.dropFirst().map { meet($0, with: 0) }

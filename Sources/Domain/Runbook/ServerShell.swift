@@ -52,7 +52,7 @@ package struct ServerShell: Sendable {
 
     // MARK: Addresses
 
-    /// The address of a bare server, if CLUSTER NODES gave it.
+    /// The address of a server without Kubernetes, if CLUSTER NODES gave it.
     func endpoint(of server: Int) -> (host: String, port: String)? {
         let name = name(of: server)
         guard deployment == nil, let colon = name.lastIndex(of: ":") else { return nil }
@@ -82,7 +82,7 @@ package struct ServerShell: Sendable {
     /// A shell word for HOST:PORT, as `redis-cli --cluster` takes it.
     func address(of server: Int) -> String { "\(host(of: server)):\(busPort(of: server))" }
 
-    /// HOST:PORT of a bare server as plain text, or a placeholder.
+    /// HOST:PORT of a server without Kubernetes as plain text, or a placeholder.
     package func plainAddress(of server: Int) -> String {
         endpoint(of: server) == nil ? "\(placeholder(for: server)):\(cli.port())" : name(of: server)
     }

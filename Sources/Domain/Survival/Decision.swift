@@ -16,7 +16,7 @@ extension ClusterState {
         var needs = missingStructure(for: fault, isHarmExpected: expected != nil)
         switch simulated {
         case .failed(let harm):
-            // The simulation ran on stand-ins for the unknown facts, and they may be the cause.
+            // The simulation used placeholders for the unknown facts, and they may be the cause.
             let isInDoubt = expected != nil || presentHarm != nil || needs.contains(.configuration)
             if !isInDoubt || needs.isEmpty { return .fails(harm) }
         case .tooClose: needs.append(.moreRuns)
@@ -93,8 +93,8 @@ extension ClusterState {
         return { server in (situation.machines[server] ?? servers[server].worker.value).map(lost.contains) ?? false }
     }
 
-    /// Nothing restarts a bare process without a restart policy, or a frozen server without a liveness probe. A start
-    /// script that waits for a missing pod never starts the server.
+    /// Nothing restarts a server that has neither Kubernetes nor a restart policy, or a frozen server without a
+    /// liveness probe. A start script that waits for a missing pod never starts the server.
     private func isPermanent(_ fault: Fault.MasterFault) -> Bool {
         guard let kubernetes else { return fault == .freeze || model.restartPolicy == .never }
         if !model.podsBlockingRestarts.isEmpty { return true }
@@ -123,7 +123,7 @@ extension ClusterState {
     /// Only a cluster that has been created has an epoch.
     private var exists: Bool { model.standing.currentEpoch != nil }
 
-    /// The loss of some master alone is harmful, so that of its worker is too, wherever it runs.
+    /// Losing one of the masters is harmful by itself, so losing its worker is too, wherever it runs.
     private var hasIrreplaceableMaster: Bool {
         let situation = situations.likeliest
         return situation.masters.contains { lost in harm(in: situation) { $0 == lost } != nil }
@@ -136,7 +136,7 @@ extension ClusterState {
         if case .loseDomain(let domain) = fault, workersWithoutZone.isEmpty || domain.kind != "zone" {
             places = faults(of: .loseZone).count { if case .loseDomain = $0 { true } else { false } }
         }
-        // Two places are too few for any number of masters.
+        // Two workers or zones are too few for any number of masters.
         guard places > 2 else { return true }
         let masters = situations.likeliest.shards.count
         return model.evidence.roles.knowsReplicas && masters > Quorum(of: masters).tolerated * places

@@ -2,11 +2,11 @@ package import SystemModel
 
 /// A failure or a maintenance event that a cluster is judged on.
 package enum Fault: Sendable, Hashable {
-    /// A worker or host loses power for good.
+    /// A worker or host loses power permanently.
     case loseWorker(String)
-    /// The same for the worker of a random master, if the scheduler places the pods.
+    /// The worker of a random master loses power permanently. Used if the scheduler places the pods.
     case loseWorkerOfMaster
-    /// All workers of a zone or rack lose power for good.
+    /// All workers of a zone or rack lose power permanently.
     case loseDomain(FaultDomain)
     /// The zone of a worker that has no zone label is lost.
     case loseUnknownZone(of: String)

@@ -1,16 +1,16 @@
 import RedisCluster
 package import SystemModel
 
-/// The exact result of losing some servers for good, for one placement and one assignment of roles.
+/// The exact result of permanently losing some servers, for one placement and one assignment of roles.
 extension ClusterState {
-    /// Nil if every slot takes writes again, with all its keys.
+    /// Nil if every slot accepts writes again and has all its keys.
     package func harm(in situation: Situation, losing isLost: (Int) -> Bool) -> Harm? {
         let loss = situation.losing(isLost)
         if !loss.mastersLost.isEmpty, !loss.hasMajority { return .noQuorum }
         return harmToShards(in: situation, losing: isLost)
     }
 
-    /// The same if replicas need no votes to take over.
+    /// The harm that remains if replicas need no votes to take over.
     func harmToShards(in situation: Situation, losing isLost: (Int) -> Bool) -> Harm? {
         var harms: [Harm] = []
         var (orphans, spares) = (0, 0)
@@ -46,7 +46,7 @@ extension ClusterState {
         return left.filter { !servers[$0].conf.value.replicaNoFailover }
     }
 
-    /// It is a master, or acknowledges writes as a replica. One that must not fail over still does.
+    /// The server is a master, or a replica that acknowledges writes, even one that must not fail over.
     private func isLinked(_ server: Int, in situation: Situation) -> Bool {
         situation.machines[server] != nil
             || servers[server].health.value == .ready && servers[server].worker.value != nil
@@ -77,7 +77,7 @@ extension ClusterState {
         return max(0, members.count - 1 - max(barrier, needed))
     }
 
-    /// Masters that own slots and that CLUSTER NODES shows not to answer.
+    /// Masters that own slots and are unresponsive according to CLUSTER NODES.
     package var silentMasters: [Int] {
         situations.likeliest.shards.indices.filter { servers[$0].health == Fact(.down, .server) }
     }

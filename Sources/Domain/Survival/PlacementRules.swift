@@ -1,7 +1,7 @@
 import Kubernetes
 import SystemModel
 
-/// The servers that a fault may take: up to `capacity` from each group.
+/// The servers that a fault may take down: up to `capacity` from each group.
 struct Exposure {
     struct Group {
         let servers: [Int]
@@ -15,7 +15,7 @@ struct Exposure {
 
     init(groups: [Group]) { self.groups = groups }
 
-    /// The most servers of a subset that it can take at once.
+    /// The maximum number of servers in a subset that the fault can take down at once.
     func most(where isIncluded: (Int) -> Bool) -> Int {
         groups.reduce(0) { $0 + min($1.capacity, $1.servers.count(where: isIncluded)) }
     }

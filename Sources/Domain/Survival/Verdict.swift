@@ -1,4 +1,4 @@
-/// Whether a cluster survives a fault. Only `ClusterState.verdict` can make one that says so.
+/// Whether a cluster survives a fault. Only `ClusterState.verdict` can create the `survives` case.
 package enum Verdict: Sendable, Equatable {
     /// It survives in every state that the evidence allows.
     case survives(Proof)
@@ -10,7 +10,7 @@ package enum Verdict: Sendable, Equatable {
     package var harm: Harm? { if case .fails(let harm) = self { harm } else { nil } }
     package var needs: [MissingEvidence] { if case .undecided(let needs) = self { needs } else { [] } }
 
-    /// The first failure; else undecided with all that is needed; else survival. Nil for no verdicts.
+    /// The first failure; else undecided, with all missing evidence; else survival. Nil if there are no verdicts.
     package static func worst(of verdicts: [Verdict]) -> Verdict? {
         if let failure = verdicts.first(where: { $0.harm != nil }) { return failure }
         let needs = Set(verdicts.flatMap(\.needs))
@@ -96,6 +96,6 @@ package enum MissingEvidence: String, Sendable, CaseIterable {
 package enum SimulatedResult: Sendable, Equatable {
     case passed
     case failed(Harm)
-    /// The runs can't tell on which side of its limit the downtime is.
+    /// The runs don't show whether the downtime is above or below its limit.
     case tooClose
 }

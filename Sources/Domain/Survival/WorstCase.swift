@@ -45,7 +45,7 @@ struct WorstCase {
         return Quorum(of: shards.count).isKept(losing: masters + down)
     }
 
-    /// Each shard keeps a server that can be its master, and the replicas that this one needs for writes.
+    /// Each shard keeps a server that can be its master, and enough replicas for that master to accept writes.
     var keepsEveryShard: Bool {
         let needed = 1 + (state.servers.indices.map(state.replicasNeeded).max() ?? 0)
         guard knowsShards else {

@@ -3,19 +3,19 @@ package struct ActionFacts: Sendable, Equatable {
     package enum Kind: Sendable {
         /// Servers fail, or lose what they need.
         case serverFault
-        /// A machine fails or is cut off, and so do the servers on it.
+        /// A worker fails or is partitioned, along with the servers on it.
         case machineFault
-        /// Storage is slow or away.
+        /// Storage is slow or unavailable.
         case storageFault
-        /// Packets between servers are late or vanish.
+        /// Packets between servers are delayed or dropped.
         case networkFault
         /// A command sent to servers; no server fails.
         case order
-        /// Pods or servers are stopped and come back, each in its turn.
+        /// Pods or servers are stopped and restarted in turn.
         case maintenance
-        /// Changes how Kubernetes treats machines and pods from then on, without stopping any server.
+        /// Changes how Kubernetes treats workers and pods from then on, without stopping any server.
         case preparation
-        /// The cluster is made.
+        /// The cluster is created.
         case creation
     }
 
@@ -33,7 +33,7 @@ package struct ActionFacts: Sendable, Equatable {
     }
 
     package var kind: Kind
-    /// The action's name in descriptions of an outage: `the deletion of a pod`.
+    /// The action's name in descriptions of downtime: `the deletion of a pod`.
     package var noun: String
     /// One target, or one for each side of a network fault; empty if no server is targeted. A step's label refers to
     /// these.
@@ -115,10 +115,10 @@ extension Action {
     package var endsProcess: Bool { if case .ends = impact { true } else { false } }
     /// The workers that it drains.
     package var drainedMachines: [String] { if case .drain = self { machines } else { [] } }
-    /// The machines that it names.
+    /// The workers that the action names.
     package var machines: [String] { targets.flatMap(\.machines) }
 
-    /// The servers that may lose their slots through it; nil if it hits no server directly.
+    /// The servers that may lose their slots because of the action; nil if it hits no server directly.
     package var victims: Target? {
         switch kind {
         case .serverFault, .machineFault, .storageFault, .maintenance: targets.first

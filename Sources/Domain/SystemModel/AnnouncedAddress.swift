@@ -2,7 +2,7 @@
 package enum AnnouncedAddress: Sendable, Equatable {
     /// The pod's address: peers take it from its connections, or it is announced at each start.
     case podAddress
-    /// That of the worker on which it runs, whose port leads to it.
+    /// The address of the server's worker, which forwards a port to the server.
     case workerAddress
     /// A stable address for the pod's name, such as that of a per-pod Service; nil if only the pods know it.
     case fixed(String?)

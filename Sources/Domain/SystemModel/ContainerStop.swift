@@ -7,7 +7,7 @@ package struct ContainerStop: Sendable, Equatable {
         /// CLUSTER FAILOVER, sent to the pod's own server: a master refuses it, and a replica takes its master's role
         /// moments before it is stopped.
         case failoverOfItself(FailoverMode)
-        /// Until the replica that was asked has taken over, or the server needs what is left of the grace period.
+        /// Waits until the replica has taken over, or until the server needs the rest of the grace period.
         case awaitTakeover
         /// In ns. With `afterFailover` the hook sleeps only if it has asked a replica to take over.
         case sleep(Int64, afterFailover: Bool)
@@ -15,8 +15,8 @@ package struct ContainerStop: Sendable, Equatable {
 
     /// The preStop hook. SIGTERM follows its end.
     package var hook: [HookStep]
-    /// False if SIGTERM only reaches a shell: it is the container's first process, has no handler, and the kernel
-    /// spares the first process of a namespace the default action (signal.c, sig_task_ignored).
+    /// False if SIGTERM only reaches a shell. As the container's PID 1 without a handler, the shell is exempt from the
+    /// signal's default action (signal.c, sig_task_ignored).
     package var signalReachesServer: Bool
     /// False if something else keeps the container alive, so the kubelet does not notice when the server exits.
     package var endsWithServer: Bool

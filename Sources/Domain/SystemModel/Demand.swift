@@ -9,9 +9,9 @@ package struct Demand: Sendable {
     package var keySize = ByteSizes(constant: 24)
     /// The kinds of values. Their fractions sum to 1.
     package var values: [ValueClass] = [ValueClass()]
-    /// Share of the keys that expire, 0 ... 1.
+    /// The fraction of keys that expire, 0 ... 1.
     package var expiring = 0.0
-    /// Seconds from a key's being written to its expiry; nil where the file does not say.
+    /// Seconds from writing a key to its expiry; nil if the file does not say.
     package var lifetime: Double?
     package var reads = Amount(0)
     package var writes = Amount(0)
@@ -23,12 +23,12 @@ package struct Demand: Sendable {
     /// differs.
     package var hottestShard = 1.0
     package var hottestLoad: Double?
-    /// Share of the reads that replicas answer.
+    /// The fraction of reads that replicas serve.
     package var replicaReads = 0.0
     package var server = Server()
     package var hardware = Hardware()
     package var expectations = Expectations()
-    /// The day for which the amounts hold; without it times to a limit have no date.
+    /// The date on which the amounts apply. Without it, the time until a limit is reached has no date.
     package var asOf: CivilDate?
     /// Where each number came from.
     package var provenance: [Environment.Provenance] = []
@@ -68,7 +68,7 @@ package struct Demand: Sendable {
         package enum Kind: String, Sendable, CaseIterable { case string, hash, list, set, zset }
 
         package var kind = Kind.string
-        /// Share of the keys, 0 ... 1.
+        /// The fraction of all keys, 0 ... 1.
         package var share = 1.0
         /// Elements of a key: fields, members, items. 1 for strings.
         package var elements = 1.0
@@ -87,14 +87,14 @@ package struct Demand: Sendable {
         /// Resident over allocated memory; public sizers count 1.2 to 1.5
         /// (https://backendbytes.com/tools/redis-memory-sizer).
         package var fragmentation = 1.2
-        /// System calls and event loop of one request that comes alone: 72,000 requests a second unpipelined against
-        /// some 450,000 with 16 in a pipeline (redis.io, benchmarks) leave 12.4 us.
+        /// The system call and event loop time of one unpipelined request. 72,000 requests/s unpipelined and about
+        /// 450,000 with a pipeline of 16 (redis.io, benchmarks) imply 12.4 us.
         package var requestTime = 12.4e-6
-        /// The command itself: the rest of these 13.9 us.
+        /// The time of the command itself: the remainder of the 13.9 us per request.
         package var commandTime = 1.5e-6
-        /// Each byte of requests and replies: 100,000 requests of 4 KiB a second still fill one thread only half.
+        /// The time per byte of requests and replies: 100,000 requests/s of 4 KiB use only half a thread.
         package var byteTime = 0.3e-9
-        /// Connections with which throughput halves (redis.io, benchmarks).
+        /// The number of connections at which throughput halves (redis.io, benchmarks).
         package var connectionsAtHalf = 30_000.0
         /// Pause of fork() for each GiB of resident memory (redis.io, latency: 9 to 13 ms, physical and VMware).
         package var forkPerGibibyte = 0.012
@@ -109,7 +109,7 @@ package struct Demand: Sendable {
         /// replication stream for each write.
         package var bytesPerKey: Double?
         package var bytesPerWrite: Double?
-        /// Likewise: bytes of a snapshot for each key, and what clients send and get for each read.
+        /// Also measured: snapshot bytes per key, and the bytes that clients send and receive per read.
         package var snapshotPerKey: Double?
         package var bytesPerRequest: Double?
         package var bytesPerReply: Double?
@@ -127,12 +127,12 @@ package struct Demand: Sendable {
 
     /// Service objectives, measured at the server's socket.
     package struct Expectations: Sendable {
-        /// The quantile of the answer time that is bounded, and its bound in seconds.
+        /// The quantile of the latency that is bounded, and its bound in seconds.
         package var quantile = 0.99
         package var latency = 0.005
         /// A request without an answer for this long has failed, seconds.
         package var timeout = 1.0
-        /// Share of the requests that must not fail.
+        /// The fraction of requests that must succeed.
         package var availability = 0.999
 
         package init() {}
@@ -147,7 +147,7 @@ package struct Demand: Sendable {
         return later
     }
 
-    /// The same with `factor` times the keys, reads and writes.
+    /// A copy with `factor` times the keys, reads and writes.
     package func scaled(by factor: Double) -> Demand {
         var other = self
         for amount in [\Demand.keys, \.reads, \.writes] { other[keyPath: amount].value *= factor }

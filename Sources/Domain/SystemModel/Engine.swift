@@ -10,8 +10,8 @@ package struct Engine: Sendable, Hashable, RawRepresentable, CaseIterable {
 
     private init(number: Int) { self.number = number }
 
-    /// A major version alone is the newest of its minor ones, as with tags of images: `valkey:8` is 8.1. Releases of
-    /// one minor version have the rules of that: `redis:7.4.2` is 7.4.
+    /// A major version alone means its newest minor version, as in image tags: `valkey:8` is 8.1. A patch release has
+    /// the rules of its minor version: `redis:7.4.2` is 7.4.
     package init?(rawValue: String) {
         let numbers = rawValue.split(separator: ".", omittingEmptySubsequences: false)
         let isRelease = numbers.count == 3 && Int(numbers[2]) != nil
@@ -36,7 +36,7 @@ package struct Engine: Sendable, Hashable, RawRepresentable, CaseIterable {
     package var rules: EngineRules { entry.rules }
     /// The configuration that an empty redis.conf gives.
     package var defaults: RedisConf { entry.defaults }
-    /// The allocator that is built with it, as INFO names it.
+    /// The bundled allocator, as INFO names it.
     package var allocator: String { entry.allocator }
 
     /// The rules of a real server, as INFO names it: `redis` with redis_version, or `valkey` with valkey_version. Nil

@@ -42,8 +42,8 @@ package struct Environment: Sendable {
     /// Replaces a duration that the file omits, and records its source.
     ///
     /// - Parameters:
-    ///   - path: in environment.yaml.
-    ///   - open: the source that such a duration has.
+    ///   - path: the key path in environment.yaml.
+    ///   - open: the source label that marks an omitted duration.
     package mutating func settle(
         _ path: String, _ setting: WritableKeyPath<Environment, Distribution>, _ value: Distribution,
         _ source: String, insteadOf open: String
@@ -55,7 +55,7 @@ package struct Environment: Sendable {
 
     /// Records a new value and source for a setting that the file omits.
     ///
-    /// - Parameter open: the source that such a setting has.
+    /// - Parameter open: the source label that marks an omitted setting.
     package mutating func restate(
         _ path: String, _ value: String, _ source: String, insteadOf open: String = Provenance.unstated
     ) {
@@ -67,7 +67,7 @@ package struct Environment: Sendable {
 
     /// Uses the pod removal time of kubelets since 1.27, unless the file sets one.
     ///
-    /// - Parameter open: the source that such a setting has.
+    /// - Parameter open: the source label that marks an omitted setting.
     package mutating func setPromptRemoval(insteadOf open: String) {
         let path = "kubernetesTimings.removal"
         guard provenance.contains(where: { $0.path == path && $0.source == open }) else { return }
@@ -110,23 +110,23 @@ package struct Environment: Sendable {
         /// The storage shared by all servers stops responding.
         package var storageStall = Distribution.lognormal(p50: 1e9, p99: 30e9)
         package var storageStallsPerMonth = 4.0
-        /// One machine's packets vanish.
+        /// All packets of one worker are dropped.
         package var networkLoss = Distribution.lognormal(p50: 500e6, p99: 20e9)
-        /// Per machine.
+        /// Per worker.
         package var networkLossesPerMonth = 2.0
 
         package init() {}
     }
 
-    /// One-way delays between sockets, and what TCP does around them.
+    /// One-way delays between sockets, and related TCP behaviour.
     package struct Network: Sendable {
         /// One way between processes of one host (or pods of one worker).
         package var withinHost = Distribution.lognormal(p50: 40_000, p99: 150_000)
         /// One way between hosts.
         package var betweenHosts = Distribution.lognormal(p50: 200_000, p99: 1_000_000)
-        /// Nagle on outbound bus links against delayed acknowledgements, between processes of one host: real where a
-        /// bus message fits one segment, as over loopback, absent at MTU 1500 because a message of 2256 bytes is
-        /// acknowledged at once. The reader of a model makes it false by default where the servers are in pods.
+        /// Whether Nagle's algorithm on outbound bus links interacts with delayed ACKs between processes of one host.
+        /// It does if a bus message fits one segment, as over loopback, but not at MTU 1500, where a message of 2256
+        /// bytes is acknowledged at once. The model reader defaults it to false if the servers are in pods.
         package var delayedAcknowledgements = true
         /// The number of connect retries at the initial interval of one second before intervals double
         /// (`net.ipv4.tcp_syn_linear_timeouts`): 4 since Linux 6.5, none before.
@@ -142,8 +142,8 @@ package struct Environment: Sendable {
         package init() {}
     }
 
-    /// The event loop of one redis-server. What the CPU does was measured between the waits of idle servers of 7.0.15,
-    /// on a virtual machine with two cores.
+    /// The event loop of one redis-server. CPU times were measured between the waits of idle 7.0.15 servers, on a
+    /// virtual machine with two cores.
     package struct Process: Sendable {
         /// From a timer's due time (epoll's timeout is rounded up to the next ms) to its handler running.
         package var wakeUp = Distribution.lognormal(p50: 220_000, p99: 2.6e6)
@@ -163,8 +163,8 @@ package struct Environment: Sendable {
         /// Time for a replica to free its old data in a full resynchronisation. It is silent meanwhile, depending on
         /// `replica-lazy-flush` and its version.
         package var emptying = Distribution.constant(0)
-        /// Share of a worker's CPU that other pods want, 0 ... 1. The model reader has already scaled the other
-        /// durations by it.
+        /// The fraction of a worker's CPU that other pods demand, 0 ... 1. The model reader has already scaled the
+        /// other durations by it.
         package var busyNeighbours = 0.0
 
         package init() {}
@@ -209,7 +209,8 @@ package struct Environment: Sendable {
         package var recall = Distribution.uniform(104e9, 106e9)
         /// From an NFSv3 client's return until its statd has had its old locks released.
         package var notification = Distribution.uniform(12e9, 14e9)
-        /// From a start on a rebooted host to the lock: its old state has to go first, in NFSv3 and 4.1.
+        /// The time from a start on a rebooted host until it gets the lock. NFSv3 and 4.1 must clear its old state
+        /// first.
         package var reclaim = Distribution.uniform(11e9, 15e9)
 
         package enum Export: String, Sendable, CaseIterable { case sync, async }
@@ -224,12 +225,13 @@ package struct Environment: Sendable {
         /// Start of a pod whose image is cached: mount, sandbox, pull check, container. This and the following start
         /// and stop times are containerd's; `StartDefaults` has others.
         package var podStart = Distribution.lognormal(p50: 0.6e9, p99: 1.6e9)
-        /// Probability that a start meets the kubelet's sync retry, and what it adds.
+        /// The probability that a start needs the kubelet's sync retry, and the delay that this adds.
         package var startRetryProbability = 0.0
         package var startRetry = Distribution.constant(10e9)
         /// From the containers' exit to the pod object's removal, for kubelets older than 1.27.
         package var removal = Distribution.uniform(1e9, 12e9)
-        /// The same since 1.27: unmounting, and then the object goes at once (kubernetes/kubernetes#115331).
+        /// The removal time since 1.27: volumes are unmounted, then the object is removed at once
+        /// (kubernetes/kubernetes#115331).
         package static let promptRemoval = Distribution.uniform(0.3e9, 1.5e9)
         /// From the pod's exit to the loss of its address (sandbox stopped).
         package var sandboxStop = Distribution.lognormal(p50: 200e6, p99: 1e9)
@@ -253,7 +255,7 @@ package struct Environment: Sendable {
         package var endpoints = Distribution.uniform(10e6, 500e6)
         package var kubeProxy = Distribution.uniform(0, 100e6)
         package var dnsCache = Distribution.uniform(0, 30e9)
-        /// From power to a kubelet that starts pods again.
+        /// The time from power-on until the kubelet starts pods again.
         package var reboot = Distribution.lognormal(p50: 45e9, p99: 180e9)
 
         package init() {}

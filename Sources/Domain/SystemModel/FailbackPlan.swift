@@ -21,7 +21,7 @@ package struct FailbackPlan {
 
     /// - Parameters:
     ///   - shards: the servers of each shard that may be its master.
-    ///   - masters: by shard.
+    ///   - masters: the master of each shard.
     ///   - workerOfServer: no entry may be negative for a server in `shards`.
     ///   - zoneOfWorker: -1 for a worker without a zone.
     package init(shards: [[Int]], masters: [Int], workerOfServer: [Int], zoneOfWorker: [Int]) {

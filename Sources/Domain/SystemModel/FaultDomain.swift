@@ -1,6 +1,6 @@
 package import Kubernetes
 
-/// Machines that fail together because they share a location: a zone, a rack.
+/// Workers that fail together because they share a location, such as a zone or rack.
 package struct FaultDomain: Sendable, Hashable {
     /// The label of the nodes that names the domain, such as `topology.kubernetes.io/zone`.
     package let key: String
@@ -22,7 +22,7 @@ package struct FaultDomain: Sendable, Hashable {
 }
 
 extension FaultDomain {
-    /// A topology with one domain, or with one machine per domain, adds nothing. Clouds report the same zones under
+    /// A topology with one domain, or with one worker per domain, adds nothing. Clouds report the same zones under
     /// several labels.
     fileprivate static func dividing(_ topologies: [[FaultDomain]]) -> [FaultDomain] {
         var kept: [[FaultDomain]] = []
@@ -34,10 +34,10 @@ extension FaultDomain {
 }
 
 extension SystemModel {
-    /// Zones and other fault domains whose loss differs from that of one machine, or of all.
+    /// Zones and other fault domains whose loss differs from that of one worker, or of all.
     package var faultDomains: [FaultDomain] { FaultDomain.dividing(topologies) }
 
-    /// All zones, also a single one or those of one machine each; empty if the files name none.
+    /// All zones, including a single zone or zones of one worker; empty if the files name none.
     package var zones: [FaultDomain] { topologies.first { $0.first?.kind == "zone" } ?? [] }
 
     private var topologies: [[FaultDomain]] {

@@ -17,7 +17,7 @@ package enum Comparison: String, Sendable, CaseIterable {
     }
 }
 
-/// A user-supplied number, in the unit of what it limits: ns, a share in 0 ... 1, or an amount.
+/// A user-supplied number, in the unit of what it limits: ns, a fraction in 0 ... 1, or an amount.
 package struct Limit: Sendable, Equatable {
     package let value: Double
     /// As it was written: `12s`, `99%`, `2`.
@@ -29,10 +29,10 @@ package struct Limit: Sendable, Equatable {
     }
 }
 
-/// Something that a replication did or did not do: `outage.anySlot > 10s`, `not recovered`.
+/// Something that a run did or did not do: `outage.anySlot > 10s`, `not recovered`.
 package struct ReplicationEvent: Sendable, Equatable, CustomStringConvertible {
     package enum Condition: Sendable, Equatable {
-        /// A yes or no, or its opposite.
+        /// Whether a yes/no quantity is true, or false.
         case holds(Bool)
         case compares(Comparison, Limit)
     }
@@ -61,9 +61,9 @@ package struct ReplicationEvent: Sendable, Equatable, CustomStringConvertible {
     }
 }
 
-/// A number computed from many replications.
+/// A number computed from many runs.
 package enum Statistic: Sendable, Equatable, CustomStringConvertible {
-    /// The share of replications with the event.
+    /// The fraction of runs in which the event occurs.
     case probability(ReplicationEvent)
     case mean(Quantity)
     /// With the probability in 0 ... 1.
@@ -92,7 +92,7 @@ package enum Statistic: Sendable, Equatable, CustomStringConvertible {
         }
     }
 
-    /// Without zeros at the end: 0.999 is `99.9`.
+    /// Formats a percentage without trailing zeros: 0.999 is `99.9`.
     private static func percent(_ p: Double) -> String {
         let thousandths = Int((p * 100_000).rounded())
         let (whole, rest) = thousandths.quotientAndRemainder(dividingBy: 1000)
@@ -121,7 +121,7 @@ package struct ForecastExpectation: Sendable, Equatable, CustomStringConvertible
 /// The required precision of a statistic: `outage.anySlot p99 within 5%`.
 package struct PrecisionGoal: Sendable, Equatable, CustomStringConvertible {
     package let statistic: Statistic
-    /// Largest half-width of the 95 % interval, in the statistic's unit, or in shares of its value.
+    /// Largest half-width of the 95 % interval, in the statistic's unit, or as a fraction of its value.
     package let halfWidth: Limit
     package let isRelative: Bool
 

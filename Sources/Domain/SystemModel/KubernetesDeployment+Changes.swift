@@ -9,14 +9,14 @@ extension KubernetesDeployment {
         objects.nodes[index].taints.removeAll { $0.key == "node.kubernetes.io/unschedulable" }
     }
 
-    /// Every claim of a set gets a volume that is made for it.
+    /// Whether every claim of a set gets a dynamically provisioned volume.
     package var makesVolumes: Bool {
         roster.sets.flatMap(\.volumeClaimTemplates).allSatisfy {
             VolumeBinder.storageClass(of: $0, in: objects)?.provisions == true
         }
     }
 
-    /// Ties the volumes of some pods to the nodes that these are on, as those of the others are tied.
+    /// Ties the volumes of some pods to their current nodes, in the same way as the other pods' volumes.
     package mutating func tieVolumes(of pods: Range<Int>, to places: [String?]) {
         guard let tied = objects.persistentVolumes.first(where: { $0.claim != nil && $0.nodeAffinity != nil }),
             let terms = tied.nodeAffinity

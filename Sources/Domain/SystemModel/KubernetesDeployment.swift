@@ -5,17 +5,17 @@ package struct KubernetesDeployment: Sendable {
     package var version: KubernetesVersion { didSet { placementCache = PlacementCache() } }
     package var rhythm: KubeletRhythm
     package var objects: ClusterObjects { didSet { placementCache = PlacementCache() } }
-    /// The pods that run Redis: process p of the cluster runs in pod p. Other sets may share the name of one of theirs.
+    /// The pods that run Redis: server p runs in pod p. Other sets may have the same name as one of the roster's.
     package private(set) var roster: PodRoster { didSet { placementCache = PlacementCache() } }
     /// The container in which redis-server runs, by set of the roster.
     package var containers: [Container]
-    /// How it is stopped, by set of the roster.
+    /// How that container is stopped, for each set of the roster.
     package var stops: [ContainerStop]
     /// How long the servers' files last, by set of the roster.
     package var files: [ServerFiles]
-    /// Under which address they are known, by set of the roster.
+    /// The address that the servers announce, for each set of the roster.
     package var announced: [AnnouncedAddress]
-    /// The port at which they are known, by set of the roster; nil if all use the same port.
+    /// The port that the servers announce, for each set of the roster; nil if all use the same port.
     package var ports: [Int]?
     /// Before a server starts, its script writes the others' new addresses into nodes.conf.
     package var refreshesPeers = false
@@ -26,12 +26,12 @@ package struct KubernetesDeployment: Sendable {
     package var login = ServerLogin()
     /// Nil if neither the nodes nor the environment state it.
     package var release: KubernetesRelease?
-    /// True where the data volume of the pods is an NFS mount.
+    /// True if the data volume of the pods is an NFS mount.
     package var dataOnNFS: Bool
-    /// The node that is also the NFS server of the volumes, where one of the nodes is.
+    /// The node that is also the volumes' NFS server, if there is one.
     package var nfsServerNode: String?
-    /// The node of each pod by number when a replication begins; nil lets the scheduler place them, again in each
-    /// replication.
+    /// The node of each pod at the start of a run, by pod number. If nil, the scheduler places the pods anew in each
+    /// run.
     package var placement: [String?]?
     /// Shared with copies until one of them changes what the scheduler sees.
     private var placementCache = PlacementCache()

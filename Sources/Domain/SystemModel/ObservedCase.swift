@@ -2,7 +2,7 @@ package import Quantities
 
 /// Observations of a real incident that matches a scenario, and their source.
 package struct ObservedCase: Sendable, Equatable {
-    /// An address or a name, for people.
+    /// A URL or a name, for display.
     package var source: String
     package var facts: [ObservedFact]
 
@@ -12,7 +12,7 @@ package struct ObservedCase: Sendable, Equatable {
     }
 }
 
-/// One fact about a real case, in the terms of a forecast.
+/// One fact about a real incident, in the terms of a forecast.
 package struct ObservedFact: Sendable, Equatable, CustomStringConvertible {
     /// The subject of an observation.
     package enum Subject: Sendable, Equatable {

@@ -6,15 +6,15 @@ package struct Operations: Sendable, Equatable {
     /// From a worker's failure until it runs pods again. The mean is that of `EventRate.Cause.workerFailure`'s source.
     package var repairTime = Distribution.exponential(mean: 113 * 60e9)
     package var zoneRepairTime = Distribution.exponential(mean: 702 * 60e9)
-    /// From the start of an outage that does not end by itself until an operator's commands have taken effect.
+    /// The time from the start of downtime that does not end by itself until an operator's commands take effect.
     package var responseTime = Distribution.constant(30 * 60e9)
-    /// From a drained worker being empty until it, or the next surge node, is Ready.
+    /// The time from the end of a drain until the worker, or the next surge node, is Ready.
     package var upgradeTime: Int64 = 180_000_000_000
-    /// From then until the next worker is drained.
+    /// The pause after that until the next worker is drained.
     package var upgradePause: Int64 = 30_000_000_000
     /// Nil if the cluster decides; see `SystemModel.upgradeStrategy`.
     package var upgradeStrategy: UpgradeStrategy?
-    /// From the notice of a spot interruption until the worker is shut down; nil for the cloud's own.
+    /// The time from a spot interruption notice until the worker is shut down; nil uses the cloud's default.
     package var spotNotice: Int64?
     /// Without Kubernetes: an operator runs CLUSTER FAILOVER before a master is stopped for maintenance.
     package var failoverFirst = false
@@ -80,7 +80,7 @@ extension SystemModel {
 }
 
 extension KubernetesDeployment {
-    /// Files would be lost with a worker that is replaced.
+    /// Whether replacing a worker would lose files.
     package var keepsFilesOnWorkers: Bool {
         let terms = objects.persistentVolumes.filter { $0.claim?.namespace == roster.namespace }
             .flatMap { $0.nodeAffinity ?? [] }

@@ -11,7 +11,7 @@ extension SystemModel {
         func ordered<Value>(_ values: [Value]) -> [Value] {
             order.allSatisfy(values.indices.contains) ? order.map { values[$0] } : values
         }
-        // A replica that is never promoted, or a failed process, has no machine in a situation but stays where it is.
+        // A replica that is never promoted, or a failed server, has no worker in a situation but stays where it is.
         let staying = Set(hinderedReplicas.keys).union(servers.down)
         let machines = ordered(
             situation.machines.enumerated().map { staying.contains($0.offset) ? machine(of: $0.offset) : $0.element })
@@ -40,7 +40,7 @@ extension SystemModel {
         }
     }
 
-    /// With other disruption budgets; the pods stay where they are.
+    /// A copy with other PDBs; the pods stay where they are.
     package func budgeted(_ budgets: [PodDisruptionBudget]) -> SystemModel {
         guard case .kubernetes(var kubernetes) = deployment else { return self }
         var model = self
@@ -51,8 +51,7 @@ extension SystemModel {
 }
 
 extension Situation {
-    /// Which server takes the place of each server of a cluster of that shape, so that its shards are those of the
-    /// situation.
+    /// Maps each position in a cluster of that shape to a server, so that the shards match the situation's.
     package func cast(in shape: ClusterShape) -> [Int?] {
         var cast = [Int?](repeating: nil, count: shape.nodes)
         for (index, shard) in shards.enumerated() where index < shape.masters {
@@ -63,7 +62,7 @@ extension Situation {
 }
 
 extension KubernetesDeployment {
-    /// Some budget covers pods of the cluster.
+    /// Whether a PDB covers any of the cluster's pods.
     package var isBudgeted: Bool {
         objects.podDisruptionBudgets.contains { roster.expected(under: $0, version: version) > 0 }
     }

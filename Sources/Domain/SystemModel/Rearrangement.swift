@@ -1,6 +1,6 @@
 /// New roles and master-replica pairs without moving any server: what CLUSTER REPLICATE and CLUSTER FAILOVER can do.
 package struct Rearrangement: Sendable, Equatable {
-    /// A replica and the master that it shall follow from now on.
+    /// A replica and its new master.
     package struct Move: Sendable, Equatable {
         package let replica: Int
         package let master: Int
@@ -9,13 +9,13 @@ package struct Rearrangement: Sendable, Equatable {
     package let moves: [Move]
     package let result: Situation
 
-    /// Gives replicas other masters, so that as few shards as possible are on one machine only, or in one of the
-    /// domains; nil if nothing improves. Replicas are swapped in pairs until no swap helps, which is optimal for one
-    /// replica per master and one topology.
+    /// Reassigns replicas so that as few shards as possible are confined to one worker or one domain; nil if nothing
+    /// improves. Replicas are swapped in pairs until no swap helps, which is optimal for one replica per master and one
+    /// topology.
     package init?(separating situation: Situation, domains: [FaultDomain] = []) {
         var shards = situation.shards
         let seats = shards.indices.flatMap { shard in shards[shard].indices.dropFirst().map { (shard, $0) } }
-        // Each server's machine and its domain in each topology.
+        // Each server's worker and its domain in each topology.
         let places = situation.places(in: domains)
         func together(_ shard: [Int]) -> Int {
             places.count { place in shard.allSatisfy { place[$0] == place[shard[0]] } }
@@ -54,7 +54,7 @@ package struct Rearrangement: Sendable, Equatable {
 }
 
 extension Situation {
-    /// Each server's location by topology, machines first. A server without a domain shares it with no other.
+    /// Each server's location by topology, workers first. A server without a domain shares it with no other.
     fileprivate func places(in domains: [FaultDomain]) -> [[String]] {
         let alone = machines.indices.map { "#\($0)" }
         var places = [machines.map { $0 ?? "" }]
@@ -71,12 +71,12 @@ extension Situation {
     }
 }
 
-/// Which replicas should be promoted, so that the loss of as few machines, and domains, as possible is fatal.
+/// The replicas to promote in order to minimise the number of workers and domains whose loss is fatal.
 package struct Promotions: Sendable, Equatable {
-    /// One for each shard that gets another master.
+    /// One replica for each shard that gets a new master.
     package let replicas: [Int]
     package let result: Situation
-    /// Machines and domains whose loss is fatal only afterwards; empty unless every improvement has some.
+    /// Workers and domains whose loss becomes fatal; empty unless every improvement causes some.
     package let newlyFatal: [String]
 
     /// Tries every choice of masters if there are at most `limit`; nil if nothing improves.

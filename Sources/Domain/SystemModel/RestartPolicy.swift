@@ -11,7 +11,7 @@ package enum RestartPolicy: Sendable, Comparable {
     /// The time from a crash to the next start, ns; nil if the server stays down.
     package var delayAfterCrash: Int64? { self == .never ? nil : Self.delay }
 
-    /// The same after a clean shutdown.
+    /// The time from a clean shutdown to the next start, ns; nil if the server stays down.
     package var delayAfterShutdown: Int64? { self == .always ? Self.delay : nil }
 }
 

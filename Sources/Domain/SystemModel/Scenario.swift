@@ -1,7 +1,7 @@
 import RedisCluster
 
-/// One rehearsal: faults on a timeline. Parameters are already substituted. Times are ns after the first step, which
-/// is the fault's instant.
+/// A timeline of faults, with its parameters already substituted. Times are ns after the first step, which is the time
+/// of the fault.
 package struct Scenario: Sendable {
     package var name: String
     package var question: String
@@ -47,49 +47,49 @@ extension SystemModel {
 
 /// A fault or an operation.
 package enum Action: Sendable, Equatable {
-    /// `kubectl delete pod`, with the grace period in seconds where the scenario overrides the manifest's.
+    /// `kubectl delete pod`, with the grace period in seconds if the scenario overrides the manifest's.
     case deletePod(Target, graceSeconds: Int64?)
-    /// SIGKILL; the process comes back after `restartAfter` ns, where given. In Kubernetes the kubelet restarts it.
+    /// SIGKILL; the process comes back after `restartAfter` ns, if given. In Kubernetes the kubelet restarts it.
     case kill(Target, restartAfter: Int64?, newAddress: Bool)
     /// An OOM kill, at once or when the memory is needed; the shortage lasts `duration` ns.
     case outOfMemory(Target, MemoryShortage, duration: Int64?, restartAfter: Int64?)
-    /// SIGTERM, likewise.
+    /// SIGTERM, with the same restart rules as `kill`.
     case terminate(Target, restartAfter: Int64?, newAddress: Bool)
-    /// SIGSTOP, and SIGCONT after `duration` ns; nil is for good.
+    /// SIGSTOP, and SIGCONT after `duration` ns; nil never resumes.
     case freeze(Target, duration: Int64?)
-    /// The volume under a server's files is full, for `duration` ns; nil is for good.
+    /// The volume under a server's files is full, for `duration` ns; nil means permanently.
     case fillDisk(Target, duration: Int64?)
-    /// Power loss of a host or worker; nil never comes back.
+    /// Power loss of a host or worker; a nil duration means permanently.
     case crashNode(Target, duration: Int64?)
-    /// Every packet to and from the host or worker vanishes; nothing is reset.
+    /// All packets to and from the host or worker are dropped; no connection is reset.
     case cutNode(Target, duration: Int64?)
-    /// Packets between different groups vanish.
+    /// Packets between different groups are dropped.
     case partition([Target], duration: Int64?)
     /// The NFS server, or the path from some processes to it.
     case nfs(NFSFault, Target, duration: Int64?)
-    /// Packets between two targets are late by `delay` ns, or vanish where nil.
+    /// Packets between two targets are delayed by `delay` ns, or dropped if it is nil.
     case link(Target, Target, delay: Int64?, duration: Int64?)
     /// CLUSTER FAILOVER, sent to replicas.
     case failover(Target, FailoverMode)
-    /// CLUSTER REPLICATE, sent to servers that shall follow a master.
+    /// CLUSTER REPLICATE, sent to the servers that are to follow a master.
     case replicate(Target, of: Target)
     /// CLUSTER FORGET for the target servers, sent to the servers in `by`.
     case forget(Target, by: Target)
     /// CLUSTER RESET.
     case reset(Target, isHard: Bool)
-    /// CLUSTER MEET, sent to servers that shall join a member of the cluster.
+    /// CLUSTER MEET, sent to the servers that are to join the cluster through one of its members.
     case meet(Target, with: Target)
     /// `redis-cli --cluster reshard`: once their keys have moved, which takes `duration` ns, `count` slots belong to
     /// another master; nil moves all slots of the sources.
     case moveSlots(from: Target, to: Target, count: Int?, duration: Int64)
-    /// The pod's or process's files are gone when it next starts (kills it too).
+    /// Kills the server and deletes its files before it next starts.
     case loseVolume(Target, restartAfter: Int64?)
     /// `kubectl rollout restart` of all StatefulSets, at once or each after `kubectl rollout status` of the one before.
     case rollingRestart(inTurn: Bool = false)
-    /// Bare processes get SIGTERM and come back `downtime` ns after their exit, replicas first, `atOnce` at a time and
-    /// never two of a shard. With `handsOver` a master first fails over to a replica.
+    /// Servers without Kubernetes get SIGTERM and restart `downtime` ns after they exit: replicas first, `atOnce` at a
+    /// time, never two of one shard. With `handsOver` a master first fails over to a replica.
     case restartServers(atOnce: Int, downtime: Int64, handsOver: Bool)
-    /// `kubectl drain`: the workers are cordoned, and their pods evicted as far as disruption budgets allow.
+    /// `kubectl drain`: the workers are cordoned, and their pods evicted as far as PDBs allow.
     case drain(Target)
     /// The workers are drained one after another; nil takes the model's strategy.
     case upgradeWorkers(Target, UpgradeStrategy?)
@@ -97,7 +97,7 @@ package enum Action: Sendable, Equatable {
     case uncordon(Target)
     /// `kubectl taint nodes NODE node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`.
     case outOfService(Target)
-    /// From now on a pod that is told to stop hands its master's role to a replica first, as a preStop hook would.
+    /// From now on, a terminating master pod first fails over to a replica, as a preStop hook would.
     case handOverBeforeStop
     /// `redis-cli --cluster create`: a scenario that begins with it starts with servers that have no peers.
     case create
@@ -106,9 +106,9 @@ package enum Action: Sendable, Equatable {
 package enum NFSFault: Sendable, Equatable {
     /// Each request takes this many ns longer.
     case slow(Int64)
-    /// Alive, but its file system frozen.
+    /// The server is up, but its file system is frozen.
     case stall
-    /// Packets vanish both ways; TCP's next retransmission ends it.
+    /// Packets are dropped in both directions. The fault ends for a client at TCP's next retransmission.
     case drop
     /// The service stops, and starts again when the fault ends.
     case restart
@@ -120,7 +120,7 @@ package enum MemoryShortage: String, Sendable, CaseIterable {
     case now
     /// Now, and whenever it has loaded its data.
     case loaded
-    /// Whenever it forks to give a replica a full copy, some time before that is done.
+    /// Whenever it forks for a full resync, at some time before the resync ends.
     case copying
 }
 
@@ -140,7 +140,7 @@ package indirect enum Target: Sendable, Equatable {
     case shard
     /// The replicas of the nodes that the target names.
     case replicasOf(Target)
-    /// The same processes as step `index` (0-based) of the timeline hit.
+    /// The same servers that step `index` (0-based) of the timeline hit.
     case sameAs(step: Int)
     /// The current masters of the slots that the targets of step `index` owned.
     case successorOf(step: Int)

@@ -4,8 +4,8 @@ package enum SlotShares {
     /// slightly fewer slots than requested.
     ///
     /// - Parameters:
-    ///   - wanted: nil is all; so is more than there is.
-    ///   - sizes: how many slots each has.
+    ///   - wanted: the number of slots. Nil, or more than the masters have, means all.
+    ///   - sizes: each master's slot count.
     package static func amounts(_ wanted: Int?, of sizes: [Int]) -> [(source: Int, amount: Int)] {
         let all = sizes.reduce(0, +)
         let total = min(wanted ?? all, all)

@@ -4,11 +4,11 @@ package struct ServerFiles: Sendable, Equatable {
     package enum Survival: Int, Sendable, Comparable {
         /// In the container's own layer: each start of the container begins without it.
         case container
-        /// In an emptyDir in memory: until the pod goes, or its worker boots.
+        /// In a memory-backed emptyDir: lasts until the pod is deleted or its worker reboots.
         case memory
-        /// In an emptyDir: until the pod goes.
+        /// In an emptyDir: lasts until the pod is deleted.
         case pod
-        /// In a directory of the worker: for pods that return to it.
+        /// In a directory on the worker: available only if the pod returns to that worker.
         case worker
         /// On a volume that follows the pod.
         case volume

@@ -1,8 +1,8 @@
 import Kubernetes
 
-/// One placement of the servers on machines, and which of them are masters.
+/// One placement of the servers on workers, and which of them are masters.
 package struct Situation: Sendable, Equatable {
-    /// The machine of each server; nil for a pod that no node takes.
+    /// The worker of each server; nil for a pod that no node takes.
     package let machines: [String?]
     /// For each shard its servers, the master first.
     package let shards: [[Int]]
@@ -21,7 +21,7 @@ package struct Situation: Sendable, Equatable {
     package var masters: [Int] { shards.map { $0[0] } }
     package var quorum: Int { Quorum(of: shards.count).size }
 
-    /// The roles after a failover to a replica; the old master comes back as a replica on its machine.
+    /// The roles after a failover to a replica; the old master comes back as a replica on its worker.
     package func promoting(_ replica: Int) -> Situation {
         let shards = shards.map { shard in
             shard.contains(replica) ? [replica] + shard.filter { $0 != replica } : shard
@@ -31,11 +31,11 @@ package struct Situation: Sendable, Equatable {
 
     package var replicas: [Int] { shards.flatMap { $0.dropFirst() }.sorted() }
 
-    /// Every replica that the next failover can promote: none if too few masters run to elect one.
+    /// Every replica that the next failover can promote; none if there is no quorum of running masters.
     package var successors: [Int] { losing { _ in false }.hasMajority ? replicas.filter { machines[$0] != nil } : [] }
 
     /// Replicas that are never promoted don't count as copies: they are treated as unplaced. Masters without slots have
-    /// no vote and nothing to lose; CLUSTER NODES is read so that they come last.
+    /// no vote and nothing to lose; the CLUSTER NODES reader puts them last.
     package func counting(_ model: SystemModel) -> Situation { counting(model.standing, model.hinderedReplicas) }
 
     func counting(_ standing: StandingCluster, _ hindered: [Int: Hindrance]) -> Situation {
@@ -46,8 +46,8 @@ package struct Situation: Sendable, Equatable {
             shards: Array(shards.prefix(owning)))
     }
 
-    /// Servers that are down already are unplaced. Any of its replicas may have replaced such a master, if the running
-    /// masters are enough to elect one: the result has each way, all equally likely, and is never empty.
+    /// Servers that are already down are unplaced. If the running masters form a quorum, any replica of such a master
+    /// may have replaced it. The result lists every possibility, all equally likely, and is never empty.
     func afterFailovers(down: [Int]) -> [Situation] {
         guard !down.isEmpty else { return [self] }
         let machines = machines.enumerated().map { down.contains($0.offset) ? nil : $0.element }
@@ -62,10 +62,11 @@ package struct Situation: Sendable, Equatable {
         return ways
     }
 
-    /// Each master that is down multiplies the ways by its replicas. Beyond this many, only its first ones are taken.
+    /// Each master that is down multiplies the possibilities by its replica count. Beyond this limit, only its first
+    /// replicas are used.
     private static let mostWays = 64
 
-    /// The cluster that remains after these servers are lost for good.
+    /// The cluster that remains after these servers are lost permanently.
     package func losing(_ lost: (Int) -> Bool) -> Loss {
         func gone(_ server: Int) -> Bool {
             lost(server) || machines[server] == nil
@@ -81,7 +82,7 @@ package struct Situation: Sendable, Equatable {
         losing { machines[$0] == machine }
     }
 
-    /// The loss of all machines in a domain.
+    /// The loss of all workers in a domain.
     package func losing(_ domain: FaultDomain) -> Loss {
         let lost = Set(domain.machines)
         return losing { server in machines[server].map(lost.contains) ?? false }
@@ -92,7 +93,7 @@ package struct Situation: Sendable, Equatable {
         package let mastersLost: [Int]
         package let votersLeft: Int
         package let quorum: Int
-        /// Shards of which no copy runs.
+        /// Shards without a running server.
         package let shardsWithoutCopy: [Int]
 
         package var hasMajority: Bool { votersLeft >= quorum }
@@ -159,7 +160,8 @@ package struct Situations: Sendable {
 }
 
 extension SystemModel {
-    /// The pods' situation, with only the servers that count; nil for bare processes, and if the scheduler places them.
+    /// The pods' situation, with only the servers that count; nil without Kubernetes, or if the scheduler places the
+    /// pods.
     package var placedPods: Situation? {
         guard case .kubernetes(let deployment) = deployment, deployment.placement != nil else { return nil }
         return Situations(self).likeliest

@@ -5,7 +5,7 @@ package struct SizingDirectives: Sendable, Equatable {
     /// `maxmemory`; 0 is no bound.
     package var maxMemory = 0.0
     package var maxMemoryPolicy = "noeviction"
-    /// `auto-aof-rewrite-percentage`; 0 never rewrites by itself.
+    /// `auto-aof-rewrite-percentage`; 0 disables automatic rewrites.
     package var rewritePercentage = 100.0
     /// `auto-aof-rewrite-min-size`.
     package var rewriteMinimum = 64.0 * 1024 * 1024
@@ -20,7 +20,7 @@ package struct SizingDirectives: Sendable, Equatable {
     package var setListpackValue = 64.0
     package var zsetListpackEntries = 128.0
     package var zsetListpackValue = 64.0
-    /// `save`: empty where no snapshots are taken.
+    /// `save`: empty if no snapshots are taken.
     package var savePoints = SavePoint.usual
 
     package init() {}

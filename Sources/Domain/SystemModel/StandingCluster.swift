@@ -65,7 +65,7 @@ package struct StandingCluster: Sendable, Equatable {
         }
     }
 
-    /// The real slots behind a simulated range as answers name them: `0-99,200-8191`. Long lists are cut short.
+    /// The real slots behind a simulated range, as shown in output: `0-99,200-8191`. Long lists are truncated.
     package func slotText(of simulated: ClosedRange<Int>) -> String {
         let ranges = realSlots(of: simulated)
         let named = ranges.prefix(4).map { $0.count == 1 ? "\($0.lowerBound)" : "\($0.lowerBound)-\($0.upperBound)" }

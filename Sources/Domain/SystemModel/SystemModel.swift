@@ -1,8 +1,7 @@
 import Kubernetes
 package import RedisCluster
 
-/// A system to rehearse: what is there, how long things take, and what may be asked of it. Validated; immutable in a
-/// run.
+/// A system to simulate: its components, timings and requirements. It is validated, and immutable during a run.
 package struct SystemModel: Sendable {
     package var name: String
     package var engine: Engine
@@ -70,7 +69,7 @@ package struct ClusterShape: Sendable, Equatable {
     /// The replicas of master `index` at creation, ascending.
     package func replicas(of index: Int) -> [Int] { (masters..<nodes).filter { master(of: $0) == index } }
 
-    /// The same replicas and one more for each master, in turn.
+    /// A copy with one more replica for each master, assigned in turn.
     package var withAnotherReplica: ClusterShape {
         var shape = self
         shape.replicasPerMaster += 1
@@ -83,7 +82,7 @@ package struct ClusterShape: Sendable, Equatable {
 
 /// Where the servers run.
 package enum Deployment: Sendable {
-    /// Bare processes on hosts.
+    /// Servers on hosts, without Kubernetes.
     case processes(ProcessDeployment)
     /// Pods of one or several StatefulSets.
     case kubernetes(KubernetesDeployment)
@@ -116,7 +115,7 @@ package struct ProcessDeployment: Sendable {
 }
 
 extension SystemModel {
-    /// The pod's name, or the display name of a bare process.
+    /// The pod's name, or the display name of a server without Kubernetes.
     package func name(ofProcess server: Int) -> String {
         switch deployment {
         case .processes(let processes): processes.name(of: server)
@@ -133,7 +132,7 @@ extension SystemModel {
     }
 }
 
-/// Bytes and cores of a bare host; nil if not stated.
+/// The memory in bytes and the cores of a host without Kubernetes; nil if not stated.
 package struct HostResources: Sendable, Equatable {
     package var memoryBytes: Double?
     package var cores: Double?

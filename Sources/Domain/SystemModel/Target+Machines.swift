@@ -1,5 +1,5 @@
 extension Target {
-    /// The machines that it names.
+    /// The workers that it names.
     package var machines: [String] {
         switch self {
         case .node(let name): [name]

@@ -21,13 +21,13 @@ package struct AvailabilityRule: Sendable, Equatable {
     /// The longest time from Ready until the controller goes on.
     package var longestWait: Int64 { polls ? 2 * minimum : minimum }
 
-    /// The pass that a pod queues by becoming Ready; nil if there is none.
+    /// The time of the controller pass that is queued when a pod becomes Ready; nil if none is queued.
     package func check(afterReadyAt time: Int64) -> Int64? {
         guard minimum > 0 else { return nil }
         return time + minimum + (polls ? Self.second : 0)
     }
 
-    /// The pass that a pass queues; nil if there is none.
+    /// The time of the follow-up pass that a controller pass queues; nil if none is queued.
     ///
     /// - Parameter readySince: for each pod that is not available, when it became Ready; nil if it is not Ready.
     package func check(afterPassAt time: Int64, readySince: [Int64?]) -> Int64? {

@@ -1,19 +1,19 @@
 /// Pod disruption budgets and the eviction API (v1.17 pkg/controller/disruption and pkg/registry/core/pod/storage).
 ///
-/// Budgets bind `kubectl drain` and the eviction API. They bind neither crashes nor taint eviction, nor plain deletion,
-/// nor rolling updates.
+/// PDBs restrict `kubectl drain` and the eviction API. They don't restrict crashes, taint-based eviction, plain
+/// deletion or rolling updates.
 extension PodDisruptionBudget {
     package func covers(_ pod: Pod) -> Bool {
         guard let selector, pod.namespace == namespace else { return false }
         return selector.matches(pod.labels)
     }
 
-    /// How many more pods may go now: healthy minus desired, never below 0.
+    /// The number of disruptions allowed now: healthy minus desired pods, at least 0.
     ///
     /// - Parameters:
     ///   - healthy: covered pods that are Ready and not terminating.
-    ///   - expected: what the owning controllers ask for: a StatefulSet's replicas. A plain number as minimum looks at
-    ///     the pods that exist instead, which makes no difference to the result.
+    ///   - expected: the replica count of the owning controllers, such as a StatefulSet. An integer minimum counts
+    ///     the existing pods instead, which makes no difference to the result.
     package func allowedDisruptions(healthy: Int, expected: Int) -> Int {
         max(0, healthy - desired(expected: expected))
     }
@@ -40,15 +40,15 @@ extension PodDisruptionBudget.Amount {
 
 /// The response of the eviction API.
 package enum EvictionVerdict: Sendable, Equatable {
-    /// The pod is deleted gracefully; where a budget covers it, that budget shrinks by one.
+    /// The pod is deleted gracefully. If a PDB covers it, that PDB allows one disruption fewer.
     case granted
-    /// HTTP 429: the budget allows none. Drain tries again every 5 s.
+    /// HTTP 429: the PDB allows no disruption. Drain retries every 5 s.
     case tooManyRequests(budget: String)
-    /// HTTP 500: more than one budget covers the pod.
+    /// HTTP 500: more than one PDB covers the pod.
     case ambiguous
 
     /// - Parameters:
-    ///   - healthy: how many of the pods that a budget covers are Ready and not terminating, and how many are expected.
+    ///   - healthy: how many of the pods that a PDB covers are Ready and not terminating, and how many are expected.
     package init(
         evicting pod: Pod, budgets: [PodDisruptionBudget], version: KubernetesVersion,
         count: (PodDisruptionBudget) -> (healthy: Int, expected: Int)
@@ -71,7 +71,7 @@ package enum EvictionVerdict: Sendable, Equatable {
         }
         let (healthy, expected) = count(budget)
         let desired = budget.desired(expected: expected)
-        // A pod that is not Ready may be evicted if enough others are healthy, or if the budget allows it.
+        // A pod that is not Ready may be evicted if enough others are healthy, or if the PDB allows it.
         let isFree = isCurrent && !pod.ready && (budget.letsUnhealthyGo || healthy >= desired && desired > 0)
         let isGranted = isFree || budget.allowedDisruptions(healthy: healthy, expected: expected) > 0
         self = isGranted ? .granted : .tooManyRequests(budget: budget.name)

@@ -15,11 +15,11 @@ package struct NodeDisruption: Sendable, Equatable {
         package var ready: Int
         package var notReady: Int
         package var state: State
-        /// Nodes whose pods may begin to be evicted, per second.
+        /// The number of nodes per second on which eviction may begin.
         package var evictionsPerSecond: Double
     }
 
-    /// Zones in order of first sight; nodes without zone labels share one zone of empty names.
+    /// Zones in order of first appearance. Nodes without zone labels share one unnamed zone.
     package private(set) var zones: [ZoneState] = []
     /// True if every zone is fully disrupted: NoExecute taints are taken off and nothing is evicted until a node is
     /// ready again, when all timers restart.
@@ -27,7 +27,7 @@ package struct NodeDisruption: Sendable, Equatable {
 
     package static let unhealthyThreshold = 0.55
     package static let evictionsPerSecond = 0.1
-    /// In a partly disrupted zone of more than 50 nodes; 0 in a smaller one.
+    /// The rate in a partly disrupted zone of more than 50 nodes. In a smaller zone the rate is 0.
     package static let secondaryEvictionsPerSecond = 0.01
     package static let largeZone = 50
 
@@ -68,7 +68,7 @@ package struct NodeDisruption: Sendable, Equatable {
 
     private static func rate(of zone: ZoneState) -> Double {
         switch zone.state {
-        // A zone that is wholly lost while others live is evicted at the full rate.
+        // A fully disrupted zone is evicted at the full rate while other zones are up.
         case .normal, .full: evictionsPerSecond
         case .partial: zone.ready + zone.notReady > largeZone ? secondaryEvictionsPerSecond : 0
         }

@@ -4,11 +4,11 @@
 package struct NodeLifecycle: Sendable, Equatable {
     package static let second: Int64 = 1_000_000_000
 
-    /// The controller looks at all nodes this often.
+    /// The interval between the controller's checks of all nodes.
     package var monitorPeriod = 5 * second
     /// A lease that was last renewed longer ago than this makes the node Unknown.
     package var monitorGrace: Int64
-    /// Admission gives every pod without its own tolerations of this length for not-ready and unreachable.
+    /// The not-ready and unreachable toleration that admission adds to pods that don't have their own.
     package var defaultToleration = 300 * second
     private let taintsInSamePass: Bool
 
@@ -17,7 +17,7 @@ package struct NodeLifecycle: Sendable, Equatable {
         taintsInSamePass = release.taintsInSamePass
     }
 
-    /// When the pass of the monitor happens that finds the node silent; passes are at `monitorPhase` + k × the period.
+    /// The time of the monitor pass that finds the node unresponsive. Passes run at `monitorPhase` + k × the period.
     ///
     /// In that pass all pods of the node become not ready and leave Endpoints, and the NoSchedule taint is set.
     package func unknownAt(lastRenewal: Int64, monitorPhase: Int64) -> Int64 {
@@ -53,7 +53,7 @@ extension Int64 {
     }
 }
 
-/// The tokens by which the controller starts evictions of a zone's nodes: one at once, then one every 1/rate.
+/// Rate-limits evictions of a zone's nodes: the first starts at once, then one every 1/rate.
 ///
 /// client-go flowcontrol's token bucket with burst 1.
 package struct EvictionLimiter: Sendable, Equatable {

@@ -1,6 +1,6 @@
 /// The pods of one or several StatefulSets of one namespace, numbered consecutively.
 ///
-/// Each set keeps its own ordinals, template, claims, policies. A pod's number says nothing about them.
+/// Each set keeps its own ordinals, template, claims and policies. A pod's number is independent of them.
 package struct PodRoster: Sendable, Equatable {
     /// A pod's set and ordinal.
     package struct Seat: Sendable, Equatable {
@@ -14,19 +14,19 @@ package struct PodRoster: Sendable, Equatable {
         }
     }
 
-    /// Each with as many replicas as it has pods here.
+    /// Each set's replica count equals its number of pods in the roster.
     package private(set) var sets: [StatefulSet]
-    /// By number.
+    /// Indexed by pod number.
     package private(set) var seats: [Seat]
     /// The number of each pod, by set and ordinal.
     private var numbers: [[Int]]
 
-    /// The pods of one set: their numbers are their ordinals.
+    /// A roster of one set, in which pod numbers equal ordinals.
     package init(_ set: StatefulSet) {
         self.init([set], order: (0..<max(set.replicas, 0)).map { Seat(set: 0, ordinal: $0) })
     }
 
-    /// - Parameter order: every pod of the sets once.
+    /// - Parameter order: lists each pod of the sets exactly once.
     package init(_ sets: [StatefulSet], order: [Seat]) {
         self.sets = sets
         seats = order
@@ -44,7 +44,7 @@ package struct PodRoster: Sendable, Equatable {
 
     package func number(set: Int, ordinal: Int) -> Int { numbers[set][ordinal] }
 
-    /// The pods in the order in which they are created: of each set the lowest ordinal first.
+    /// Pod numbers in creation order: within each set, the lowest ordinal first.
     var numbersByTurn: [Int] {
         var next = Array(repeating: 0, count: sets.count)
         return seats.map { seat in
@@ -77,7 +77,7 @@ package struct PodRoster: Sendable, Equatable {
         sets.reduce(0) { $0 + (budget.covers($1.pod(ordinal: 0, version: version)) ? $1.replicas : 0) }
     }
 
-    /// Selects the pods of all sets: by the labels that all of them select by, else by the pods' names.
+    /// Selects the pods of all sets: by the labels common to their selectors, or else by pod name.
     package var selector: LabelSelector {
         guard sets.count > 1 else { return sets[0].selector }
         var selector = LabelSelector()
@@ -99,7 +99,7 @@ package struct PodRoster: Sendable, Equatable {
 
     // MARK: Changes
 
-    /// Changes every set in anything but its number of pods.
+    /// Applies a change to every set. The change must not alter the number of pods.
     package mutating func changeSets(_ change: (inout StatefulSet) -> Void) {
         for index in sets.indices { change(&sets[index]) }
     }

@@ -26,18 +26,18 @@ package struct StatefulSetController: Sendable {
         var isHealthy: Bool { isRunningAndReady && !isTerminating }
     }
 
-    /// The template that a pod was made from: the one in force, or the one being rolled out. Equal while nothing rolls.
+    /// The template that a pod was created from: the current one or the update. They are equal outside a rollout.
     package enum Revision: Sendable, Equatable { case current, update }
 
     package enum Action: Sendable, Equatable {
         case create(ordinal: Int, revision: Revision)
-        /// A graceful delete; the object goes when the kubelet is done.
+        /// A graceful delete. The object is removed when the kubelet has finished.
         case delete(ordinal: Int, because: Reason)
     }
 
     package enum Reason: String, Sendable { case finished, scaleDown, update }
 
-    /// Why a pass ended early. OrderedReady waits for one pod, and so for all above it.
+    /// Why a pass ended early. Under OrderedReady, waiting for one pod blocks all higher ordinals.
     package enum Wait: Sendable, Equatable {
         case forTermination(ordinal: Int)
         case forReadiness(ordinal: Int)
@@ -45,7 +45,7 @@ package struct StatefulSetController: Sendable {
 
     package struct Pass: Sendable, Equatable {
         package var actions: [Action]
-        /// Nil if nothing is waited for.
+        /// Nil if the controller is not waiting.
         package var waiting: Wait?
 
         package init(actions: [Action] = [], waiting: Wait? = nil) {
@@ -91,7 +91,7 @@ package struct StatefulSetController: Sendable {
         return pass
     }
 
-    /// No new pod comes before every old one is gone; false if there are no old pods.
+    /// Removes all old pods before any new one is created. Returns false if there are no old pods.
     private func clear(_ pods: [Replica], _ pass: inout Pass) -> Bool {
         let old = pods.filter { $0.revision != .update }
         pass.actions = old.filter { !$0.isTerminating }.map { .delete(ordinal: $0.ordinal, because: .update) }
@@ -111,7 +111,7 @@ package struct StatefulSetController: Sendable {
                 continue
             }
             if isFinished(pod) && !pod.isTerminating {
-                // Its successor can be created only once the object is gone: one name, one pod.
+                // The replacement has the same name, so it can be created only after this object is gone.
                 pass.actions.append(.delete(ordinal: ordinal, because: .finished))
                 if isOrdered { return }
                 continue
@@ -146,8 +146,8 @@ package struct StatefulSetController: Sendable {
         }
     }
 
-    /// One pod at a time from the highest ordinal down, under either policy; a pod that is not healthy holds it up,
-    /// even one that already has the new template.
+    /// Updates one pod at a time from the highest ordinal down, under either policy. An unhealthy pod blocks the
+    /// update, even if it already has the new template.
     private func update(_ pods: [Replica], _ pass: inout Pass) {
         guard case .rollingUpdate(let partition) = strategy, replicas > 0 else { return }
         if maxUnavailable > 1 { return updateSeveral(pods, from: max(partition, 0), &pass) }
@@ -179,7 +179,7 @@ package struct StatefulSetController: Sendable {
             guard let pod = pods.first(where: { $0.ordinal == ordinal }), pod.revision != .update, !pod.isTerminating,
                 !pass.actions.contains(.delete(ordinal: ordinal, because: .finished))
             else { continue }
-            // Under Parallel a pod that is unavailable already is replaced whatever the budget says.
+            // Under Parallel, a pod that is already unavailable is replaced regardless of `maxUnavailable`.
             if policy == .parallel, away.contains(ordinal) {
                 pass.actions.append(.delete(ordinal: ordinal, because: .update))
             } else if budget > 0 {

@@ -16,7 +16,7 @@ extension StatefulSet {
         return number - firstNumber
     }
 
-    /// `NAME-HASH-RANDOM`, both of the letters that can't form words (apimachinery/pkg/util/rand).
+    /// Matches `NAME-HASH-RANDOM`. Both suffixes use the vowel-free alphabet of apimachinery/pkg/util/rand.
     private func isOwn(_ podName: String) -> Bool {
         if podName == name { return true }
         let parts = podName.dropFirst(name.count).split(separator: "-", omittingEmptySubsequences: false)

@@ -5,7 +5,7 @@ package enum ImagePull: Sendable, Equatable {
     case ifNotPresent
     case never
 
-    /// The policy in force: the container's own, or `Always` for the tag `latest` and for none (v1.17 core defaults).
+    /// The effective policy: the container's own, or `Always` if the tag is `latest` or absent (v1.17 core defaults).
     package init(of container: Container) {
         switch container.imagePullPolicy {
         case "Always": self = .always
@@ -17,7 +17,7 @@ package enum ImagePull: Sendable, Equatable {
 }
 
 extension Container {
-    /// The image's name with the tag or digest that it means.
+    /// The image name with its explicit or implied tag, or its digest.
     package var taggedImage: String { ImageLocality.normalized(image) }
 
     /// The image's tag is `latest`, or there is neither a tag nor a digest.

@@ -2,20 +2,20 @@ package import Randomness
 
 /// The timing of a kubelet's periodic work and retries. Times are ns.
 package struct KubeletRhythm: Sendable, Equatable {
-    /// Objects of pods that are gone wait for the kubelet's next round through all statuses (status_manager.go,
-    /// syncPeriod); since 1.27 they go at once.
+    /// Whether terminated pods are removed only at the kubelet's next periodic status sync (status_manager.go,
+    /// syncPeriod). Since 1.27 they are removed at once.
     package var removesInRounds: Bool
-    /// Since 1.35 a pod whose container has to wait is synced again when the wait is over (pod_workers.go,
-    /// completeWork; kubernetes/kubernetes#133066); before, every 10 to 15 s, whatever the wait was.
+    /// Since 1.35, a pod whose container is in back-off is synced again when the back-off ends (pod_workers.go,
+    /// completeWork; kubernetes/kubernetes#133066). Before, it was synced every 10 to 15 s regardless of the back-off.
     package var knowsEndOfBackOff: Bool
 
-    /// Between two rounds.
+    /// The interval between status syncs.
     package static let round: Int64 = 10_000_000_000
 
     private static let second = 1_000_000_000.0
     /// `backOffPeriod`.
     private static let retry = 10 * second
-    /// `syncFrequency`: no wait is longer.
+    /// `syncFrequency`, the upper bound on any wait.
     private static let longest = 60 * second
 
     package init(of release: KubernetesRelease) {
@@ -39,9 +39,9 @@ package struct KubeletRhythm: Sendable, Equatable {
         return now
     }
 
-    /// How long after a cut of `length` the kubelet receives pod updates again. Its watch is retried after 0.8 s,
-    /// doubling up to 30 s, with up to 100 % jitter (client-go, reflector.go). A cut-off kubelet's connection breaks
-    /// when its health checks fail.
+    /// How long after a network partition of `length` the kubelet receives pod updates again. Its watch is retried
+    /// after 0.8 s, doubling up to 30 s, with up to 100 % jitter (client-go, reflector.go). A partitioned kubelet's
+    /// connection breaks when its health checks fail.
     package static func deafness(after length: Int64, _ dice: inout RandomStream) -> Int64 {
         var tried = brokenAfter
         var wait = 0.8 * second

@@ -1,8 +1,8 @@
-/// The state of the far end of a TCP connection, where its process's network namespace is gone too.
+/// The state of the remote end of a TCP connection after its process and network namespace are gone.
 package enum PeerSituation: Sendable, Equatable {
-    /// The pod and its address are gone; its node, which is also the peer's, lives.
+    /// The pod and its address are gone. Its node is up, and the peer is on the same node.
     case podGoneSameNode
-    /// The pod and its address are gone; its node, another, lives.
+    /// The pod and its address are gone. Its node is up, and the peer is on another node.
     case podGoneOtherNode
     /// The node lost power or is cut off.
     case nodeDead(PodNetwork)
@@ -16,16 +16,16 @@ package enum PodNetwork: String, Sendable, CaseIterable {
 
 /// The result of a new connect() to such an address.
 package enum ConnectOutcome: Sendable, Equatable {
-    /// EHOSTUNREACH, once the neighbour entry is gone: a cached one first keeps it silent.
+    /// EHOSTUNREACH, once the neighbour entry has expired. While it is cached, there is no response.
     case unreachable
-    /// Nothing, until TCP itself gives up: ETIMEDOUT.
+    /// No response until TCP gives up with ETIMEDOUT.
     case silent
 }
 
 extension PeerSituation {
     package var connect: ConnectOutcome {
         switch self {
-        // The living node fails to resolve the address, and answers other nodes with ICMP host unreachable.
+        // The node is up but fails to resolve the address, and sends other nodes ICMP host unreachable.
         case .podGoneSameNode, .podGoneOtherNode: .unreachable
         // The failure of the outer packet is not translated to the inner connection.
         case .nodeDead(.vxlan): .silent
@@ -35,8 +35,8 @@ extension PeerSituation {
     }
 }
 
-/// Pod addresses on one node, handed out round robin: the one after the last, so that a new pod never has its
-/// predecessor's until the range wraps (containernetworking host-local).
+/// Pod addresses on one node, allocated round robin, so that a new pod doesn't get its predecessor's address until the
+/// range wraps (containernetworking host-local).
 package struct PodAddressPool: Sendable, Equatable {
     package let prefix: String
     /// The host number given out last.
@@ -44,7 +44,7 @@ package struct PodAddressPool: Sendable, Equatable {
     private var used: [Int] = []
 
     /// - Parameters:
-    ///   - prefix: of a /24, such as `10.244.1`.
+    ///   - prefix: the prefix of a /24, such as `10.244.1`.
     ///   - last: the host number last given out; 1 is the gateway's.
     package init(prefix: String, last: Int = 1) {
         self.prefix = prefix
@@ -63,14 +63,14 @@ package struct PodAddressPool: Sendable, Equatable {
         return nil
     }
 
-    /// Takes one address out of turn; false if it is outside this range, or taken.
+    /// Reserves a specific address; false if it is outside this range or already taken.
     package mutating func claim(_ address: String) -> Bool {
         guard let host = host(of: address), !used.contains(host) else { return false }
         used.append(host)
         return true
     }
 
-    /// Gives an address back; one that was not taken here is ignored.
+    /// Releases an address. One that was not allocated here is ignored.
     package mutating func release(_ address: String) {
         guard let host = host(of: address) else { return }
         used.removeAll { $0 == host }

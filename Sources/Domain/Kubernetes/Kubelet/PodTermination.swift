@@ -1,4 +1,4 @@
-/// The end of a pod's containers after a graceful delete (v1.17 kuberuntime_container.go). All times in ns.
+/// The termination of a pod's containers after a graceful delete (v1.17 kuberuntime_container.go). All times in ns.
 package struct PodTermination: Sendable, Equatable {
     /// The minimum grace period that remains after preStop.
     package static let minimumWindow: Int64 = 2_000_000_000

@@ -11,9 +11,9 @@ package enum QualityOfService: Sendable {
 }
 
 extension KubernetesVersion {
-    /// The weight of a cgroup whose pods request `milli` millicores (MilliCPUToShares): 1,024 `cpu.shares` a core, and
-    /// 2 at least. cgroup v2, which kubelets of 1.17 don't know, has weights of its own, 1 at least (getCPUWeight); the
-    /// other formula of newer runtimes (runc 1.3.2, crun 1.23) is for the containers inside a pod.
+    /// The weight of a cgroup whose pods request `milli` millicores (MilliCPUToShares): 1,024 `cpu.shares` per core,
+    /// and at least 2. cgroup v2, which 1.17 kubelets don't support, has its own weights of at least 1 (getCPUWeight).
+    /// Newer runtimes (runc 1.3.2, crun 1.23) use a different formula, but only for the containers inside a pod.
     package func processorWeight(ofRequest milli: Int) -> Int {
         let shares = max(2, min(max(milli, 0), 256_000) * 1024 / 1000)
         return self == .v117 ? shares : 1 + (shares - 2) * 9999 / 262_142
@@ -21,14 +21,14 @@ extension KubernetesVersion {
 }
 
 extension PodSpec {
-    /// ComputePodQOS: by what the pod asks for as a whole, if it does, else by what its containers ask for.
+    /// ComputePodQOS: uses the pod-level resources if there are any, else those of the containers.
     package var qualityOfService: QualityOfService {
         let whole = podLevel.flatMap { $0 == PodLevelResources() ? nil : $0 }
         let parts = whole.map { [(requests: $0.requests, limits: $0.limits)] }
         let asked = parts ?? (initContainers + containers).map { (requests: $0.requests, limits: $0.limits) }
         let measures = [\ContainerResources.cpuMilli, \.memoryBytes]
         let amounts = asked.flatMap { part in
-            // A request that is left out is the limit (API defaulting).
+            // An omitted request defaults to the limit (API defaulting).
             measures.map { measure in
                 let limit = part.limits[keyPath: measure]
                 return (request: part.requests[keyPath: measure] ?? limit ?? 0, limit: limit ?? 0)

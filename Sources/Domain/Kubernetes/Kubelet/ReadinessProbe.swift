@@ -6,13 +6,13 @@ package struct ReadinessProbe: Sendable, Equatable {
     package var successThreshold: Int
     /// The probe also requires that a replica's link to its master is up.
     package var waitsForLink = false
-    /// It stops waiting for that link while the replica's master is flagged PFAIL or FAIL.
+    /// The probe does not require that link while the replica's master is flagged PFAIL or FAIL.
     package var passesWithoutMaster = false
     /// The probe also requires that the server's cluster_state is ok.
     package var waitsForState = false
 
-    /// It does not look at what the server answers: a connection is enough, or redis-cli's exit status, which is 0 for
-    /// errors too.
+    /// The probe ignores the server's reply. It checks only the connection, or redis-cli's exit status, which is 0 for
+    /// error replies too.
     package var passesWhileLoading = false
 
     /// The defaults are those of the API.
@@ -22,14 +22,14 @@ package struct ReadinessProbe: Sendable, Equatable {
         self.successThreshold = max(1, successThreshold)
     }
 
-    /// Between two tries, ns.
+    /// The interval between attempts, ns.
     package var period: Int64 { Int64(periodSeconds) * 1_000_000_000 }
 
-    /// From the container's start to the first try that asks it, ns (pkg/kubelet/prober, worker.go: run and doProbe).
+    /// The time from the container's start to the first probe, ns (pkg/kubelet/prober, worker.go: run and doProbe).
     ///
-    /// Tries come once a period, and those within the initial delay are skipped. Those of v1.17 begin at a random
-    /// phase; the current release tries as soon as the kubelet has seen the container run, for which it looks every
-    /// second (prober_manager.go: UpdatePodStatus; pkg/kubelet/pleg).
+    /// Probes run once a period, and those within the initial delay are skipped. v1.17 starts at a random phase. The
+    /// current release probes as soon as the kubelet sees the container running, which it checks every second
+    /// (prober_manager.go: UpdatePodStatus; pkg/kubelet/pleg).
     ///
     /// - Parameter phase: a random number from 0 to 1.
     package func firstTry(_ version: KubernetesVersion, phase: Double) -> Int64 {

@@ -1,12 +1,12 @@
 /// How long the kubelet waits before it starts a container again: 0, 10, 20, 40, 80, 160, 300, 300... s.
 ///
-/// client-go util/flowcontrol/backoff.go with the kubelet's 10 s and 300 s. A wait is counted from the container's end.
-/// The wait depends on the last start: more than 10 minutes between that and the end, and there is none; more than 10
-/// minutes between two starts, and the doubling restarts.
+/// client-go util/flowcontrol/backoff.go with the kubelet's 10 s and 300 s. The wait counts from the container's exit.
+/// There is no wait if the container ran for more than 10 minutes, and the doubling starts over if two starts are more
+/// than 10 minutes apart.
 package struct RestartBackOff: Sendable, Equatable {
     package static let initial: Int64 = 10_000_000_000
     package static let maximum: Int64 = 300_000_000_000
-    /// Twice the maximum without a restart forgets what was before.
+    /// The back-off resets after twice the maximum without a restart.
     package static let expiry = 2 * maximum
 
     private var backOff: Int64?
@@ -29,9 +29,9 @@ package struct RestartBackOff: Sendable, Equatable {
         return start
     }
 
-    /// The same for a container that the kubelet stopped itself, as after failed probes. The restart happens in the
-    /// same pass, which only knows of the container before that: there is a wait if that one ended too recently, and
-    /// none after the first (kuberuntime_manager.go: SyncPod, doBackOff).
+    /// The restart time of a container that the kubelet stopped itself, as after failed probes. The restart happens in
+    /// the same sync, which sees only the previous container. So there is a wait only if that container exited too
+    /// recently, and never after the first container (kuberuntime_manager.go: SyncPod, doBackOff).
     package mutating func restart(stoppedAt end: Int64) -> Int64 {
         guard let before = lastEnd else {
             lastEnd = end

@@ -4,10 +4,10 @@ package struct PodAffinityTerm: Sendable, Equatable {
     package var labelSelector: LabelSelector?
     /// Empty means the namespace of the pod that has the term.
     package var namespaces: [String]
-    /// Namespaces by their labels, besides those named; nil is none, an empty selector all. v1.17 doesn't know it.
+    /// Selects further namespaces by label; nil selects none, an empty selector all. Not supported in v1.17.
     package var namespaceSelector: LabelSelector?
     package var topologyKey: String
-    /// Labels in which a pod must be (un)like the one that has the term, besides the selector. v1.17 doesn't know them.
+    /// Label keys whose values must match (or differ from) those of the term's own pod. Not supported in v1.17.
     package var matchLabelKeys: [String]
     package var mismatchLabelKeys: [String]
 
@@ -66,7 +66,7 @@ package struct PreferredNodeTerm: Sendable, Equatable {
 }
 
 package struct NodeAffinity: Sendable, Equatable {
-    /// One of the terms must match; nil demands nothing.
+    /// One of the terms must match; nil means no requirement.
     package var required: [NodeSelectorTerm]?
     package var preferred: [PreferredNodeTerm]
 
@@ -96,7 +96,7 @@ package struct Toleration: Sendable, Equatable {
         case exists = "Exists"
     }
 
-    /// Empty, with `exists`, tolerates every key.
+    /// An empty key with `exists` tolerates every key.
     package var key: String
     package var `operator`: Operator
     package var value: String

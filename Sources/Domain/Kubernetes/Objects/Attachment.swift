@@ -1,5 +1,5 @@
-/// Whether a volume is a disk that is attached to one node at a time. A pod that comes to another node waits until it
-/// is detached from the one before, and for six minutes if that one does not answer (attachdetach/reconciler).
+/// Whether a volume is a disk that attaches to one node at a time. A pod that moves to another node waits until the
+/// disk is detached from the old node, or for six minutes if that node is unresponsive (attachdetach/reconciler).
 package enum Attachment {
     /// Drivers that need no attach step, or whose disks never leave a node (`attachRequired: false`).
     private static let unattached = [
@@ -10,18 +10,18 @@ package enum Attachment {
 
     /// - Parameters:
     ///   - driver: a CSI driver, a provisioner, or a kind of volume that is built into Kubernetes.
-    ///   - parameters: of the class.
-    ///   - modes: what may be done with it from several nodes at once is attached to several.
+    ///   - parameters: the class's parameters.
+    ///   - modes: the access modes. A volume that several nodes may use at once attaches to several.
     package static func isExclusive(driver: String, parameters: Labels = [:], modes: [AccessMode]) -> Bool {
-        // Disks of the large clouds, whatever a claim asks for.
+        // Disks of the large clouds are exclusive, whatever the claim asks for.
         if case .zone = VolumeReach(provisioner: driver) { return true }
         let isShared = modes.contains(.readWriteMany) || modes.contains(.readOnlyMany)
         guard !isShared, !unattached.contains(driver), VolumeReach(provisioner: driver) != .node else { return false }
         return StorageKind(driver: driver, parameters: parameters) == .disk
     }
 
-    /// The same for the volumes that a set's pods claim. A bound volume gives its own driver; for the others the class
-    /// does.
+    /// Whether the volumes that a set's pods claim are exclusive. The driver comes from a bound volume, or else the
+    /// class.
     package static func isExclusive(toPodsOf set: StatefulSet, in objects: ClusterObjects) -> Bool {
         let named = set.template.spec.claimNames
         let own = objects.persistentVolumeClaims.filter { $0.namespace == set.namespace && named.contains($0.name) }

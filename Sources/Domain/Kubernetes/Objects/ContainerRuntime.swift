@@ -1,10 +1,10 @@
 /// A node's container runtime, the main factor in container start time.
 package enum ContainerRuntime: Sendable, Equatable {
-    /// containerd, CRI-O and whatever else the kubelet speaks to directly.
+    /// containerd, CRI-O and any other runtime that the kubelet calls directly.
     case cri
     /// Docker from 17.03 on, behind the dockershim or cri-dockerd.
     case docker
-    /// Docker 1.x, as distributions of its time had it.
+    /// Docker 1.x, as shipped by distributions at the time.
     case docker1
 
     /// - Parameter version: as nodes report it: `containerd://1.6.20`, `docker://1.13.1`; nil if it names none.

@@ -5,7 +5,7 @@ package enum KubernetesVersion: String, Sendable, CaseIterable {
     case v117 = "1.17"
     case current
 
-    /// The release whose source the rules were read from. It stands in if the input names no release.
+    /// The release whose source the rules were read from. It is the default if the input names no release.
     package var release: KubernetesRelease { KubernetesRelease(major: 1, minor: self == .v117 ? 17 : 34) }
 
     /// Maps any release to the nearer of the two.
@@ -57,15 +57,15 @@ package struct KubernetesRelease: Sendable, Hashable, Comparable, CustomStringCo
 
     package var description: String { "v\(major).\(minor)" }
 
-    /// The nearest of the two sets of rules. 1.18 has the filters, scores and weights of 1.17, and follows a pod's own
-    /// topologySpreadConstraints besides (algorithmprovider/registry.go); 1.19 weighs them as the current release does.
+    /// The nearer of the two rule sets. 1.18 has the filters, scores and weights of 1.17, and also honours a pod's own
+    /// topologySpreadConstraints (algorithmprovider/registry.go). 1.19 weights them as the current release does.
     package var rules: KubernetesVersion { self < Self(major: 1, minor: 19) ? .v117 : .current }
 
     /// `--node-monitor-grace-period` by default: 50 s since 1.32 (kubernetes/kubernetes#126287).
     package var nodeMonitorGraceSeconds: Int64 { self < Self(major: 1, minor: 32) ? 40 : 50 }
 
-    /// Kubelets remove a pod's object as soon as nothing of it is left, since 1.27; before, they looked again every few
-    /// seconds whether its containers were cleaned up (kubernetes/kubernetes#115331).
+    /// Since 1.27, kubelets remove a pod's object as soon as the pod is cleaned up. Before, they polled every few
+    /// seconds for the cleanup of its containers (kubernetes/kubernetes#115331).
     package var removesPodsPromptly: Bool { self >= Self(major: 1, minor: 27) }
 
     /// StatefulSets have `minReadySeconds` by default since 1.23 (KEP-2599); older API servers drop the field.
@@ -83,8 +83,8 @@ package struct KubernetesRelease: Sendable, Hashable, Comparable, CustomStringCo
     /// (kubernetes/kubernetes#120816).
     package var taintsInSamePass: Bool { self >= Self(major: 1, minor: 34) }
 
-    /// A StatefulSet's `maxUnavailable` counts by default: it did from 1.35.0 to 1.35.3, broke the updates of sets
-    /// under Parallel, and does again from 1.37 on (kubernetes/kubernetes#137926, #139466).
+    /// Whether a StatefulSet's `maxUnavailable` is honoured by default: from 1.35.0 to 1.35.3, when it broke updates
+    /// under Parallel, and again since 1.37 (kubernetes/kubernetes#137926, #139466).
     package var updatesSeveralPods: Bool {
         if self == Self(major: 1, minor: 35) { return patch.map { $0 < 4 } ?? false }
         return self >= Self(major: 1, minor: 37)
@@ -92,8 +92,8 @@ package struct KubernetesRelease: Sendable, Hashable, Comparable, CustomStringCo
 }
 
 extension KubernetesVersion {
-    /// The release of the control plane, as far as its nodes tell: a kubelet is never newer than its API server, so it
-    /// is the newest of theirs. Nil if none reports its version.
+    /// The control plane's release, inferred as the newest kubelet version, since a kubelet is never newer than its API
+    /// server. Nil if no node reports its version.
     package static func release(of nodes: [KubernetesNode]) -> KubernetesRelease? {
         nodes.compactMap { $0.kubeletVersion.flatMap { KubernetesRelease($0) } }.max()
     }

@@ -62,7 +62,7 @@ package struct LabelSelector: Sendable, Equatable {
 /// A term of a node selector: conditions on labels and on fields; all must hold. A term without any matches nothing.
 package struct NodeSelectorTerm: Sendable, Equatable {
     package var matchExpressions: [LabelRequirement]
-    /// Upstream knows one field: `metadata.name`.
+    /// Upstream supports only one field: `metadata.name`.
     package var matchFields: [LabelRequirement]
 
     package init(matchExpressions: [LabelRequirement] = [], matchFields: [LabelRequirement] = []) {

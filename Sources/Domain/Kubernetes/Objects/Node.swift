@@ -1,4 +1,4 @@
-/// Cpu, memory and what else is counted, requested or available.
+/// Requested or available amounts of CPU, memory and other resources.
 package struct Resources: Sendable, Equatable {
     /// Milli-cores.
     package var cpuMilli: Int
@@ -64,7 +64,7 @@ package struct AttachedVolumes: Sendable, Equatable {
     }
 }
 
-/// A Node object: what scheduling and the node life cycle read of it.
+/// The fields of a Node object that scheduling and the node lifecycle use.
 package struct KubernetesNode: Sendable, Equatable {
     package var name: String
     package var labels: Labels
@@ -75,9 +75,9 @@ package struct KubernetesNode: Sendable, Equatable {
     /// `spec.podCIDR`: the range of its pods' addresses.
     package var podCIDR: String?
     package var allocatable: Resources
-    /// `spec.providerID`: which machine of a cloud it is, such as `aws:///eu-central-1a/i-0123`.
+    /// `spec.providerID`: the cloud instance, such as `aws:///eu-central-1a/i-0123`.
     package var providerID: String?
-    /// How many pods the node takes; kubelets default to 110.
+    /// The maximum number of pods on the node; kubelets default to 110.
     package var allocatablePods: Int
     package var images: [NodeImage]
     /// The Ready condition.
@@ -127,7 +127,7 @@ extension KubernetesNode {
         return !["kind", "k3s", "rke2", "k0s", "microk8s", "minikube"].contains(scheme)
     }
 
-    /// kubeadm marks the machines of the control plane by label and taint, both of one prefix.
+    /// kubeadm marks control-plane nodes with a label and a taint that have the same prefix.
     package var isControlPlane: Bool {
         let roles = ["node-role.kubernetes.io/master", "node-role.kubernetes.io/control-plane"]
         return roles.contains { role in labels[role] != nil || taints.contains { $0.key == role } }

@@ -1,7 +1,7 @@
 package struct ContainerPort: Sendable, Equatable {
     package var name: String
     package var containerPort: Int
-    /// A port of the node itself; nil takes none.
+    /// A port on the node itself; nil if none is used.
     package var hostPort: Int?
     package var hostIP: String
     package var `protocol`: String
@@ -45,7 +45,7 @@ package struct Container: Sendable, Equatable {
     package var image: String
     package var command: [String]
     package var arguments: [String]
-    /// Nil: that of the image.
+    /// Nil uses the image's working directory.
     package var workingDirectory: String?
     package var requests: ContainerResources
     package var limits: ContainerResources
@@ -54,7 +54,7 @@ package struct Container: Sendable, Equatable {
     package var variables: [ContainerVariable]
     /// ConfigMaps whose keys all become variables.
     package var variableMaps: [String]
-    /// Nil: `Always` where the image's tag is `latest` or absent, else `IfNotPresent`.
+    /// Nil means `Always` if the image's tag is `latest` or absent, else `IfNotPresent`.
     package var imagePullPolicy: String?
     /// Its run time counts towards the grace period.
     package var preStop: PreStopHandler?
@@ -117,7 +117,7 @@ package struct ContainerVariable: Sendable, Equatable {
     package enum Source: Sendable, Equatable {
         case text(String)
         case configMap(name: String, key: String)
-        /// A secret, or what only the pod knows, such as its address.
+        /// A secret, or a value known only at run time, such as the pod's address.
         case other
     }
 
@@ -130,12 +130,12 @@ package struct ContainerVariable: Sendable, Equatable {
     }
 }
 
-/// A volume of a pod, and what it is made of.
+/// A volume of a pod, and its source.
 package struct PodVolume: Sendable, Equatable {
     package enum Source: Sendable, Equatable {
         case claim(String)
         case configMap(String)
-        /// It lives as long as the pod; in memory it goes when the worker boots, too.
+        /// Lasts as long as the pod. An in-memory volume is also lost when the worker reboots.
         case emptyDir(inMemory: Bool)
         /// A directory of the worker.
         case hostPath(String)
@@ -166,7 +166,7 @@ package struct OwnerReference: Sendable, Equatable {
     }
 }
 
-/// `spec.resources`: what all containers of a pod have together. Current releases know it.
+/// `spec.resources`: the resources that all containers of a pod share. Only current releases support it.
 package struct PodLevelResources: Sendable, Equatable {
     package var requests: ContainerResources
     package var limits: ContainerResources
@@ -222,7 +222,7 @@ package struct PodSpec: Sendable, Equatable {
         self.subdomain = subdomain
     }
 
-    /// Names of the claims that the pod's volumes name, in order.
+    /// The names of the claims that the pod's volumes refer to, in order.
     package var claimNames: [String] {
         volumes.compactMap { volume in
             if case .claim(let name) = volume.source { name } else { nil }
@@ -288,6 +288,6 @@ package struct Pod: Sendable, Equatable {
 
     package var controller: OwnerReference? { owners.first(where: \.isController) }
 
-    /// Succeeded or Failed: the scheduler and the kubelet count it no more.
+    /// Succeeded or Failed: the scheduler and the kubelet no longer count the pod.
     package var isFinished: Bool { phase == .succeeded || phase == .failed }
 }

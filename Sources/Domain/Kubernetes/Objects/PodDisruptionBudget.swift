@@ -1,5 +1,5 @@
 package struct PodDisruptionBudget: Sendable, Equatable {
-    /// A number of pods, or a share of the expected ones in percent.
+    /// A number of pods, or a percentage of the expected pods.
     package enum Amount: Sendable, Equatable {
         case count(Int)
         case percent(Int)
@@ -15,7 +15,7 @@ package struct PodDisruptionBudget: Sendable, Equatable {
     /// Nil selects no pod.
     package var selector: LabelSelector?
     package var rule: Rule
-    /// `unhealthyPodEvictionPolicy: AlwaysAllow`: pods that are not Ready may go whatever the budget says.
+    /// `unhealthyPodEvictionPolicy: AlwaysAllow`: pods that are not Ready may be evicted regardless of the PDB.
     package var letsUnhealthyGo = false
 
     package init(namespace: String = "default", name: String, selector: LabelSelector?, rule: Rule) {

@@ -1,12 +1,12 @@
-/// Amounts of resources besides cpu and memory, in whole units or bytes: of `ephemeral-storage`, `hugepages-2Mi`,
-/// `nvidia.com/gpu`. An amount of 0 that is written is not the same as none.
+/// Amounts of resources other than CPU and memory, such as `ephemeral-storage`, `hugepages-2Mi` or `nvidia.com/gpu`, in
+/// whole units or bytes. An explicit 0 is not the same as no entry.
 package typealias ResourceAmounts = SortedEntries<Int>
 
 extension ResourceAmounts {
     package static var ephemeralStorage: String { "ephemeral-storage" }
 
-    /// Whether nodes may offer, and pods request, something of this name besides cpu and memory: resources that aren't
-    /// Kubernetes' own have a domain (IsStandardContainerResourceName, IsExtendedResourceName).
+    /// Whether this is a valid name for a resource other than CPU and memory. Extended resources have a domain prefix
+    /// (IsStandardContainerResourceName, IsExtendedResourceName).
     package static func isResource(_ name: String) -> Bool {
         name == ephemeralStorage || name.hasPrefix("hugepages-") || name.hasPrefix("attachable-volumes-")
             || name.contains("/")

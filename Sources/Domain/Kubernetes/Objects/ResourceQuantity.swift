@@ -57,7 +57,7 @@ package struct ResourceQuantity: Sendable, Equatable, Comparable {
     private static func value(whole: Substring, fraction: Substring, scale: Scale) throws(ParseError) -> Int {
         var digits: [UInt8] = []
         for character in whole + fraction { digits.append(character.asciiValue.map { $0 &- 48 } ?? 0) }
-        // Leading zeros carry nothing, and 19 digits more than fill 64 bits.
+        // Leading zeros are insignificant, and 19 digits can overflow Int64.
         let significant = Array(digits.drop { $0 == 0 })
         var decimal = scale.decimal + 3 - fraction.count
         // Kept wide: 19 digits times 2^60 fits 128 bits.

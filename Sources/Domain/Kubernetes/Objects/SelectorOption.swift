@@ -1,5 +1,5 @@
 extension LabelSelector {
-    /// As `kubectl -l` takes it.
+    /// The selector in the syntax of `kubectl -l`.
     package var option: String {
         (matchLabels.entries.map { "\($0.key)=\($0.value)" } + matchExpressions.map(\.option)).joined(separator: ",")
     }

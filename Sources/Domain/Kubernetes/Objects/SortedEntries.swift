@@ -1,4 +1,4 @@
-/// Values by name, sorted by name, so that no order depends on hashing. No name is there twice.
+/// Values with unique names, sorted by name so that the order never depends on hashing.
 package struct SortedEntries<Value: Sendable & Equatable>: Sendable, Equatable {
     package struct Entry: Sendable, Equatable {
         package var key: String
@@ -39,7 +39,7 @@ package struct SortedEntries<Value: Sendable & Equatable>: Sendable, Equatable {
         }
     }
 
-    /// Adds the other's entries; where both have a key, the two values are combined, the other's second.
+    /// Adds the other's entries. If both have a key, the values are combined, with the other's as second argument.
     mutating func join(_ other: Self, by combine: (Value, Value) -> Value) {
         for entry in other.entries {
             self[entry.key] = self[entry.key].map { combine($0, entry.value) } ?? entry.value

@@ -7,7 +7,7 @@ package enum StorageKind: Sendable, Equatable {
     /// Another kind of network storage, by name, whose delays and locks have not been measured.
     case unknown(String)
 
-    /// Drivers and provisioners by what they mount, where their names don't say it.
+    /// Drivers and provisioners whose names don't reveal the kind of storage that they mount.
     private static let overNFS = [
         "efs.csi.aws.com", "openebs.io/nfsrwx", "fuseim.pri/ifs", "filestore.csi.storage.gke.io",
         "com.google.csi.filestore", "nasplugin.csi.alibabacloud.com", "alicloud/nas", "sfsturbo.csi.everest.io",
@@ -27,7 +27,7 @@ package enum StorageKind: Sendable, Equatable {
         ("sshfs", "SSHFS"), ("moosefs", "MooseFS"), ("rclone", "object storage (rclone)"),
     ]
 
-    /// Drivers that mount disks or NFS, as the class says, or as the volume's modes do.
+    /// Drivers that mount either disks or NFS, depending on the class or the volume's access modes.
     private static let choices: [(driver: String, parameter: String, overNFS: [String])] = [
         ("file.csi.azure.com", "protocol", ["nfs"]), ("kubernetes.io/azure-file", "protocol", ["nfs"]),
         ("blob.csi.azure.com", "protocol", ["nfs"]), ("csi.trident.netapp.io", "backendType", ["ontap-nas"]),
@@ -41,7 +41,7 @@ package enum StorageKind: Sendable, Equatable {
 
     /// - Parameters:
     ///   - driver: a CSI driver, a provisioner, or a kind of volume that is built into Kubernetes.
-    ///   - parameters: of the class, or the volume's attributes.
+    ///   - parameters: the class's parameters, or the volume's attributes.
     ///   - isShared: several workers may write to it (ReadWriteMany).
     package init(driver: String, parameters: Labels = [:], isShared: Bool = false) {
         func says(_ name: String, _ values: [String]) -> Bool {
@@ -54,7 +54,7 @@ package enum StorageKind: Sendable, Equatable {
         let isObjects = says("csi.storage.k8s.io/csi-driver-name", ["obs."])
         let isSMB = says("protocol", ["smb", "cifs"])
         let isChosen = StorageKind.choices.contains { $0.driver == name && says($0.parameter, $0.overNFS) }
-        // Longhorn exports volumes that several may mount over NFS itself (share-manager).
+        // Longhorn exports shared volumes over NFS (share-manager).
         let isExported = name == "driver.longhorn.io" && isShared
         if isChosen || isExported || name.contains("nfs") || StorageKind.overNFS.contains(name) {
             self = .nfs

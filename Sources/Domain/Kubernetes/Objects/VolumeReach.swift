@@ -1,14 +1,14 @@
 /// The nodes that can mount a volume provisioned by a class.
 package enum VolumeReach: Sendable, Equatable {
     case everywhere
-    /// Only from the zone of the node that it was made for, named by the first of these labels that the node has.
+    /// Only nodes in the zone of the node that it was provisioned for. The first of these labels on the node names it.
     case zone(labels: [String])
     case node
 
     /// The zone labels of nodes; the second is from releases before 1.17.
     private static let zones = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"]
 
-    /// Disks of the large clouds live in one zone: the drivers that make them, with their own labels for it.
+    /// Drivers of the large clouds' zonal disks, each with its own zone label.
     private static let disks: [(driver: String, label: String?)] = [
         ("ebs.csi.aws.com", "topology.ebs.csi.aws.com/zone"), ("kubernetes.io/aws-ebs", nil),
         ("ebs.csi.eks.amazonaws.com", nil),
@@ -19,13 +19,13 @@ package enum VolumeReach: Sendable, Equatable {
         ("blockvolume.csi.oraclecloud.com", nil), ("vpc.block.csi.ibm.io", nil),
     ]
 
-    /// Directories and logical volumes of one machine.
+    /// Directories and logical volumes that are local to one node.
     private static let local = [
         "rancher.io/local-path", "openebs.io/local", "local.csi.openebs.io", "zfs.csi.openebs.io", "topolvm.io",
         "topolvm.cybozu.com", "microk8s.io/hostpath", "hostpath.csi.k8s.io",
     ]
 
-    /// - Parameter parameters: of the class: some ask for disks that zones share.
+    /// - Parameter parameters: the class's parameters, which may request regional disks.
     package init(provisioner: String, parameters: Labels = [:]) {
         if Self.local.contains(provisioner) {
             self = .node
@@ -63,8 +63,8 @@ package enum VolumeReach: Sendable, Equatable {
 }
 
 extension VolumeReach {
-    /// The node whose zone gets a volume that is made before its pod has a node: zones take turns by the ordinals of a
-    /// StatefulSet's claims, starting at one chosen by a hash of the name (external-provisioner, topology.go,
+    /// A node in the zone chosen for a volume that is provisioned before its pod is scheduled. Zones are assigned round
+    /// robin by claim ordinal, starting at a hash of the name (external-provisioner, topology.go,
     /// getPVCNameHashAndIndexOffset).
     func turn(of claim: String, among nodes: [KubernetesNode]) -> KubernetesNode? {
         guard self != .everywhere else { return nil }

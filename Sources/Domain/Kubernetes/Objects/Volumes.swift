@@ -53,7 +53,7 @@ package struct PersistentVolume: Sendable, Equatable {
     package var labels: Labels
     package var capacityBytes: Int
     package var accessModes: [AccessMode]
-    /// Empty is no class.
+    /// Empty means no class.
     package var storageClass: String
     package var volumeMode: VolumeMode
     package var reclaimPolicy: ReclaimPolicy
@@ -100,16 +100,16 @@ package struct PersistentVolumeClaim: Sendable, Equatable {
     package var labels: Labels
     package var requestBytes: Int
     package var accessModes: [AccessMode]
-    /// Nil takes the default class where the cluster has one; empty asks for no class.
+    /// Nil uses the cluster's default class, if there is one; empty requests no class.
     package var storageClass: String?
     package var volumeMode: VolumeMode
     package var selector: LabelSelector?
     /// The volume bound to it, or asked for by name.
     package var volumeName: String?
     package var phase: Phase
-    /// The node that the scheduler has chosen for the pod that uses it, and for which its volume is being made.
+    /// The node that the scheduler chose for the claim's pod, and for which the volume is being provisioned.
     package var selectedNode: String?
-    /// `metadata.deletionTimestamp` is set: it goes with the last pod that uses it.
+    /// `metadata.deletionTimestamp` is set: the claim is removed once no pod uses it.
     package var isTerminating = false
 
     package init(
@@ -160,7 +160,7 @@ package struct StorageClass: Sendable, Equatable {
         reach = VolumeReach(provisioner: provisioner, parameters: parameters)
     }
 
-    /// Volumes are made on demand; `kubernetes.io/no-provisioner` is the class of volumes that exist beforehand.
+    /// Whether volumes are provisioned dynamically. `kubernetes.io/no-provisioner` marks a class of static volumes.
     package var provisions: Bool { provisioner != "kubernetes.io/no-provisioner" }
 
     /// Upstream's MatchTopologySelectorTerms.

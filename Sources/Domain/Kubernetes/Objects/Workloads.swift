@@ -6,7 +6,7 @@ package enum PodManagementPolicy: String, Sendable, CaseIterable {
 
 package enum StatefulSetUpdateStrategy: Sendable, Equatable {
     case onDelete
-    /// All pods go together, and the new ones come when none is left (behind a gate since 1.37).
+    /// All pods are deleted together, and new ones are created once all are gone (behind a feature gate since 1.37).
     case recreate
     /// Ordinals below the partition stay at the old revision.
     case rollingUpdate(partition: Int)
@@ -26,18 +26,18 @@ package struct StatefulSet: Sendable, Equatable {
     package var name: String
     package var uid: String
     package var replicas: Int
-    /// `spec.ordinals.start`: the number in the first pod's name. Ordinals here are counted from 0 all the same.
+    /// `spec.ordinals.start`: the number in the first pod's name. Ordinals here still count from 0.
     package var firstNumber = 0
     package var selector: LabelSelector
     package var serviceName: String
     package var podManagementPolicy: PodManagementPolicy
     package var updateStrategy: StatefulSetUpdateStrategy
-    /// How long a pod must be Ready before the next one is handled. v1.17 doesn't know it.
+    /// How long a pod must be Ready before the next one is handled. Not supported in v1.17.
     package var minReadySeconds = 0
-    /// How many pods may be unavailable during a rolling update. v1.17 doesn't know it.
+    /// How many pods may be unavailable during a rolling update. Not supported in v1.17.
     package var maxUnavailable = 1
     package var template: PodTemplate
-    /// Each becomes a claim named after it and the pod; `name` is the template's.
+    /// Each template yields one claim per pod, named after the template and the pod. `name` is the template's name.
     package var volumeClaimTemplates: [PersistentVolumeClaim]
 
     package init(

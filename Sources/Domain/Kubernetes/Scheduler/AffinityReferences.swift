@@ -2,8 +2,7 @@
 ///
 /// The current release's interpodaffinity looks up namespaces once a cycle (mergeAffinityTermNamespacesIfNotEmpty); its
 /// API server writes a pod's own labels into the selectors when it is created (registry/core/pod/strategy.go,
-/// applyMatchLabelKeysAndMismatchLabelKeys). A namespace that no object describes has the label that every namespace
-/// has, its name.
+/// applyMatchLabelKeysAndMismatchLabelKeys). A namespace without an object has only the standard name label.
 struct AffinityReferences {
     private var known: [Namespace] = []
 
@@ -54,7 +53,7 @@ extension PodSpec {
             || affinity.podAnti.preferred.contains(where: \.term.refersToLabels)
     }
 
-    /// Whether one selects namespaces by other labels than the name, which only Namespace objects tell.
+    /// Whether any term selects namespaces by a label other than the name, which requires Namespace objects.
     package var needsNamespaces: Bool {
         podAffinityTerms.compactMap(\.namespaceSelector).contains { selector in
             let keys = selector.matchLabels.entries.map(\.key) + selector.matchExpressions.map(\.key)

@@ -2,7 +2,7 @@
 struct NodeSnapshot {
     let node: KubernetesNode
     let pods: [Pod]
-    /// Σ requests as written; an omitted request counts nothing.
+    /// The sum of the requests as written; an omitted request counts as 0.
     let requested: Resources
     /// Σ requests with upstream's defaults for omitted ones.
     let nonZeroRequested: Resources
@@ -16,9 +16,9 @@ struct ClusterSnapshot {
     /// In the order of the objects' nodes.
     let nodes: [NodeSnapshot]
 
-    /// Finished pods hold nothing: the scheduler's informers leave them out.
+    /// Finished pods use no resources: the scheduler's informers leave them out.
     ///
-    /// - Parameter standing: cached totals for the first of the objects' pods.
+    /// - Parameter standing: cached totals for the leading pods in `objects`.
     init(objects: ClusterObjects, version: KubernetesVersion, standing: StandingPods? = nil) {
         self.objects = objects
         let known = standing.flatMap { $0.count <= objects.pods.count ? $0 : nil }
@@ -33,7 +33,7 @@ struct ClusterSnapshot {
     }
 }
 
-/// Per-node totals of pods that are already placed: a namespace has hundreds that no decision moves.
+/// Per-node totals of pods that are already placed. A namespace may have hundreds that never move.
 struct StandingPods: Sendable {
     struct Here: Sendable {
         var pods: [Pod] = []

@@ -2,7 +2,7 @@
 package struct FilterVerdict: Sendable, Equatable {
     /// Upstream's plugin name in that version.
     package var name: String
-    /// Why the node is out, in upstream's words; empty if it passes.
+    /// Why the node is rejected, in upstream's words; empty if it passes.
     package var reasons: [String]
 
     package var passes: Bool { reasons.isEmpty }
@@ -32,7 +32,7 @@ package struct NodeVerdict: Sendable, Equatable {
 
     package func score(_ name: String) -> Int? { scores.first { $0.name == name }?.score }
 
-    /// Rules the node out for a reason that holds everywhere; what the other filters say remains, to explain.
+    /// Rejects the node for a reason that applies to all nodes. The other filters' results are kept for explanation.
     mutating func refuse(_ refusal: FilterVerdict) {
         feasible = false
         reasons = refusal.reasons
@@ -44,11 +44,11 @@ package struct NodeVerdict: Sendable, Equatable {
 package struct Decision: Sendable, Equatable {
     /// In the order of the cluster's nodes.
     package var nodes: [NodeVerdict]
-    /// The feasible nodes of the highest total, in order; more than one is a coin flip, none is a pending pod.
+    /// The feasible nodes with the highest total, in order. A tie is broken at random; if empty, the pod stays Pending.
     package var tied: [String]
     /// The event's text for a pod that stays pending, as `kubectl describe pod` shows it; nil if a node was found.
     package var unschedulableReason: String?
 
-    /// False if upstream takes the single feasible node without scoring; the scores then explain, they decide nothing.
+    /// False if upstream takes the only feasible node without scoring. The scores are then only informational.
     package var decidedByScore: Bool { nodes.count(where: \.feasible) > 1 }
 }

@@ -1,6 +1,6 @@
 /// The default filters of one cycle, in upstream's order.
 ///
-/// v1.17 orders them by predicates.Ordering and reports one reason a node; the current release orders them as its
+/// v1.17 orders them by predicates.Ordering and reports one reason per node; the current release orders them as its
 /// default plugins and reports every reason of the first filter that fails.
 struct Filters {
     let pod: Pod
@@ -71,7 +71,7 @@ struct Filters {
         let (all, used) = (node.node.allocatable, node.requested)
         if exceeds(request.cpuMilli, all.cpuMilli &- used.cpuMilli) { reasons.append("Insufficient cpu") }
         if exceeds(request.memoryBytes, all.memoryBytes &- used.memoryBytes) { reasons.append("Insufficient memory") }
-        // Ephemeral storage comes first; upstream meets the rest in the order of a Go map.
+        // Ephemeral storage comes first; upstream iterates over the rest in Go map order.
         let names = [storage] + request.others.entries.map(\.key).filter { $0 != storage }
         for name in names
         where exceeds(request.others[name] ?? 0, (all.others[name] ?? 0) &- (used.others[name] ?? 0)) {
@@ -80,7 +80,7 @@ struct Filters {
         return reasons
     }
 
-    /// v1.17 also rejects a node that is overcommitted in a resource of which the pod asks nothing.
+    /// v1.17 also rejects a node that is overcommitted in a resource that the pod does not request.
     private func exceeds(_ request: Int, _ free: Int) -> Bool {
         request > free && (request > 0 || version == .v117)
     }
@@ -117,13 +117,13 @@ struct Filters {
     }
 }
 
-/// A port of the node that a container takes for itself.
+/// A host port that a container reserves.
 struct HostPort {
     let address: String
     let number: Int
     let `protocol`: String
 
-    /// Current releases know sidecars, whose ports stay taken too.
+    /// Current releases support sidecars, whose ports stay reserved too.
     static func all(of spec: PodSpec, _ version: KubernetesVersion) -> [HostPort] {
         let sidecars = version == .current ? spec.initContainers.filter(\.isSidecar) : []
         return (spec.containers + sidecars).flatMap(\.ports).compactMap { port in

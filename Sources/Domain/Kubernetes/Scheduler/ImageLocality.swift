@@ -1,4 +1,4 @@
-/// Nodes that have the pod's images, the larger the better (image_locality.go in both versions).
+/// Favours nodes that already have the pod's images, especially large ones (image_locality.go in both versions).
 ///
 /// Names are compared as text: `redis` is looked up as `redis:latest`, and a node that lists
 /// `docker.io/library/redis:latest` does not match it. Upstream knows and accepts that.
@@ -23,8 +23,8 @@ enum ImageLocality {
         }
     }
 
-    /// An image's size times the share of the nodes that have it. The scheduler's cache knows one size for each name,
-    /// the first that it met (cache.go, addNodeImageStates).
+    /// An image's size times the fraction of nodes that have it. The scheduler's cache keeps only the first size that
+    /// it sees for each name (cache.go, addNodeImageStates).
     private static func worth(of image: String, in nodes: [NodeSnapshot]) -> Int {
         let sizes = nodes.compactMap { size(of: image, on: $0) }
         guard let size = sizes.first else { return 0 }

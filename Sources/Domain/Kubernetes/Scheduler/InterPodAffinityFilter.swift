@@ -1,5 +1,5 @@
-/// Required pod affinity and anti-affinity, both ways: the incoming pod's terms against the residents, and the
-/// residents' anti-affinity terms against the incoming pod.
+/// Required pod affinity and anti-affinity in both directions: the incoming pod's terms against the existing pods, and
+/// the existing pods' anti-affinity terms against the incoming pod.
 ///
 /// v1.17: predicates.go (satisfiesExistingPodsAntiAffinity, satisfiesPodsAffinityAntiAffinity) and metadata.go;
 /// current: interpodaffinity/filtering.go.
@@ -11,7 +11,7 @@ struct InterPodAffinityFilter {
     private var affinity: [Topology] = []
     /// Topologies that the incoming pod must avoid because of its own terms.
     private var repelled: [Topology] = []
-    /// Topologies from which residents keep the incoming pod away.
+    /// Topologies that the incoming pod must avoid because of existing pods' terms.
     private var repelling: [Topology] = []
 
     private struct Topology: Equatable {
@@ -29,7 +29,7 @@ struct InterPodAffinityFilter {
         hasTerms = !wanted.isEmpty
         for node in snapshot.nodes {
             for resident in node.pods {
-                // A resident counts for affinity only where it matches every term.
+                // An existing pod counts for affinity only if it matches every term.
                 if !wanted.isEmpty, wanted.allSatisfy({ $0.matches(resident, ofOwnerIn: pod.namespace) }) {
                     for term in wanted { Self.add(term, node, to: &affinity) }
                 }
@@ -56,8 +56,8 @@ struct InterPodAffinityFilter {
         let welcome = !repelling.contains { $0.contains(node.node) }
         switch version {
         case .v117:
-            // One reason a node: residents' terms are looked at first, and a failed affinity rule, which no eviction
-            // can mend, is named before the general reason.
+            // One reason per node. Existing pods' terms are checked first, and a failed affinity rule, which no
+            // eviction can fix, is reported before the general reason.
             if !welcome { return ["node(s) didn't match pod affinity/anti-affinity"] }
             if !near { return ["node(s) didn't match pod affinity rules"] }
             return far ? [] : ["node(s) didn't match pod affinity/anti-affinity"]
@@ -77,8 +77,8 @@ struct InterPodAffinityFilter {
             return affinity.contains(Topology(key: term.topologyKey, value: value))
         }
         if matches { return true }
-        // The first of a series that wants to be near itself may go anywhere; current releases ask for the labels even
-        // so.
+        // The first pod of a group with affinity to itself may go anywhere. Current releases still require the node
+        // labels.
         let isFirst = affinity.isEmpty && terms.allSatisfy { $0.matches(pod, ofOwnerIn: pod.namespace) }
         return isFirst && (hasKeys || version == .v117)
     }

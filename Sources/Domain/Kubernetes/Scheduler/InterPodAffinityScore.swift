@@ -1,9 +1,9 @@
 /// Preferred pod affinity, both ways: Σ of weights over all pods in the node's topologies.
 ///
-/// An existing pod adds the weight of each of the incoming pod's preferred affinity terms that matches it and takes
-/// away that of each anti-affinity term; so do its own preferred terms that match the incoming pod; and each of its
-/// *required* affinity terms that matches adds the hard weight. v1.17: priorities/interpod_affinity.go; current:
-/// interpodaffinity/scoring.go.
+/// For each existing pod, the score adds the weights of the incoming pod's preferred affinity terms that match it, and
+/// subtracts those of the matching anti-affinity terms. The existing pod's own preferred terms count in the same way if
+/// they match the incoming pod, and each of its matching *required* affinity terms adds the hard weight. v1.17:
+/// priorities/interpod_affinity.go; current: interpodaffinity/scoring.go.
 enum InterPodAffinityScore {
     private struct Tally {
         let key: String

@@ -4,12 +4,13 @@ enum PodRequests {
     /// DefaultMemoryRequest: 200 × 2^20 bytes).
     static let defaults = Resources(cpuMilli: 100, memoryBytes: 200 << 20)
 
-    /// Which of a pod's demands count.
+    /// Which of a pod's requests count.
     enum Scope {
         case containers
-        /// The largest init container where that is more than the containers together: those run alone, before.
+        /// The containers' total, or the largest init container if that is more. Init containers run first, one at a
+        /// time.
         case withInit
-        /// Also sidecars, which run beside both, what the pod asks for as a whole, and its overhead.
+        /// Also includes sidecars, pod-level resources and the pod's overhead.
         case everything
 
         /// v1.17 sums only the regular containers, for placed pods and in scores.

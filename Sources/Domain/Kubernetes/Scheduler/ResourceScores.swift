@@ -1,6 +1,6 @@
 /// Scores of how full a node would be with the pod on it.
 enum ResourceScores {
-    /// Free share in percent, averaged over cpu and memory; omitted requests count 100m and 200Mi.
+    /// The free percentage, averaged over cpu and memory; omitted requests count 100m and 200Mi.
     ///
     /// v1.17: least_requested.go; current: noderesources/least_allocated.go, which skips a resource of capacity 0.
     static func leastAllocated(_ cycle: ScoringCycle) -> [Int] {
@@ -24,7 +24,7 @@ enum ResourceScores {
         return ((capacity &- requested) &* ScorePlugin.maximum) / capacity
     }
 
-    /// How alike the used shares of cpu and memory are.
+    /// How similar the used fractions of CPU and memory are.
     static func balanced(_ cycle: ScoringCycle) -> [Int] {
         switch cycle.version {
         case .v117: balancedBefore(cycle)
@@ -32,8 +32,8 @@ enum ResourceScores {
         }
     }
 
-    /// balanced_resource_allocation.go: 1 minus the difference of the two shares, 0 where either is full. With the gate
-    /// for volumes and volumes counted on the node: 1 minus the variance of the three.
+    /// balanced_resource_allocation.go: 1 minus the difference of the two fractions, or 0 if either resource is full.
+    /// With the volume feature gate and volume counts on the node: 1 minus the variance of the three fractions.
     private static func balancedBefore(_ cycle: ScoringCycle) -> [Int] {
         let request = PodRequests.nonZero(cycle.pod.spec, .inPlace(cycle.version))
         return cycle.feasible.map { node in
@@ -50,8 +50,8 @@ enum ResourceScores {
         }
     }
 
-    /// noderesources/balanced_allocation.go: 1 minus the standard deviation of the shares, from requests as written. A
-    /// pod that requests nothing is not scored.
+    /// noderesources/balanced_allocation.go: 1 minus the standard deviation of the fractions, from requests as written.
+    /// A pod that requests nothing is not scored.
     private static func balancedNow(_ cycle: ScoringCycle) -> [Int] {
         let request = cycle.pod.spec.requests(cycle.version)
         guard request.cpuMilli != 0 || request.memoryBytes != 0 else { return cycle.feasible.map { _ in 0 } }

@@ -1,6 +1,6 @@
 package import Randomness
 
-/// The default scheduler as a function: a pod and the cluster's objects in, a verdict on each node out.
+/// The default scheduler as a function from a pod and the cluster's objects to a verdict on each node.
 ///
 /// Follows v1.17 (pkg/scheduler/core/generic_scheduler.go with the default algorithm provider) and v1.34.1
 /// (pkg/scheduler/schedule_one.go with the default plugins). Filters and scores carry the names of the framework
@@ -34,7 +34,7 @@ package struct Scheduler: Sendable {
         return scheduler
     }
 
-    /// Judges every node for `pod`. Pods in `objects` count where they are bound and not finished.
+    /// Evaluates every node for `pod`. Pods in `objects` count if they are bound and not finished.
     ///
     /// With `explainingAll`, nodes that fail a filter have scores too: those that they would have if every node passed.
     /// They only explain and do not affect the decision; upstream never computes them.
@@ -80,7 +80,7 @@ package struct Scheduler: Sendable {
         return (references.resolved(pod), resolved)
     }
 
-    /// The node that a cycle picks: uniformly random among the tied, one draw for each node after the first.
+    /// Picks one of the tied nodes uniformly at random, with one draw for each node after the first.
     ///
     /// Reservoir sampling as upstream's selectHost: the k-th of the tied replaces the choice with probability 1/k.
     package func choose(_ decision: Decision, random: inout RandomStream) -> String? {
@@ -95,7 +95,7 @@ package struct Scheduler: Sendable {
 
     private func filter(_ pod: Pod, _ snapshot: ClusterSnapshot) -> [NodeVerdict] {
         let filters = Filters(pod: pod, snapshot: snapshot, version: version)
-        // The current release looks only at nodes that the affinity names, where it names any (PreFilterResult).
+        // If the affinity names specific nodes, the current release considers only those (PreFilterResult).
         let named = version == .current ? RequiredNodeAffinity.nodeNames(pod.spec) : nil
         return snapshot.nodes.map { node in
             let verdicts = filters.verdicts(on: node)

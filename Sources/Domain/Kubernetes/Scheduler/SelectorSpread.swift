@@ -1,7 +1,7 @@
 /// v1.17's spreading of pods that the same Services and workloads select (priorities/selector_spreading.go and
 /// metadata.go).
 enum SelectorSpread {
-    /// With zones, two thirds of the score are the zone's.
+    /// If there are zones, the zone makes up two thirds of the score.
     private static let zoneShare = 2.0 / 3.0
 
     static func score(_ cycle: ScoringCycle) -> [Int] {
@@ -22,13 +22,13 @@ enum SelectorSpread {
         }
     }
 
-    /// 100·(largest − count)/largest; 100 where there is nothing to spread from.
+    /// 100·(largest − count)/largest, or 100 if there are no matching pods.
     private static func share(of count: Int, _ largest: Int) -> Double {
         let maximum = Double(ScorePlugin.maximum)
         return largest > 0 ? maximum * (Double(largest - count) / Double(largest)) : maximum
     }
 
-    /// Pods that match every selector; terminating ones count no more. Without any selector nothing counts.
+    /// Counts the pods that match every selector, except terminating ones. Without selectors the count is 0.
     private static func matching(_ node: NodeSnapshot, _ selectors: [LabelSelector], namespace: String) -> Int {
         guard !selectors.isEmpty else { return 0 }
         return node.pods.count { pod in

@@ -6,7 +6,7 @@
 struct TopologySpreadFilter {
     private let pod: Pod
     private let constraints: [SpreadConstraint]
-    /// For each constraint the matching pods by domain, in order of first sight.
+    /// For each constraint, the number of matching pods per domain, in order of first appearance.
     private var domains: [[(value: String, count: Int)]] = []
 
     init(pod: Pod, snapshot: ClusterSnapshot) {
@@ -44,7 +44,7 @@ struct TopologySpreadFilter {
     }
 }
 
-/// A spread constraint ready to count with.
+/// A spread constraint, resolved for counting pods.
 struct SpreadConstraint {
     let maxSkew: Int
     let topologyKey: String
@@ -75,7 +75,7 @@ struct SpreadConstraint {
         return !(honorsTaints && Taints.firstUntolerated(of: node, by: pod.spec) != nil)
     }
 
-    /// Pods on the node that match, in the namespace; terminating ones count no more, an empty selector counts nothing.
+    /// Counts the node's matching pods in the namespace, except terminating ones. An empty selector matches none.
     func matching(in node: NodeSnapshot, namespace: String) -> Int {
         guard let selector, !selector.isEmpty else { return 0 }
         return node.pods.count { !$0.isTerminating && $0.namespace == namespace && selector.matches($0.labels) }

@@ -4,15 +4,15 @@
     import Glibc
 #endif
 
-/// The soft spread constraints of the current release (podtopologyspread/scoring.go): the pod's own, or, where it has
-/// none at all, the built-in defaults by hostname (maxSkew 3) and zone (maxSkew 5) over the pods of its Services and
-/// owner.
+/// The soft spread constraints of the current release (podtopologyspread/scoring.go): the pod's own. A pod without any
+/// gets the built-in defaults, which spread by hostname (maxSkew 3) and zone (maxSkew 5) over the pods of its Services
+/// and owner.
 enum TopologySpreadScore {
     static func score(_ cycle: ScoringCycle) -> [Int] {
         let isDefault = cycle.pod.spec.topologySpreadConstraints.isEmpty
         let constraints = isDefault ? defaults(cycle) : SpreadConstraint.explicit(of: cycle.pod, .scheduleAnyway)
         guard !constraints.isEmpty else { return cycle.feasible.map { _ in 0 } }
-        // Nodes that lack a key are out of a pod's own constraints, but keep hostname spreading under the defaults.
+        // Nodes that lack a key are excluded from a pod's own constraints, but the defaults still spread by hostname.
         let scored = cycle.feasible.map { node in
             isDefault || constraints.allSatisfy { node.node.labels[$0.topologyKey] != nil }
         }
@@ -109,7 +109,7 @@ extension SpreadConstraint {
         guard topologyKey != Zone.hostname else { return [] }
         var domains: [(value: String, count: Int)] = []
         for (index, node) in cycle.feasible.enumerated() where scored[index] {
-            // Under the defaults a node without the label makes a domain of the empty value, as upstream's map does.
+            // Under the defaults, nodes without the label form a domain with an empty value, as in upstream's map.
             let value = node.node.labels[topologyKey] ?? ""
             if !domains.contains(where: { $0.value == value }) { domains.append((value: value, count: 0)) }
         }

@@ -7,9 +7,9 @@ package import Randomness
 package enum VolumeBinder {
     /// The result of binding one claim.
     package enum Binding: Sendable, Equatable {
-        /// Bound to this volume; already, or now.
+        /// Bound to this volume, either earlier or just now.
         case bound(volume: String)
-        /// The class makes a volume for it.
+        /// The class provisions a volume for the claim.
         case provisioned(volume: String)
         /// It waits for the pod that uses it to be scheduled.
         case waitsForConsumer
@@ -20,15 +20,15 @@ package enum VolumeBinder {
     /// The volumes that the controller may choose for a pending claim, in the objects' order: all of the smallest
     /// capacity that fits, or the one reserved for the claim. Empty if none fits.
     ///
-    /// The controller looks at volumes with the fewest access modes first and keeps the first of the smallest that it
-    /// meets; it meets them in the order of a Go map, so each of the smallest is equally likely here.
+    /// The controller considers volumes with the fewest access modes first, and keeps the first of the smallest. It
+    /// iterates in Go map order, so each of the smallest is equally likely here.
     ///
-    /// With a node they are those that the scheduler may choose for a claim that has waited for its pod. It looks at
-    /// all volumes together (component-helpers/storage/volume/pv_helpers.go, FindMatchingVolume).
+    /// Given a node, returns the volumes that the scheduler may choose for a claim that waited for its pod. The
+    /// scheduler considers all volumes together (component-helpers/storage/volume/pv_helpers.go, FindMatchingVolume).
     package static func candidates(
         for claim: PersistentVolumeClaim, in objects: ClusterObjects, on node: KubernetesNode? = nil
     ) -> [PersistentVolume] {
-        // A volume is being made for it.
+        // A volume is being provisioned for the claim.
         if node != nil, claim.selectedNode != nil { return [] }
         let fitting = objects.persistentVolumes.filter { volume in
             volume.volumeMode == claim.volumeMode && volume.capacityBytes >= claim.requestBytes
@@ -50,7 +50,7 @@ package enum VolumeBinder {
         return open.filter { $0.capacityBytes == smallest }
     }
 
-    /// Settles one claim, choosing at random among equal volumes, and writes the outcome into `objects`.
+    /// Binds one claim, choosing at random among equal volumes, and writes the outcome into `objects`.
     package static func bind(
         claim name: String, namespace: String, in objects: inout ClusterObjects, random: inout RandomStream
     ) -> Binding {
@@ -85,8 +85,8 @@ package enum VolumeBinder {
         storageClass(of: claim, in: objects)?.bindingMode == .waitForFirstConsumer && claim.volumeName == nil
     }
 
-    /// Whether all claims that wait for one pod could be bound if it came to `node`: no volume is promised twice, and
-    /// where none is left a class must make one there (volumebinding/binder.go, FindPodVolumes).
+    /// Whether all of a pod's waiting claims could be bound on `node`. No volume is used twice, and if none is left, a
+    /// class must be able to provision one there (volumebinding/binder.go, FindPodVolumes).
     static func canBind(
         _ claims: [PersistentVolumeClaim], on node: KubernetesNode, in objects: ClusterObjects
     ) -> Bool {
@@ -106,12 +106,12 @@ package enum VolumeBinder {
         claims.sorted { $0.requestBytes < $1.requestBytes }
     }
 
-    /// Has the claim's class make a volume, for the pod's node where the claim has waited for it.
+    /// Provisions a volume from the claim's class. If the claim waited for its pod, the volume is for the pod's node.
     static func provision(
         claim index: Int, in objects: inout ClusterObjects, on node: KubernetesNode?
     ) -> Binding {
         let claim = objects.persistentVolumeClaims[index]
-        // A user who may not list volumes has none in the manifests; the claim names its volume.
+        // The manifests have no volumes if the user may not list them, but the claim still names its volume.
         if let named = claim.volumeName, objects.persistentVolumes.isEmpty {
             objects.persistentVolumeClaims[index].phase = .bound
             return .bound(volume: named)

@@ -4,8 +4,8 @@ enum VolumeFilter {
 
     /// The problem that ends the cycle before any node is checked; nil if there is none.
     ///
-    /// Claims that do not exist or are being deleted do so in both versions. Unbound claims do so in the current
-    /// release only, whose VolumeBinding has a PreFilter.
+    /// Missing or terminating claims end the cycle in both versions. Unbound claims end it only in the current release,
+    /// whose VolumeBinding has a PreFilter.
     static func preliminaryProblem(of pod: Pod, in objects: ClusterObjects, version: KubernetesVersion) -> String? {
         for name in pod.spec.claimNames {
             guard let claim = claim(name, of: pod, in: objects) else {
@@ -17,8 +17,8 @@ enum VolumeFilter {
         return unboundReason
     }
 
-    /// In v1.17 an unbound claim is an error of the filter, not a verdict: where any node gets as far as that filter,
-    /// the error ends the cycle and is all that the event says.
+    /// In v1.17 an unbound claim is a filter error, not a verdict. If any node reaches that filter, the error ends the
+    /// cycle and is the event's only message.
     static func abortingProblem(of pod: Pod, version: KubernetesVersion, verdicts: [NodeVerdict]) -> String? {
         guard version == .v117, verdicts.contains(where: { $0.reasons == [unboundReason] }) else { return nil }
         return "error while running \"VolumeBinding\" filter plugin for pod \"\(pod.name)\": \(unboundReason)"

@@ -1,7 +1,7 @@
-/// Volumes whose labels name a zone or region are for the nodes that are there.
+/// Restricts volumes with a zone or region label to the nodes in that zone or region.
 ///
-/// v1.17 (predicates.go, NewVolumeZonePredicate) knows the labels' older names only; the current release
-/// (volumezone/volume_zone.go) also finds what an older name says of a volume under the newer name of a node.
+/// v1.17 (predicates.go, NewVolumeZonePredicate) supports only the older label names. The current release
+/// (volumezone/volume_zone.go) also matches a volume's older label against a node's newer one.
 enum VolumeZoneFilter {
     private static let older = ["failure-domain.beta.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/region"]
     private static let newer = ["topology.kubernetes.io/zone", "topology.kubernetes.io/region"]
@@ -10,7 +10,7 @@ enum VolumeZoneFilter {
         of pod: Pod, on node: KubernetesNode, in objects: ClusterObjects, version: KubernetesVersion
     ) -> [String] {
         let keys = version == .v117 ? older : older + newer
-        // A node without any such label takes every volume.
+        // A node without any such label accepts every volume.
         guard keys.contains(where: { node.labels[$0] != nil }) else { return [] }
         let isElsewhere = pod.spec.claimNames.contains { name in
             let volume = VolumeFilter.claim(name, of: pod, in: objects)?.volumeName

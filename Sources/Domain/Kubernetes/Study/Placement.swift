@@ -1,9 +1,9 @@
 /// Where one pod ended up.
 package enum Placement: Sendable, Hashable, CustomStringConvertible {
     case node(String)
-    /// Created, but no node takes it; the reason is the scheduler's event.
+    /// Created but unschedulable; the reason is the scheduler's event message.
     case pending(reason: String)
-    /// OrderedReady never came to it, because a lower ordinal is pending.
+    /// Not created under OrderedReady, because a lower ordinal is Pending.
     case notCreated
 
     package var node: String? {
@@ -19,16 +19,16 @@ package enum Placement: Sendable, Hashable, CustomStringConvertible {
     }
 }
 
-/// One assignment of all pods, with how likely it is.
+/// One assignment of all pods, with its probability.
 package struct PlacementOutcome: Sendable, Equatable {
-    /// By the pods' numbers.
+    /// Indexed by pod number.
     package var assignment: [Placement]
     package var probability: Double
-    /// Exact, or the share of the trials; nil if the exact one overflows 64 bits.
+    /// The exact probability, or the fraction of trials; nil if the exact value overflows 64 bits.
     package var fraction: Fraction?
 }
 
-/// All assignments that can happen, or that trials met, the likeliest first; equals in the order of their node names.
+/// All possible or sampled assignments, the likeliest first. Ties are ordered by node name.
 package struct PlacementDistribution: Sendable {
     package let outcomes: [PlacementOutcome]
     /// Nil where the probabilities are exact.
@@ -36,7 +36,7 @@ package struct PlacementDistribution: Sendable {
 
     package var isExact: Bool { trials == nil }
 
-    /// No trial was made, so nothing has a probability.
+    /// An empty distribution, for when no trial was run.
     package static let untried = PlacementDistribution(outcomes: [], trials: 0)
 
     init(outcomes: [PlacementOutcome], trials: Int?) {
@@ -53,7 +53,7 @@ package struct PlacementDistribution: Sendable {
         return exactSum(matching)?.value ?? matching.reduce(0) { $0 + $1.probability }
     }
 
-    /// The same as a fraction in lowest terms; nil if it overflows 64 bits.
+    /// That probability as a fraction in lowest terms; nil if it overflows 64 bits.
     package func fraction(where holds: ([Placement]) -> Bool) -> Fraction? {
         exactSum(outcomes.filter { holds($0.assignment) })
     }

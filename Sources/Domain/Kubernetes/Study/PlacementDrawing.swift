@@ -2,8 +2,7 @@ package import Randomness
 
 /// Draws fresh deployments lazily, one at a time; each costs the scheduling of its pods.
 ///
-/// A draw depends on the study and the two streams only. Decisions of earlier draws are remembered, which changes
-/// nothing but the time.
+/// A draw depends only on the study and the two random streams. Earlier decisions are cached, which only affects speed.
 package struct PlacementDrawing {
     private let study: PlacementStudy
     private var memory: DecisionMemory
@@ -21,7 +20,7 @@ package struct PlacementDrawing {
 
     /// - Parameters:
     ///   - choice: breaks the scheduler's ties.
-    ///   - binding: breaks the volume binder's.
+    ///   - binding: breaks the volume binder's ties.
     package mutating func draw(choice: inout RandomStream, binding: inout RandomStream) -> PlacementStudy.Trial {
         var volumes = study.start
         var trial = PlacementStudy.Trial(assignment: [], volumes: [])
@@ -67,13 +66,13 @@ package struct PlacementDrawing {
     }
 }
 
-/// Decisions already made for the same pods at the same places. A decision depends on which of the pod's claims are
-/// bound, and on the volumes that they are bound to only where volumes are tied to nodes. Claims that wait for the
-/// pod's node make it depend on all volumes that are left; nothing is remembered then.
+/// Caches decisions for the same pods in the same places. A decision depends on which of the pod's claims are bound,
+/// and, if volumes are tied to nodes, on those volumes. With claims that wait for the pod's node it depends on all
+/// remaining volumes, so nothing is cached then.
 private struct DecisionMemory {
     struct Key: Hashable {
         let path: [Placement]
-        /// For each claim: nil where unbound, the volume's name where that matters, else empty.
+        /// For each claim: nil if unbound, the volume's name if that matters, else empty.
         let claims: [String?]
     }
 

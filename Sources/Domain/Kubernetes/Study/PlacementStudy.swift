@@ -9,7 +9,7 @@ package struct PlacementStudy: Sendable {
     package let scheduler: Scheduler
     /// The cluster without the sets' own pods, with all claims that they will have.
     let start: ClusterObjects
-    /// By number, not placed yet.
+    /// Indexed by pod number; not placed yet.
     private let pods: [Pod]
     /// In creation order: a set's lowest ordinal comes first, whatever its role in the cluster.
     let created: [Pod]
@@ -20,7 +20,7 @@ package struct PlacementStudy: Sendable {
 
     /// One deployment from scratch.
     package struct Trial: Sendable, Equatable {
-        /// By number.
+        /// Indexed by pod number.
         package var assignment: [Placement]
         /// For each pod the volumes of its claims, in the order of the claim templates; nil for one that is
         /// unbound.
@@ -30,7 +30,7 @@ package struct PlacementStudy: Sendable {
     package init(objects: ClusterObjects, roster: PodRoster, version: KubernetesVersion) {
         var start = objects
         start.pods.removeAll(where: roster.owns)
-        // Without the pods nothing holds a claim that is being deleted, and the sets get new ones.
+        // Without the pods, terminating claims are removed, and the sets get new ones.
         start.persistentVolumeClaims.removeAll(where: \.isTerminating)
         for set in roster.sets {
             let isListed = start.statefulSets.contains { $0.name == set.name && $0.namespace == set.namespace }
@@ -78,7 +78,7 @@ package struct PlacementStudy: Sendable {
         return walk.isComplete ? PlacementDistribution(outcomes: walk.outcomes, trials: nil) : nil
     }
 
-    /// The exact distribution where it is small enough, else that of trials.
+    /// The exact distribution if it is small enough, else one sampled from trials.
     package func distribution(trials: Int, seed: UInt64, limit: Int = 20_000) -> PlacementDistribution {
         if let exact = exact(limit: limit) { return exact }
         var walk = Walk(limit: .max)
@@ -134,7 +134,7 @@ package struct PlacementStudy: Sendable {
 
     /// The scheduler's decision when one pod is recreated while the others are where `assignment` says.
     ///
-    /// A number that no pod has fits nowhere.
+    /// An invalid pod number fits no node.
     package func recreate(
         pod number: Int, given assignment: [Placement], explainingAll: Bool = false
     ) -> Decision {
@@ -146,8 +146,8 @@ package struct PlacementStudy: Sendable {
             pod: pods[number], in: populated(volumes, pods, others), explainingAll: explainingAll)
     }
 
-    /// The objects once the claims of all pods that have a node are bound: those that are not get the first volume that
-    /// fits, in the order of the numbers, or one that is made for them.
+    /// The objects after binding the claims of all placed pods. In pod number order, each unbound claim gets the first
+    /// volume that fits, or a provisioned one.
     package func settled(_ assignment: [Placement]) -> ClusterObjects {
         var volumes = start
         for (pod, placement) in zip(pods, assignment) {
@@ -167,7 +167,7 @@ package struct PlacementStudy: Sendable {
         return ordered
     }
 
-    /// The pod after those of the path is not created, because the one before it in its set does not run.
+    /// Whether the next pod after `path` is blocked because its predecessor in the set is not running.
     func isHeldUp(_ path: [Placement]) -> Bool {
         guard let predecessor = predecessors[path.count], path.indices.contains(predecessor) else { return false }
         return path[predecessor].node == nil

@@ -18,7 +18,7 @@ package struct Rescheduler {
     private let setKeys: [UInt64]
     /// By node: a hash that interchangeable nodes share.
     private let nodeKeys: [UInt64]
-    /// The keys of the best nodes, by the key of the whole question.
+    /// The keys of the best nodes, by the hash of the whole scheduling input.
     private var decisions: [UInt64: [UInt64]] = [:]
     private var keys: [UInt64]
     private var best: [Int] = []
@@ -58,7 +58,7 @@ package struct Rescheduler {
     ///
     /// - Parameters:
     ///   - nodeOfPod: -1 for a pod without a node. The pod's own entry is ignored.
-    ///   - isClosed: by node: it is cordoned or down.
+    ///   - isClosed: whether each node is cordoned or down.
     package mutating func node(
         for pod: Int, nodeOfPod: [Int], isClosed: [Bool], volumes: Volumes, random: inout RandomStream
     ) -> Int? {

@@ -4,10 +4,10 @@
 struct VolumeBranches {
     var objects: ClusterObjects
     var probability = 1.0
-    /// The same exactly; nil if it overflows 64 bits.
+    /// The exact probability; nil if it overflows 64 bits.
     var fraction: Fraction? = .one
 
-    /// Claims that bind at once where `node` is nil, those that waited for the pod's node otherwise. Never empty.
+    /// Binds the immediate claims if `node` is nil, else the claims that waited for the pod's node. Never empty.
     static func binding(_ pod: Pod, in objects: ClusterObjects, on node: KubernetesNode?) -> [VolumeBranches] {
         var branches = [VolumeBranches(objects: objects)]
         let claims = pod.spec.claimNames.compactMap { VolumeFilter.claim($0, of: pod, in: objects) }

@@ -1,4 +1,4 @@
-/// The versions of both products that know a directive. Valkey began as Redis 7.2, and knows what that knew.
+/// The Redis and Valkey versions that support a directive. Valkey forked from Redis 7.2 and inherited its directives.
 package struct DirectiveLifetime: Sendable {
     /// The first version of each product that has the directive.
     private let first: [ServerVersion]
@@ -8,7 +8,7 @@ package struct DirectiveLifetime: Sendable {
     init(_ first: ServerVersion..., until last: ServerVersion? = nil) { (self.first, self.last) = (first, last) }
 
     package func includes(_ version: ServerVersion) -> Bool {
-        // Patch releases add no directives: all releases of a minor version know the same ones.
+        // Patch releases add no directives: all releases of a minor version support the same ones.
         let version = ServerVersion(version.product, version.major, version.minor)
         guard let first = first.first(where: { $0.product == version.product }), !version.isOlder(than: first) else {
             return false
@@ -16,7 +16,7 @@ package struct DirectiveLifetime: Sendable {
         return last.map { !$0.isOlder(than: version) } ?? true
     }
 
-    /// Which versions know the directive, for a user whose server does not: `Redis knows it since 7.0`.
+    /// Names the versions that support the directive, for an error message: `Redis knows it since 7.0`.
     package func spoken(to version: ServerVersion) -> String {
         if let last { return "\(last.product.spoken) knew it up to \(last.number)" }
         let known = first.first { $0.product == version.product } ?? first[0]
@@ -30,7 +30,7 @@ package struct DirectiveLifetime: Sendable {
     static let since62 = DirectiveLifetime(ServerVersion(.redis, 6, 2), ServerVersion(.valkey, 0, 0))
     static let since70 = DirectiveLifetime(ServerVersion(.redis, 7, 0), ServerVersion(.valkey, 0, 0))
     static let since72 = DirectiveLifetime(ServerVersion(.redis, 7, 2), ServerVersion(.valkey, 0, 0))
-    /// Valkey took them over, or had them first.
+    /// Valkey either adopted these directives or had them first.
     static let since74 = DirectiveLifetime(ServerVersion(.redis, 7, 4), ServerVersion(.valkey, 8, 0))
     static let redis80 = DirectiveLifetime(ServerVersion(.redis, 8, 0))
     static let redis82 = DirectiveLifetime(ServerVersion(.redis, 8, 2))

@@ -4,7 +4,7 @@ struct DirectiveSetting: Sendable {
     let isOfPlace: Bool
     /// The value, as redis.conf has it.
     let text: @Sendable (RedisConf) -> String
-    /// Takes a value as CONFIG GET prints it. False, with nothing changed, for one that the model does not support.
+    /// Sets a value in CONFIG GET format. Returns false, and changes nothing, if the model does not support it.
     let take: @Sendable (inout RedisConf, String) -> Bool
     /// The range that the model supports, if servers accept more.
     private(set) var bearable: String?

@@ -1,4 +1,4 @@
-/// Why a server refuses the value of a directive, and what it takes.
+/// Why a server rejects the value of a directive, and which values it accepts.
 package struct ValueRefusal: Error, Sendable, Equatable {
     package var why: String
     package var instead: String
@@ -13,7 +13,7 @@ enum DirectiveValues: Sendable {
     case octal
     /// A range of byte counts, with an optional unit.
     case bytes(Int64, Int64)
-    /// As a share of maxmemory: `5%`.
+    /// Bytes, or a percentage of maxmemory: `5%`.
     case bytesOrPercent
     /// One of these.
     case word(String)
@@ -55,7 +55,7 @@ enum DirectiveValues: Sendable {
             }
             return choice
         case .number(let least, let most):
-            // Neither +5 nor 05 (util.c, string2ll).
+            // Forms such as +5 and 05 are rejected (util.c, string2ll).
             guard let number = Int64(word), word == "\(number)" else {
                 throw ValueRefusal(
                     why: "redis-server takes a whole number without a unit", instead: "write a number")

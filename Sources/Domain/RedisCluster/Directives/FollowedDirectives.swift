@@ -1,7 +1,7 @@
 extension RedisDirective {
     static let int32 = Int64(Int32.max)
 
-    /// The warm-up includes a node timeout: a timeout of one day costs a minute per replication.
+    /// The warm-up includes a node timeout: a timeout of one day costs a minute per run.
     private static let longestTimeout: Int64 = 86_400_000
 
     /// No replica has data older than this many node timeouts: 8 months at 2 s. Its product with the longest timeout

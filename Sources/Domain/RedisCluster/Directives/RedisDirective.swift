@@ -1,7 +1,7 @@
-/// A directive of redis.conf: the versions that know it, its valid values and its effect on the model.
+/// A directive of redis.conf: the versions that support it, its valid values and its effect on the model.
 ///
 /// `all` is the one table of directives. All code that reads redis.conf, compares configurations, writes them for real
-/// servers or asks servers for theirs takes names and values from it.
+/// servers or reads them from servers takes names and values from it.
 package struct RedisDirective: Sendable {
     package enum Use: Sendable, Equatable {
         /// It changes what is simulated.
@@ -11,18 +11,18 @@ package struct RedisDirective: Sendable {
         case nothing
     }
 
-    /// Values that some versions take, and the others not.
+    /// Values that only some versions accept.
     typealias Others = (versions: DirectiveLifetime, values: DirectiveValues)
 
     package let name: String
-    /// The older name of the same setting, known wherever the setting is.
+    /// The older name of the setting, accepted by every version that has the setting.
     package let alias: String?
     package let use: Use
     /// Its value must never be printed.
     package let isSecret: Bool
     /// The versions that have the setting.
     package let lifetime: DirectiveLifetime
-    /// The versions that know the newer name.
+    /// The versions that accept the newer name.
     private let renamed: DirectiveLifetime
     private let values: DirectiveValues
     private let others: [Others]
@@ -39,7 +39,7 @@ package struct RedisDirective: Sendable {
         self.use = use ?? (setting == nil ? .nothing : .simulation)
     }
 
-    /// The names under which a version knows it.
+    /// The names that a version accepts for the directive.
     package func names(knownTo version: ServerVersion) -> [String] {
         guard lifetime.includes(version) else { return [] }
         return (renamed.includes(version) ? [name] : []) + (alias.map { [$0] } ?? [])
@@ -58,14 +58,14 @@ package struct RedisDirective: Sendable {
     /// The directive only sets a server's paths or port and does not affect cluster behaviour.
     package var isOfPlace: Bool { setting?.isOfPlace ?? false }
 
-    /// The model's value, as redis.conf has it; empty for a directive that it doesn't follow.
+    /// The model's value in redis.conf format; empty if the directive is not modelled.
     package func text(_ conf: RedisConf) -> String { setting?.text(conf) ?? "" }
 
-    /// Takes a value as CONFIG GET prints it: numbers without units, `yes` and `no`. False, with nothing changed, for
-    /// one that the model does not support.
+    /// Sets a value in CONFIG GET format: numbers without units, `yes` and `no`. Returns false, and changes nothing, if
+    /// the model does not support it.
     package func take(_ conf: inout RedisConf, _ value: String) -> Bool { setting?.take(&conf, value) ?? false }
 
-    /// Why `take` refuses a value that servers take.
+    /// Why `take` rejects a value that real servers accept.
     package var bound: ValueRefusal {
         ValueRefusal(
             why: "redis-server starts with it, but a rehearsal can't follow it: it must be from "
@@ -84,10 +84,11 @@ package struct RedisDirective: Sendable {
         return Dictionary(names) { first, _ in first }
     }()
 
-    /// By any of its names, in lower case.
+    /// Looks up a directive by any of its lower-case names.
     package static func named(_ name: String) -> RedisDirective? { numbers[name].map { all[$0] } }
 
-    /// The versions whose config.c was read for the table: they refuse any directive not in it. Others may know more.
+    /// The versions whose config.c was read for the table: they refuse any directive not in it. Other versions may
+    /// support more.
     package static func isCovered(_ version: ServerVersion) -> Bool {
         let read = EngineVersion.all.filter { $0.version.product == version.product }
         return read.contains { !version.isOlder(than: $0.oldestRead) }
@@ -99,6 +100,6 @@ extension RedisConf {
     /// The directives that the model uses.
     package static let directives = RedisDirective.all.filter(\.isFollowed)
 
-    /// All of them with their values.
+    /// The name and value of each modelled directive.
     package var texts: [(name: String, value: String)] { RedisConf.directives.map { ($0.name, $0.text(self)) } }
 }

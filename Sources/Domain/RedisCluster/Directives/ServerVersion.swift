@@ -1,4 +1,4 @@
-/// A minor version of a server, such as Redis 7.2: its releases know the same directives and follow the same rules.
+/// A minor version of a server, such as Redis 7.2: its releases have the same directives and follow the same rules.
 package struct ServerVersion: Sendable, Hashable {
     package enum Product: String, Sendable, CaseIterable {
         case redis, valkey
@@ -20,7 +20,7 @@ package struct ServerVersion: Sendable, Hashable {
     /// The early releases of minor versions whose rules changed later, the oldest first.
     private static let parted = EngineVersion.all.map(\.version).filter { $0.lastRelease != nil }
 
-    /// Takes a product as INFO and images name it, and a version with two numbers at least: `redis` and `7.2.4`.
+    /// Takes a product name as in INFO and images, and a version with at least two numbers: `redis` and `7.2.4`.
     package init?(product: String, version: String) {
         let numbers = version.split(separator: ".", omittingEmptySubsequences: false).prefix(3).map { Int($0) }
         guard let product = Product(rawValue: product.lowercased()), numbers.count >= 2, let major = numbers[0],
@@ -35,10 +35,10 @@ package struct ServerVersion: Sendable, Hashable {
             } ?? whole
     }
 
-    /// As images and `engine` have it: `redis:7.2`.
+    /// The form used by images and `engine`: `redis:7.2`.
     package var name: String { "\(product.rawValue):\(number)" }
 
-    /// `7.2`; `6.0.5` for what came before 6.0.6.
+    /// `7.2`, or `6.0.5` for releases before 6.0.6.
     package var number: String { "\(major).\(minor)" + (lastRelease.map { ".\($0)" } ?? "") }
 
     /// As messages name it: `redis-server 7.2`.

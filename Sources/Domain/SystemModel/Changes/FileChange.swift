@@ -11,19 +11,19 @@ package struct FileChange: Sendable, Equatable {
         case preStop(HookScript)
         /// A shell function for the server's readiness probe, which must pass in addition to the container's own check.
         case readiness(HookScript)
-        /// One more item of a list in the pods' spec.
+        /// Appends an item to a list in the pod spec.
         case podItem(String, Fragment)
-        /// One more object, beside the first of these workloads.
+        /// Adds an object next to the first of these workloads.
         case object(Fragment)
         /// A directive of redis.conf.
         case directive(name: String, value: String)
-        /// One more item of a list in the workloads' spec.
+        /// Appends an item to a list in the workload spec.
         case workloadItem(String, Fragment)
-        /// One more item of a list in the server's container.
+        /// Appends an item to a list in the server's container.
         case containerItem(String, Fragment)
-        /// The pods' spec loses the volume of this name.
+        /// Removes the named volume from the pod spec.
         case withoutVolume(String)
-        /// A new file, by its path below the folder of the others.
+        /// A new file, with a path relative to the folder of the other files.
         case file(name: String, lines: [String])
         /// Edits only the named workload.
         indirect case only(String, Edit)

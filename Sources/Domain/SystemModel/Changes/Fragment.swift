@@ -65,7 +65,7 @@ extension Fragment {
                     return ["\(blanks)- |"] + lines.map { $0.isEmpty ? "" : "\(blanks)  \($0)" }
                 }
                 var lines = item.yaml(indent: indent + 2)
-                // The first line of an item begins behind its dash.
+                // The first line of an item begins after its dash.
                 if let first = lines.first { lines[0] = "\(blanks)- \(first.dropFirst(indent + 2))" }
                 return lines
             }
@@ -133,7 +133,7 @@ extension Fragment {
         }
     }
 
-    /// In quotes, as JSON and YAML alike read it.
+    /// A quoted string that is valid in both JSON and YAML.
     package static func json(_ text: String) -> String {
         var quoted = "\""
         for scalar in text.unicodeScalars {

@@ -1,6 +1,6 @@
 /// A value and its origin.
 package struct Fact<Value: Sendable & Equatable>: Sendable, Equatable {
-    /// If the origin is `unknown`, this is only a stand-in that lets the simulation run.
+    /// If the origin is `unknown`, this is only a placeholder that lets the simulation run.
     package var value: Value
     package var origin: Origin
 
