@@ -4,8 +4,8 @@ import Randomness
 enum BackOff: Sendable, Equatable {
     case none
     case constant(Int64)
-    /// Doubles from `first` up to `longest`, plus a random delay of up to `jitter`; a timer with a coarse `tick` ends
-    /// it later.
+    /// Doubles from `first` up to `longest`, plus a random delay of up to `jitter`; a timer with a coarse `tick`
+    /// lengthens the pause.
     case doubling(first: Int64, longest: Int64, jitter: Int64 = 0, tick: Int64 = 1)
     /// Random between half and all of a bound that doubles from `first` up to `longest`.
     case upperHalf(first: Int64, longest: Int64)
@@ -13,13 +13,13 @@ enum BackOff: Sendable, Equatable {
     case anything(first: Int64, longest: Int64)
     /// The minimum plus a random delay up to a bound that doubles from twice the minimum, capped at `longest`.
     case atLeast(Int64, longest: Int64)
-    /// Random between `first` and a bound that grows from it by a tenth each time.
+    /// Random between `first` and a bound that grows from it by 10 % each time.
     case tenthMore(first: Int64, longest: Int64)
-    /// None after the first failure; then random up to what is left of the command's time, divided by the square of the
-    /// attempts that are left.
+    /// No pause after the first failure. Later pauses are random, up to the command's remaining time divided by the
+    /// square of the remaining attempts.
     case shareOfRest
 
-    /// After the `failure`th failed attempt, the first being 1, with `left` attempts and `rest` ns to go.
+    /// The pause after failed attempt number `failure` (from 1), with `left` attempts and `rest` ns remaining.
     func pause(after failure: Int, left: Int, rest: Int64, _ dice: inout RandomStream) -> Int64 {
         let steps = Int64(min(max(failure - 1, 0), 30))
         func drawn(_ bound: Int64) -> Int64 { Int64(dice.uniform() * Double(bound)) }

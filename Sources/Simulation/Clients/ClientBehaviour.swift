@@ -10,7 +10,7 @@ package struct ClientBehaviour: Sendable, Equatable {
 
     /// The timeout of a connect.
     var connectTimeout: Int64
-    /// Connects in one attempt, each `connectPause` after the other failed.
+    /// The number of connects in one attempt, each `connectPause` after the previous one failed.
     var connects = 1
     var connectPause: Int64 = 0
     /// The timeout of one attempt's reply, which also closes the connection; nil if only the whole command has one.
@@ -19,32 +19,32 @@ package struct ClientBehaviour: Sendable, Equatable {
     var commandTimeout: Int64?
     /// Attempts of one command, the first included; redirections count.
     var attempts: Int
-    /// Between two attempts.
+    /// The pause between attempts.
     var backOff = BackOff.none
-    /// A command that is told CLUSTERDOWN or LOADING is tried again.
+    /// A command that gets CLUSTERDOWN or LOADING is retried.
     var retriesRefused = true
     /// The pause before such a retry, in addition to the back-off.
     var refusalPause: Int64 = 0
     /// A command whose connection breaks is tried again.
     var retriesLost = true
-    /// It is tried at any master, whose MOVED is followed.
+    /// A retry goes to any master, and follows its MOVED.
     var retriesAnywhere = false
     var lostConnection = LostConnection.reopened
     /// All commands share one connection, so a blocked command blocks those behind it.
     var isShared = false
-    /// Where it may be used, a redirection also corrects the one slot's owner.
+    /// If a redirection may be used, it also updates the owner of that one slot.
     var learnsFromMoved = true
     var refresh = Refresh()
 
     /// How commands for a disconnected server are handled.
     enum LostConnection: Sendable, Equatable {
-        /// Each connects, as a pool does.
+        /// Each command opens a connection, as with a pool.
         case reopened
-        /// They wait while the client itself tries to reconnect, with these pauses.
+        /// Commands wait while the client reconnects with this back-off.
         case awaited(BackOff)
-        /// They ask any other server, and follow its MOVED; what that names is connected to.
+        /// Commands go to any other server, follow its MOVED and connect to the server that it names.
         case avoided
-        /// As `avoided`, but where MOVED leads to the lost server they wait.
+        /// Like `avoided`, but commands wait if MOVED names the lost server.
         case avoidedOnce(BackOff)
     }
 
@@ -56,19 +56,19 @@ package struct ClientBehaviour: Sendable, Equatable {
         var countsFromLast = false
         var onMoved = false
         var onRefusal = false
-        /// After this many failed attempts of one command in a row.
+        /// Refreshes after this many consecutive failed attempts of one command.
         var afterFailures: Int?
-        /// From this attempt to reconnect on; 0 is the loss itself.
+        /// Refreshes from this reconnect attempt on; 0 means when the connection is lost.
         var afterReconnects: Int?
-        /// Each time a server has been lost for this long, at the next attempt to reconnect.
+        /// Refreshes at the next reconnect attempt each time that a server has been unreachable for this long.
         var afterLoss: Int64?
         /// The minimum interval after an event-triggered refresh.
         var spacing: Int64 = 0
         /// A refresh requested too soon is deferred rather than dropped.
         var remembers = false
-        /// Done by the next attempt of a command, which waits for it; otherwise in the background.
+        /// A command's next attempt performs the refresh and waits for it. If false, refreshes run in the background.
         var isByCommands = false
-        /// All known servers are asked, and all waited for; else one after another until one answers.
+        /// The client queries all known servers and waits for all. If false, it tries one at a time until one answers.
         var asksAll = false
         /// Servers that just failed are asked last.
         var avoidsFailed = false
@@ -108,9 +108,9 @@ package struct ClientBehaviour: Sendable, Equatable {
 
 /// How a client finds the servers' addresses.
 package enum ClientAccess: String, Sendable, CaseIterable {
-    /// It knows the servers' addresses, and asks those it knows for the topology.
+    /// The client knows the servers' addresses, and queries them for the topology.
     case addresses
-    /// It knows the Service's port on a node only: each topology comes from a Ready pod at random; MOVED and the
-    /// topology name pod addresses, which it can reach.
+    /// The client knows only the Service's node port, so each topology comes from a random Ready pod. MOVED and the
+    /// topology contain pod addresses, which the client can reach.
     case service
 }

@@ -2,14 +2,14 @@ import ClusterModel
 import Randomness
 import RedisCluster
 
-/// A client's connections, one to a server, as far as it knows, and those that it tries to re-establish.
+/// The connections that a client believes to be open, one per server, and those that it is re-establishing.
 struct ClientLinks {
     /// A connection that was opened, and that has not been seen to end.
     struct Link {
         let address: Address
         let process: Int
         fileprivate let life: UInt32
-        /// A command on it waits there for the end of a pause of writes, and all behind it.
+        /// A command on this connection waits until then for a write pause to end, and blocks the commands behind it.
         fileprivate(set) var heldUntil = Int64.min
         /// Since when the server has not answered; .max if the last command was answered.
         fileprivate var deafSince = Int64.max

@@ -1,8 +1,8 @@
 /// An application's downtime on a real cluster whose master was killed, beside the forecast for that cluster.
 ///
-/// Six servers of Redis 7.0.15 on one machine's loopback, as `models/six-processes` has them. A program with the real
-/// library wrote a key of each shard ten times a second; 8 times a master was killed (SIGKILL), and was started again
-/// when all were back. Nothing in the presets was fitted to that.
+/// Measured with six Redis 7.0.15 servers on one host's loopback, as in `models/six-processes`. A program using the
+/// real library wrote one key per shard ten times a second. A master was killed (SIGKILL) 8 times, and restarted once
+/// all had recovered. The presets were not fitted to these results.
 package struct ClientMeasurement: Sendable, Equatable {
     /// The library's version.
     package let version: String
@@ -21,7 +21,7 @@ package struct ClientMeasurement: Sendable, Equatable {
         }
     }
 
-    /// In s; forecasts are of 300 replications.
+    /// In seconds. Each forecast is from 300 runs.
     private static let medians: [String: (version: String, measured: Double, forecast: Double)] = [
         "lettuce": ("7.8.0 before its release", 60.17, 60.15),
         "lettuce-periodic": ("7.8.0 before its release", 60.16, 60.15),

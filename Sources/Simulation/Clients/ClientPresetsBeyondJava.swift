@@ -128,7 +128,7 @@ extension ClientBehaviour {
         client.retriesLost = false
         client.lostConnection = .avoidedOnce(.doubling(first: 200 * millisecond, longest: 3_200 * millisecond))
         client.isShared = true
-        // Up to ten servers are asked, and waited for as long as they keep their connections.
+        // Up to ten servers are queried. The client waits for as long as they keep their connections open.
         client.refresh = Refresh(connectTimeout: 5 * second, answerTimeout: 3_600 * second)
         client.refresh.asksAll = true
         client.refresh.period = 60 * second

@@ -17,7 +17,7 @@ struct ClientTopology {
     private var asking: Asking?
     private var dice: RandomStream
 
-    /// A server, or all of them, that keep the client waiting.
+    /// A pending topology query to one server, or to all.
     private struct Asking {
         var until: Int64
         var isLast: Bool
@@ -39,7 +39,7 @@ struct ClientTopology {
         nextRegular = habits.period.map { start + Int64(phase * Double($0)) } ?? .max
     }
 
-    /// A client that has long been connected.
+    /// Sets up a client that has been connected for a long time.
     mutating func begin(_ world: ClusterSimulation) -> [Int] {
         for part in owners.indices {
             let server = world.server(ofPart: part)
@@ -50,13 +50,13 @@ struct ClientTopology {
         return known
     }
 
-    /// When something is due without a command.
+    /// The time of the next work that no command triggers.
     var next: Int64 {
         if let asking { return asking.until }
         return min(nextRegular, isWanted && !habits.isByCommands ? notBefore : .max)
     }
 
-    /// Until when a command waits that has to learn the topology first.
+    /// Until when a command that needs a topology refresh has to wait.
     var busyUntil: Int64? { habits.isByCommands ? asking?.until : nil }
 
     /// Requests a refresh; an urgent one ignores the minimum interval and may ask any server.
@@ -85,7 +85,7 @@ struct ClientTopology {
         return ask(world, at: time, givenUp: [], isLast: false, failed)
     }
 
-    /// Asks one server after another until one answers, or keeps silent; or all.
+    /// Queries servers one at a time until one answers or hangs, or queries all of them.
     private mutating func ask(
         _ world: ClusterSimulation, at time: Int64, givenUp: [Address], isLast: Bool, _ failed: (Address) -> Bool
     ) -> Bool {

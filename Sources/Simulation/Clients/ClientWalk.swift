@@ -2,12 +2,12 @@ import ClusterModel
 import Randomness
 import RedisCluster
 
-/// One client of a cluster: for each part of the slots an application that writes a key, one command after another,
-/// over connections and a topology that they share.
+/// One client of a cluster. For each slot range, an application writes a key in a loop. The applications share
+/// connections and the topology.
 ///
-/// It looks at the simulated world and changes nothing in it. Times are ns after the fault.
+/// The client only reads the simulation's state. Times are ns after the fault.
 struct ClientWalk {
-    /// From a command's end to the next one's start; what takes longer is late.
+    /// The time from the end of one command to the start of the next. A command that takes longer counts as late.
     static let cadence: Int64 = 100_000_000
     /// The polling interval while waiting for a reply; it grows to a 256th of the wait.
     static let glance: Int64 = 10_000_000
@@ -29,7 +29,7 @@ struct ClientWalk {
         /// When something happens next.
         var at: Int64
         var startedAt: Int64 = 0
-        /// Attempts of the present command, connects of the present attempt, and attempts that failed in a row.
+        /// The attempts of the current command, the connects of the current attempt, and consecutive failed attempts.
         var attempt = 0
         var connects = 0
         var failures = 0
@@ -39,7 +39,7 @@ struct ClientWalk {
         var heldUntil = Int64.min
         /// When the client closes the connection that it waits on.
         var cutAt = Int64.max
-        /// The end of the last command that failed, or was late; -1 before.
+        /// The end of the last command that failed or was late; -1 if there was none.
         var lastTrouble: Int64 = -1
         /// The end of the first command after that which succeeded, or of the late command itself.
         var wellSince: Int64 = -1
@@ -73,7 +73,7 @@ struct ClientWalk {
         return last
     }
 
-    /// Does all that is due, and says when something is due again.
+    /// Runs all work that is due, and returns the time of the next work.
     mutating func proceed(at time: Int64, _ world: ClusterSimulation) -> Int64 {
         if !hasBegun {
             hasBegun = true
@@ -202,7 +202,7 @@ struct ClientWalk {
         }
     }
 
-    /// The connection ends while the answer is waited for.
+    /// The connection closes while the client waits for a reply.
     private mutating func cutOff(_ part: Int, at time: Int64) {
         if behaviour.retriesLost { retry(part, at: time) } else { fail(part, at: time) }
     }
@@ -233,8 +233,8 @@ struct ClientWalk {
         }
     }
 
-    /// A server that answers others, but not this write, has paused writes: what came in between waits for the pause's
-    /// end, even when another has long been elected (6.2 before 6.2.8).
+    /// A server that answers other commands but not this write has paused writes. Commands that arrived meanwhile wait
+    /// until the pause ends, even if a new master was elected long before (6.2 before 6.2.8).
     private mutating func hold(_ part: Int, on link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64) {
         guard let pause, world.slots(accordingTo: link.process, at: time) != nil,
             let began = world.recorder.servingChanges.last(where: { $0.part == part })?.time
@@ -250,7 +250,7 @@ struct ClientWalk {
             let end = behaviour.answerTimeout.map { lanes[part].askedAt + $0 } ?? .max
             return wait(part, .listening, until: min(time + glance, end))
         }
-        // The connection goes with the command: its answer might come later.
+        // Close the connection too, since the command's reply might still arrive.
         links.close(lanes[part].target)
         retry(part, at: time)
     }

@@ -1,7 +1,7 @@
 package import ClusterModel
 import Randomness
 
-/// Several clients that look at the same world.
+/// Several clients that observe the same simulation.
 package struct ClientWatch: WorldObserver {
     private let pairs: [(client: ClientBehaviour, access: ClientAccess)]
     private let seed: UInt64
@@ -42,7 +42,7 @@ package struct ClientWatch: WorldObserver {
         return name << 2
     }
 
-    /// ns after the fault; infinite if a client is not back.
+    /// When each client recovered, ns after the fault; infinite if it did not.
     package func back(by horizon: Int64) -> [Double] {
         walks.map { $0.backAt(by: horizon).map(Double.init) ?? .infinity }
     }

@@ -3,13 +3,13 @@ import Randomness
 import RedisCluster
 package import SystemModel
 
-/// The world of one replication at a time, in simulated time.
+/// Simulates a cluster, one run at a time.
 ///
 /// It owns the clock, dispatches events and passes them between components, which are the folders beside this file.
 /// Each component's state is a value here that only that component writes; the others read or query it.
 ///
-/// One instance belongs to one worker and is used for many replications; its storage is reused, so that a replication
-/// in steady state allocates nothing. Everything a run depends on is in the model, the scenario and the seed.
+/// Each thread has one instance and uses it for many runs. Its storage is reused, so a run in steady state allocates
+/// nothing. A run depends only on the model, the scenario and the seed.
 package final class ClusterSimulation {
     package let model: SystemModel
     package let scenario: Scenario?
@@ -19,23 +19,23 @@ package final class ClusterSimulation {
     let rules: EngineRules
     /// By process.
     let traits: [ServerTraits]
-    /// Of any server, ms.
+    /// The longest node timeout of any server, ms.
     let longestNodeTimeout: Int64
     /// The number of initial slot ranges (parts), each with its own owner; resharding may split them further.
     let partCount: Int
-    /// By part, the master that it was created with.
+    /// The initial master of each part.
     let firstMasters: [Int]
-    /// Writes flow: offsets grow and AOFs are written.
+    /// Whether clients write, so that offsets grow and AOFs are written.
     let underLoad: Bool
     /// Nil begins at a random moment of the cluster's life.
     package var beginning: Beginning?
-    /// An upgrade of workers goes on as soon as the cluster has settled. The downtime is the same, but it ends sooner.
+    /// A worker upgrade continues as soon as the cluster has settled. The downtime is the same, but the run is shorter.
     package var skipsIdleUpgradeTime = false
 
     // Time
     var events: EventList<Event>
     var clock = WallClock()
-    /// Simulated instants of the fault's first step, and of this replication's end.
+    /// Simulated instants of the fault's first step, and of this run's end.
     var faultTime: Int64 = 0
     package internal(set) var horizon: Int64 = 0
     var eventCount = 0
@@ -122,7 +122,7 @@ package final class ClusterSimulation {
 
     // MARK: A replication
 
-    /// Runs one replication to the scenario's horizon.
+    /// Simulates one run to the scenario's horizon.
     package func replicate(_ index: Int) -> Outcome {
         prepare(index)
         runToHorizon()
@@ -141,7 +141,7 @@ package final class ClusterSimulation {
         run(until: horizon)
     }
 
-    /// Runs all events and ticks up to and including `horizon`; of those at one instant, the events first.
+    /// Runs all events and ticks up to and including `horizon`. At equal times, events come before ticks.
     package func run(until horizon: Int64) {
         while true {
             let alarm = alarms.earliest

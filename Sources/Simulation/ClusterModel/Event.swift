@@ -1,11 +1,11 @@
 import RedisCluster
 
-/// Every event of the model but serverCron, for which each process has an alarm. Sixteen bytes, no references: the
+/// Every event of the model except serverCron, for which each process has an alarm. Sixteen bytes, no references: the
 /// future event list copies it freely.
 enum Event: BitwiseCopyable {
     /// A busy process is free again and has something in its inbox.
     case wake(Int16, generation: UInt32)
-    /// A message reaches the far kernel of a connection.
+    /// A message reaches the kernel at the other end of a connection.
     case arrive(ConnectionID, generation: UInt32, MessageRef, toAcceptor: Bool)
     /// A connect's outcome reaches the opener.
     case connectDone(ConnectionID, generation: UInt32, succeeded: Bool)
@@ -17,7 +17,7 @@ enum Event: BitwiseCopyable {
     case replication(Int16, generation: UInt32, step: UInt32)
     /// A step of the scenario, by index.
     case fault(Int32)
-    /// Packets of a cut pass again.
+    /// A network partition ends.
     case cutEnds
     /// A process starts (again).
     case start(Int16, generation: UInt32)
@@ -29,7 +29,7 @@ enum Event: BitwiseCopyable {
     case exit(Int16, generation: UInt32)
     /// The kernel ends a process that has run out of memory.
     case starved(Int16, generation: UInt32)
-    /// A dying process's listening socket closes at last.
+    /// A dying process's listening socket finally closes.
     case portClosed(Int16, generation: UInt32)
     /// Storage answers a process that waited for it.
     case thaw(Int16, generation: UInt32)
@@ -41,6 +41,6 @@ enum Event: BitwiseCopyable {
     case order(Int32)
     /// A process is queried for its view of the cluster.
     case asked(Int16)
-    /// A master that exits told this replica to take over.
+    /// An exiting master told this replica to take over.
     case handOver(Int16, generation: UInt32)
 }

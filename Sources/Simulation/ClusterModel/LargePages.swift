@@ -1,6 +1,6 @@
 import Glibc
 
-/// Memory in pages of 2 MB, for what is large and read at random.
+/// Allocates 2 MB pages for large, randomly accessed data.
 ///
 /// The node tables and connections of a thousand nodes take 300 MB. With 4 KB pages almost every read misses the TLB,
 /// and on a virtual machine the miss costs more than the read.
@@ -15,7 +15,7 @@ enum LargePages {
         allocateIfWorthwhile(count * MemoryLayout<Value>.stride).bindMemory(to: type, capacity: count)
     }
 
-    /// The same without a type.
+    /// Allocates untyped memory, in large pages if it is big enough.
     static func allocateIfWorthwhile(_ byteCount: Int) -> UnsafeMutableRawPointer {
         byteCount >= worthwhile ? allocateLarge(byteCount) : .allocate(byteCount: byteCount, alignment: 64)
     }

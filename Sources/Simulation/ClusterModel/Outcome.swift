@@ -1,6 +1,6 @@
 package import Quantities
 
-/// The result of one replication. Times are ns after the fault; -1 if it never happened.
+/// The result of one run. Times are ns after the fault; -1 if it never happened.
 package struct Outcome: Sendable, Equatable {
     package var replication: Int
     package var milestones = [Int64](repeating: -1, count: Milestone.allCases.count)
@@ -8,18 +8,19 @@ package struct Outcome: Sendable, Equatable {
     package var figures = [Double](repeating: 0, count: Figure.allCases.count)
     /// At the horizon every slot is writable and every running node's cluster_state is ok.
     package var recovered = false
-    /// At the horizon some slot has no master that takes writes: its time without one has not ended.
+    /// Some slot still has no master that accepts writes at the horizon.
     package var unservedAtHorizon = false
-    /// Time in which at least one slot had no master that takes writes, and the same for the worst slot range; ns.
+    /// The time in which at least one slot had no master that accepts writes, and that time for the worst slot range;
+    /// ns.
     package var anySlotUnserved: Int64 = 0
     package var worstSlotUnserved: Int64 = 0
-    /// Why it never recovered, if so.
+    /// Why the cluster did not recover, if it did not.
     package var obstacle = Obstacle.none
     /// Lost writes that some replica had confirmed, so that a client's WAIT 1 had returned 1 for them.
     package var confirmedWritesLost: Double = 0
-    /// Nodes of this replication that were hit, by process index.
+    /// Nodes of this run that were hit, by process index.
     package var victims: [Int] = []
-    /// The other things that are missing at the horizon, whether or not every slot takes writes.
+    /// The other things that are missing at the horizon, whether or not every slot accepts writes.
     package var missing: Missing = []
 
     package init(replication: Int) { self.replication = replication }
@@ -49,13 +50,13 @@ package struct Outcome: Sendable, Equatable {
 
         /// Some master that was created with replicas has none in sync.
         package static let replica = Missing(rawValue: 1)
-        /// Some pod waits for a node that takes it, or for its lost node to answer.
+        /// Some pod is unschedulable, or waits for its lost node to answer.
         package static let pod = Missing(rawValue: 2)
-        /// A drain goes on: a disruption budget refuses to let some pod go.
+        /// A drain is still running, because a PDB blocks the eviction of some pod.
         package static let drain = Missing(rawValue: 4)
         /// No server has the keys of some shard any more, in its memory or in its files.
         package static let keys = Missing(rawValue: 8)
-        /// Some replica follows another one, and can't be promoted.
+        /// Some replica follows another replica, and can't be promoted.
         package static let successor = Missing(rawValue: 16)
     }
 
@@ -89,11 +90,11 @@ package struct Outcome: Sendable, Equatable {
     }
 }
 
-/// One line of a replication's trace: which process observed what, and when.
+/// One line of a run's trace: which process observed what, and when.
 package struct StoryLine: Sendable, Equatable {
     /// Simulated ns after the fault.
     package var time: Int64
-    /// The observing process, or -1 for the world's own events.
+    /// The observing process, or -1 for events of the environment.
     package var process: Int
     package var text: String
     /// CLUSTER NODES lines that changed for this observer, before and after.

@@ -3,7 +3,7 @@ import Randomness
 import RedisCluster
 import SystemModel
 
-/// How a replication begins: a cluster that has been up for long, at a random moment of its life.
+/// The initial state of a run: a long-running cluster at a random moment.
 extension ClusterSimulation {
     package func prepare(_ index: Int) {
         outcome = Outcome(replication: index)
@@ -29,9 +29,9 @@ extension ClusterSimulation {
         pods?.retryPending(self)
     }
 
-    /// The warm-up time before the fault, in addition to a node timeout, ns. Nodes learn of pongs by gossip, in whole
-    /// seconds, and so come to ping the same peers together: on 7.0.15 the phases of pings were found in step after
-    /// about a minute, whatever they were at first. The fault itself strikes at a random phase.
+    /// The warm-up time before the fault, in addition to a node timeout, ns. Gossip spreads pong times in whole
+    /// seconds, so nodes come to ping the same peers together. On 7.0.15 the ping phases aligned after about a minute,
+    /// whatever their initial values. The fault itself strikes at a random phase.
     package static let warmUp: Int64 = 60_000_000_000
 
     /// 2022-07-04, when the reference deployment was observed; any date will do.
@@ -47,7 +47,7 @@ extension ClusterSimulation {
         horizon = faultTime + (scenario?.horizon ?? 0)
     }
 
-    /// Resets every component for the next replication.
+    /// Resets every component for the next run.
     private func reset() {
         events.removeAll()
         bus.reset()
@@ -61,7 +61,7 @@ extension ClusterSimulation {
         recorder.reset()
     }
 
-    /// A shard has the id that its master drew when it first started, after its node id.
+    /// A shard's ID is the one that its master drew at its first start, right after its node ID.
     private func nameShards() {
         var keys = [UInt64](repeating: 0, count: bus.slots.layout.parts.count)
         for p in 0..<shape.masters {
@@ -81,7 +81,7 @@ extension ClusterSimulation {
 
     // MARK: Tables
 
-    /// Whether the process has been running: a pod that no worker takes has never started, and no node has met it.
+    /// Whether the process has been running: an unschedulable pod has never started, and no node has met it.
     private func isMember(_ p: Int) -> Bool { pods.map { $0.worker(of: p) >= 0 || $0.isDown(p) } ?? true }
 
     /// The master that `p` follows in the initial cluster. A replica whose master has never started has no master and
@@ -136,7 +136,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// An established link from p to q, warm: it has carried pings.
+    /// Creates an established link from p to q that has already carried pings.
     private func join(_ p: Int, _ q: Int) {
         let toQ = nodes[p].table.index(of: processes[q].nodeID)
         let toP = nodes[q].table.index(of: processes[p].nodeID)

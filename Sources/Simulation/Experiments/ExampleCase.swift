@@ -1,20 +1,20 @@
 package import ClusterModel
 package import SystemModel
 
-/// A representative replication, chosen by its outage.
+/// A representative run, chosen by its downtime.
 package struct ExampleCase: Sendable {
     /// `median`.
     package let name: String
     package let replication: Int
-    /// When some slot had no master that took writes, ns after the fault.
+    /// When some slot had no master that accepted writes, ns after the fault.
     package let unserved: [Range<Int64>]
 
-    /// The replications whose outages are the median and the 99th percentile; the first one in a tie. A table does not
-    /// say when slots were unserved: if that is not known, the replication is run again.
+    /// The runs with the median and the 99th percentile downtime; the first one in a tie. A table does not record when
+    /// slots were unserved, so a run is repeated if that is unknown.
     ///
     /// - Parameters:
-    ///   - table: with a row at least.
-    ///   - known: when slots were unserved in a replication, as `unserved` has it.
+    ///   - table: must have at least one row.
+    ///   - known: when slots were unserved in a run, as `unserved` returns it.
     package static func all(
         of table: OutcomeTable, _ model: SystemModel, _ scenario: Scenario, seed: UInt64,
         known: (Int) -> [Range<Int64>]? = { _ in nil }
@@ -33,7 +33,7 @@ package struct ExampleCase: Sendable {
         }
     }
 
-    /// When some slot had no master that took writes in the replication that has just ended, ns after the fault.
+    /// When some slot had no master that accepted writes in the run that has just ended, ns after the fault.
     ///
     /// - Parameter simulation: one that `keepsServing`.
     package static func unserved(_ simulation: ClusterSimulation, _ outcome: Outcome) -> [Range<Int64>] {

@@ -4,12 +4,13 @@ package import Statistics
 
 /// The forecast for a fault, from a table of runs: probabilities, times and causes, each with its 95 % interval.
 package struct Forecast: Sendable {
-    /// Replications counted; at least 1.
+    /// The number of runs counted; at least 1.
     package let replications: Int
     package let promoted: Share
-    /// At the horizon every slot takes writes and every running node's cluster_state is ok.
+    /// At the horizon every slot accepts writes and every running node's cluster_state is ok.
     package let recovered: Share
-    /// It recovered, but at the horizon some master has no replica, some pod waits for a node, or a drain goes on.
+    /// It recovered, but at the horizon some master has no replica, some pod waits for a node, or a drain is still
+    /// running.
     package let withoutReplica: Share
     package let withoutPod: Share
     package let undrained: Share
@@ -17,11 +18,11 @@ package struct Forecast: Sendable {
     package let withoutKeys: Share
     /// In the order of `Milestone.allCases`; those that never happened have a count of 0.
     package let stages: [Stage]
-    /// Time with at least one slot that takes no writes.
+    /// Time with at least one slot that refuses writes.
     package let anySlotUnserved: Outage
-    /// Time without writes of the slots that fared worst.
+    /// The write downtime of the worst slots.
     package let worstSlotUnserved: Outage
-    /// Why replications did not recover, most frequent first; ties in their declared order.
+    /// Why runs did not recover, most frequent first; ties in their declared order.
     package let obstacles: [(obstacle: Outcome.Obstacle, share: Share)]
     /// In the order of `Figure.allCases`.
     private let figures: [Spread]
@@ -67,10 +68,10 @@ package struct Forecast: Sendable {
 
     package subscript(_ milestone: Milestone) -> Stage { stages[milestone.rawValue] }
 
-    /// Over all replications; durations are ns.
+    /// Over all runs; durations are ns.
     package subscript(_ figure: Figure) -> Spread { figures[figure.rawValue] }
 
-    /// A share of all replications.
+    /// A fraction of all runs.
     package typealias Share = Statistics.Share
 
     /// Mean and quantiles of one quantity: Student's interval for the mean, order statistics for the quantiles.
@@ -97,11 +98,11 @@ package struct Forecast: Sendable {
         }
     }
 
-    /// When a milestone was reached, in ns after the fault, over the replications that reached it.
+    /// When a milestone was reached, in ns after the fault, over the runs that reached it.
     package struct Stage: Sendable {
         package let milestone: Milestone
         package let count: Int
-        /// Nil if no replication reached it.
+        /// Nil if no run reached it.
         package let spread: Spread?
 
         init(_ milestone: Milestone, in table: OutcomeTable) {
@@ -112,16 +113,16 @@ package struct Forecast: Sendable {
         }
     }
 
-    /// Time without service in ns, over all replications. If it had not ended at the horizon it counts as endless: an
-    /// estimate that such replications reach is infinite.
+    /// Downtime in ns, over all runs. Downtime that had not ended at the horizon counts as infinite, and so does an
+    /// estimate that depends on such runs.
     package struct Outage: Sendable {
-        /// Replications in which it had not ended at the horizon.
+        /// Runs in which it had not ended at the horizon.
         package let unended: Int
         package let p50: Estimate
         package let p90: Estimate
         package let p95: Estimate
         package let p99: Estimate
-        /// Over the replications in which it ended; nil if there is none.
+        /// Over the runs in which it ended; nil if there is none.
         package let mean: Estimate?
 
         init?(_ table: OutcomeTable, _ length: (OutcomeTable.Row) -> Int64) {

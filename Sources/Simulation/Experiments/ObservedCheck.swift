@@ -3,13 +3,13 @@ package import SystemModel
 
 /// Checks whether an observation of a real incident is consistent with a forecast.
 package struct ObservedCheck: Sendable {
-    /// An observation outside this central share of the forecast's cases is inconsistent with it.
+    /// An observation outside this central fraction of the forecast's runs is inconsistent with it.
     package static let centralShare = 0.98
 
     /// The forecast for the observation's subject.
     package enum Prediction: Sendable {
-        /// Over all replications, endless where it never happened or ended; the band holds the median of as many trials
-        /// as were made with `centralShare`.
+        /// Quantiles over all runs, infinite if the event never happened or ended. With probability `centralShare`, the
+        /// band contains the median of as many trials as were observed.
         case quantiles(p5: Double, p50: Double, p95: Double, band: Interval)
         /// The event's probability with its 95 % interval.
         case probability(Estimate)

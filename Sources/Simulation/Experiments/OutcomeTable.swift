@@ -1,13 +1,12 @@
 package import ClusterModel
 package import Quantities
 
-/// The outcomes of many replications, one row each, without a heap object a row: ten million rows are some two
-/// gigabytes.
+/// The outcomes of many runs, one row each, without a heap object per row. Ten million rows take about 2 GB.
 ///
-/// Workers write rows of different replications at the same time; reading starts only after they are done. That is all
-/// the synchronisation there is, hence `@unchecked`.
+/// Threads write the rows of different runs concurrently, and reading starts only after they are done. There is no
+/// other synchronisation, hence `@unchecked`.
 package final class OutcomeTable: @unchecked Sendable {
-    /// One replication, without its milestones and figures. Times are ns.
+    /// One run, without its milestones and figures. Times are ns.
     package struct Row: BitwiseCopyable, Sendable {
         package var promoted: Bool
         package var recovered: Bool
@@ -24,24 +23,24 @@ package final class OutcomeTable: @unchecked Sendable {
     private static let width = Milestone.allCases.count
     private static let figureWidth = Figure.allCases.count
 
-    /// A figure that an older journal does not know.
+    /// Marks a figure that an older journal did not record.
     static let unknown = -1.0
 
-    /// Rows that there is room for.
+    /// The maximum number of rows.
     let capacity: Int
     private let rows: UnsafeMutablePointer<Row>
     private let times: UnsafeMutablePointer<Int64>
     private let figures: UnsafeMutablePointer<Double>
-    /// The number of shards out of service over time, for the first replications.
+    /// The number of shards out of service over time, for the first runs.
     private let shardCounts: UnsafeMutablePointer<[ShardCount]>
-    /// The number of replications that keep shard counts.
+    /// The number of runs that keep shard counts.
     private let counted: Int
-    /// Rows that are known: replications 0..<count.
+    /// The number of filled rows: runs 0..<count.
     package private(set) var count = 0
 
-    /// An empty table with room for `capacity` replications.
+    /// An empty table with room for `capacity` runs.
     ///
-    /// - Parameter counted: how many of the first replications keep their shard counts over time.
+    /// - Parameter counted: how many of the first runs keep their shard counts over time.
     package init(capacity: Int, counted: Int = 0) {
         self.capacity = capacity
         self.counted = min(counted, capacity)
@@ -60,7 +59,7 @@ package final class OutcomeTable: @unchecked Sendable {
         figures.deallocate()
     }
 
-    /// Called once for each replication, by the worker that ran it.
+    /// Called once for each run, by the thread that simulated it.
     func set(_ index: Int, _ outcome: borrowing Outcome) {
         precondition(index < capacity)
         rows[index] = Row(
@@ -76,7 +75,7 @@ package final class OutcomeTable: @unchecked Sendable {
         if index < counted { shardCounts[index] = counts.map(\.self) }
     }
 
-    /// How many shards were out of service, in order of time, in each of the first replications.
+    /// How many shards were out of service, in order of time, in each of the first runs.
     package var shardCourses: UnsafeBufferPointer<[ShardCount]> {
         UnsafeBufferPointer(start: shardCounts, count: min(counted, count))
     }
@@ -94,8 +93,8 @@ package final class OutcomeTable: @unchecked Sendable {
     /// Appends a previously computed row.
     ///
     /// - Parameters:
-    ///   - milestones: ns, -1 where it was not reached.
-    ///   - figures: `unknown` where its version did not count it.
+    ///   - milestones: ns; -1 for a milestone that was not reached.
+    ///   - figures: `unknown` for a figure that the row's version did not record.
     func append(_ row: Row, milestones: [Int64], figures: [Double]) {
         precondition(count < capacity)
         rows[count] = row

@@ -2,23 +2,23 @@ import Dispatch
 import Foundation
 import Synchronization
 
-/// Replications on several threads: the one place where threads of simulations begin and end.
+/// Distributes runs over threads. All simulation threads start and end here.
 ///
-/// Every worker has its own private context and takes the next number from a counter. Workers share nothing else that
-/// is written, so that what a number gives does not depend on the number of workers.
+/// Each thread has its own context and takes the next number from a counter. Threads share no other mutable state, so
+/// the results don't depend on the thread count.
 package enum Replications {
     /// Simulations recurse deeper than the half megabyte that a thread has by default.
     private static let stackBytes = 8 << 20
 
-    /// Does `body` for every number of a range, or for the first ones, without a gap, if `shouldStop` turned true: a
-    /// worker finishes what it has taken.
+    /// Calls `body` for every number of a range. If `shouldStop` becomes true, each thread finishes its current number,
+    /// so the completed numbers have no gap.
     ///
     /// - Parameters:
-    ///   - workers: threads, at least 1; no more than there are numbers are started.
-    ///   - shouldStop: asked by every worker before each number.
+    ///   - workers: the thread count, at least 1. At most one thread per number is started.
+    ///   - shouldStop: checked by every thread before each number.
     ///   - onProgress: called on the calling thread about ten times a second with how many are done.
-    ///   - means: makes what a worker needs, on its thread.
-    ///   - body: called at the same time for different numbers, with the means of its worker.
+    ///   - means: creates a thread's context, on that thread.
+    ///   - body: called concurrently for different numbers, with the calling thread's context.
     /// - Returns: how many are done.
     package static func forEach<Means>(
         _ range: Range<Int>, workers: Int, shouldStop: @escaping @Sendable () -> Bool = { false },

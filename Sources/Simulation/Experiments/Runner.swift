@@ -1,19 +1,19 @@
 package import ClusterModel
 package import SystemModel
 
-/// Replications of one scenario on several threads.
+/// Runs of one scenario on several threads.
 ///
-/// Each worker owns one simulation; what a replication finds goes to its number's row. A replication depends on the
-/// model, the scenario, the seed and its number only, so the table is the same for any number of workers.
+/// Each thread owns one simulation, and writes each run's outcome to that run's row. A run depends only on the model,
+/// the scenario, the seed and its number, so the table is the same for any thread count.
 package struct Runner: Sendable {
     private let model: SystemModel
     private let scenario: Scenario
     private let seed: UInt64
-    /// The number of the replication in a table's first row.
+    /// The number of the run in a table's first row.
     private let first: Int
     private let onEnd: OnEnd?
 
-    /// Looks at a replication that has just ended, and changes nothing; called by the workers.
+    /// Inspects a run that has just ended, without changing anything. Called on the simulation threads.
     package typealias OnEnd = @Sendable (_ simulation: ClusterSimulation, _ outcome: Outcome) -> Void
 
     package init(model: SystemModel, scenario: Scenario, seed: UInt64, first: Int = 0, onEnd: OnEnd? = nil) {
@@ -24,14 +24,14 @@ package struct Runner: Sendable {
         self.onEnd = onEnd
     }
 
-    /// Runs `count` replications from the first on, or fewer if `shouldStop` turned true: then the table holds those
-    /// that came first, without a gap, because a worker finishes what it has taken.
+    /// Simulates `count` runs from the first on. If `shouldStop` becomes true, each thread finishes its current run, so
+    /// the table holds the first runs without a gap.
     ///
     /// - Parameters:
     ///   - count: at least 1.
     ///   - workers: threads, at least 1; no more than `count` are started.
-    ///   - shouldStop: asked by every worker before each replication.
-    ///   - onProgress: called on the calling thread about ten times a second with the number of finished replications.
+    ///   - shouldStop: checked by every thread before each run.
+    ///   - onProgress: called on the calling thread about ten times a second with the number of finished runs.
     package func run(
         replications count: Int, workers: Int, shouldStop: @escaping @Sendable () -> Bool = { false },
         onProgress: (Int) -> Void = { _ in }
@@ -41,7 +41,7 @@ package struct Runner: Sendable {
         return table
     }
 
-    /// Runs the replications that a table lacks up to `count`, which must fit it; otherwise as `run`.
+    /// Adds runs to a table up to `count`, which must not exceed its capacity. Otherwise like `run`.
     package func extend(
         _ table: OutcomeTable, to count: Int, workers: Int, shouldStop: @escaping @Sendable () -> Bool = { false },
         onProgress: (Int) -> Void = { _ in }

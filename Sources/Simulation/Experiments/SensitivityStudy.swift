@@ -7,7 +7,7 @@ package import SystemModel
 package struct SensitivityStudy: Sendable {
     private let scenario: Scenario
     private let seed: UInt64
-    /// Time with some slot unserved in the replications as they are, up to the horizon, ns.
+    /// The downtime of any slot in the unchanged runs, up to the horizon, ns.
     private let base: [Double]
     private let basePromoted: Int
 
@@ -16,13 +16,13 @@ package struct SensitivityStudy: Sendable {
         /// The difference in mean time with some slot unserved, changed minus unchanged, ns.
         package let difference: Estimate
         package let mean: Double
-        /// Share of the replications with a promotion.
+        /// The fraction of runs with a promotion.
         package let promoted: Double
     }
 
     /// - Parameters:
-    ///   - table: the forecast's own replications, at least `replications` of them.
-    ///   - replications: how many of the first ones are compared, at least 2.
+    ///   - table: the forecast's own runs, at least `replications` of them.
+    ///   - replications: how many of the first runs are compared, at least 2.
     package init(scenario: Scenario, seed: UInt64, table: OutcomeTable, replications: Int) {
         self.scenario = scenario
         self.seed = seed
@@ -34,7 +34,7 @@ package struct SensitivityStudy: Sendable {
     package var baseMean: Double { base.reduce(0, +) / Double(base.count) }
     package var basePromotedShare: Double { Double(basePromoted) / Double(base.count) }
 
-    /// Nil if `shouldStop` turned true before it was known.
+    /// Nil if `shouldStop` became true before the result was known.
     package func effect(
         of changed: SystemModel, workers: Int, shouldStop: @escaping @Sendable () -> Bool,
         onProgress: (Int) -> Void = { _ in }

@@ -4,8 +4,8 @@ package import Statistics
 package import SystemModel
 
 extension OutcomeTable {
-    /// A quantity of one replication: ns, 1 or 0 for yes or no, or an amount. What did not end or happen within the
-    /// horizon is endless, and so infinite: "p99 below 12 s" says that it happens within 12 s in 99 of 100 cases.
+    /// A quantity of one run: ns, 1 or 0 for yes or no, or an amount. It is infinite for anything that did not end or
+    /// happen within the horizon, so "p99 below 12 s" means that it happens within 12 s in 99 % of runs.
     package func value(of quantity: Quantity, in replication: Int) -> Double {
         let row = self[replication]
         func unserved(_ length: Int64) -> Double { row.unservedAtHorizon ? .infinity : Double(length) }
@@ -24,7 +24,7 @@ extension OutcomeTable {
     /// The value of a statistic in each run: its quantity, or 1 if its event occurred.
     package func values(of statistic: Statistic) -> [Double] { values(of: statistic, first: count) }
 
-    /// The same for the first replications only.
+    /// The same for the first runs only.
     func values(of statistic: Statistic, first limit: Int) -> [Double] {
         (0..<min(limit, count)).map { replication in
             let value = value(of: statistic.quantity, in: replication)
@@ -35,8 +35,8 @@ extension OutcomeTable {
 }
 
 extension Statistic {
-    /// The statistic of a sample (see `OutcomeTable.values`) with its 95 % interval: Wilson's for a share, Student's
-    /// for a mean, order statistics for a quantile. A mean of which a part is endless is endless. Nil for no values.
+    /// The statistic of a sample (see `OutcomeTable.values`) with its 95 % interval: Wilson's for a proportion,
+    /// Student's for a mean, order statistics for a quantile. A mean is infinite if any value is. Nil for no values.
     package func estimate(from values: [Double]) -> Estimate? {
         guard let summary = Summary(values) else { return nil }
         switch self {
@@ -51,8 +51,8 @@ extension Statistic {
         }
     }
 
-    /// The second system's statistic minus the first's, from replications with common random numbers. Nil if one of
-    /// them is infinite, so that no difference exists.
+    /// The second system's statistic minus the first's, from runs with common random numbers. Nil if one of them is
+    /// infinite, so that no difference exists.
     package func difference(from first: [Double], to second: [Double], seed: UInt64) -> Estimate? {
         switch self {
         case .probability:

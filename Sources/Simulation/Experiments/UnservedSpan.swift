@@ -1,11 +1,11 @@
 package import ClusterModel
 
-/// A period in which some slots had no master that took writes, attributed to the last server of the slots that waited
-/// longest.
+/// A period in which some slots had no master that accepted writes, attributed to the last server of the slots that
+/// waited longest.
 ///
-/// The spans of a replication never overlap: together they are its `anySlotUnserved`, and each instant is attributed to
-/// one server. A master that was not hit refuses writes only because others are missing
-/// (`cluster-require-full-coverage`), so its waiting slots are attributed to those.
+/// The spans of a run never overlap: together they are its `anySlotUnserved`, and each instant is attributed to one
+/// server. A master that was not hit refuses writes only because others are missing (`cluster-require-full-coverage`),
+/// so its waiting slots are attributed to those.
 package struct UnservedSpan: Sendable, Equatable {
     /// ns after the fault.
     package let from: Int64
@@ -22,9 +22,9 @@ package struct UnservedSpan: Sendable, Equatable {
     /// In order of time.
     ///
     /// - Parameters:
-    ///   - changes: of one replication, in order.
+    ///   - changes: the changes of one run, in order.
     ///   - victims: process indices of the servers that were hit.
-    ///   - end: ns after the fault; what has not ended by then is cut off there.
+    ///   - end: ns after the fault; spans that have not ended by then are truncated.
     package static func all(_ changes: [ServingChange], victims: [Int], until end: Int64) -> [UnservedSpan] {
         let parts = (changes.map(\.part).max() ?? -1) + 1
         var servers = [Int](repeating: -1, count: parts)

@@ -8,12 +8,12 @@ package struct Verdict: Sendable {
         case met
         /// All of it is on the other side.
         case missed
-        /// The limit lies inside: more replications would tell.
+        /// The limit is inside the interval, so more runs are needed.
         case undecided
     }
 
     package let expectation: ForecastExpectation
-    /// Nil if there was no replication.
+    /// Nil if there was no run.
     package let estimate: Estimate?
     package let answer: Answer
 

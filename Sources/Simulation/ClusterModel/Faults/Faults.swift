@@ -13,11 +13,11 @@ struct Faults {
     /// The processes that each timeline step hit, and its partners.
     private(set) var targets: [[Int]] = []
     private(set) var partners: [[Int]] = []
-    /// The slot ranges that the targets owned at that time.
+    /// The slot ranges that each step's targets owned when it ran.
     private(set) var parts: [[Int]] = []
     /// By process: the period in which it refuses writes because its volume is full.
     private var refusing: [Range<Int64>]
-    /// By process: until when each write of its AOF would end it.
+    /// By process: until when any AOF write would make it exit.
     private var fatalUntil: [Int64]
     /// By process: hit by a fault, so it does not count as an observer.
     private var victims: [Bool]
@@ -143,7 +143,7 @@ extension ClusterSimulation {
                 hit(p) {
                     storage.lose(.all, of: p)
                     die(p, goodbye: true)
-                    // In a pod it is the kubelet that starts it again.
+                    // In a pod, the kubelet restarts the server.
                     if pods == nil { restartLater(p, restart ?? 0, false) }
                 }
             }
@@ -219,14 +219,14 @@ extension ClusterSimulation {
         network.add(fault)
         if delay == nil {
             stallBusyStreams(at: events.now)
-            // The cut expires by itself, but availability has to be re-evaluated at that time.
+            // The partition expires by itself, but availability has to be re-evaluated at that time.
             if let duration { events.schedule(.cutEnds, at: events.now + duration) }
             servingChanged(at: events.now)
         }
         note(-1, delay == nil ? "packets vanish between two groups" : "packets are late between two groups")
     }
 
-    /// Bare processes on several hosts; pods reach each other over routes.
+    /// Whether servers without Kubernetes run on several hosts of one link. Pods reach each other over routes instead.
     private var areOnOneLink: Bool {
         if case .processes(let deployment) = model.deployment { deployment.hosts.count > 1 } else { false }
     }

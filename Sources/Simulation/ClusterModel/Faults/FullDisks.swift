@@ -7,8 +7,8 @@ extension ClusterSimulation {
     /// The retry interval for a failed snapshot (CONFIG_BGSAVE_RETRY_DELAY).
     private static let retry: Int64 = 5_000_000_000
 
-    /// A master that can't append to its AOF, or save a snapshot, refuses writes with -MISCONF and stays master; under
-    /// `always` it ends (aof.c, flushAppendOnlyFile). One that writes neither notices nothing.
+    /// A master that can't append to its AOF or save a snapshot refuses writes with -MISCONF and stays master. With
+    /// `appendfsync always` it exits (aof.c, flushAppendOnlyFile). A server without persistence is unaffected.
     func fillDisk(of p: Int, for duration: Int64?) {
         let conf = nodes[p].conf
         guard conf.appendOnly || conf.savePoints else { return note(p, "writes no files, and needs no room") }

@@ -2,9 +2,9 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// `shutdown-on-sigterm failover` (clusterAutoFailoverOnShutdown of Valkey 9): a master that exits has a replica that
-/// has acknowledged everything take over, by a CLUSTER FAILOVER FORCE in the replication stream, and does not wait for
-/// the outcome. If several qualify, the last one that connected is chosen.
+/// `shutdown-on-sigterm failover` (clusterAutoFailoverOnShutdown of Valkey 9). An exiting master sends CLUSTER FAILOVER
+/// FORCE through the replication stream to a replica that has acknowledged everything, and does not wait for the
+/// outcome. If several replicas qualify, it picks the last one that connected.
 extension ClusterSimulation {
     func handOver(_ p: Int, at time: Int64) {
         guard rules.handsOverAtShutdown, nodes[p].conf.failoverAtShutdown, nodes[p].isMaster,

@@ -3,13 +3,13 @@ import Randomness
 import RedisCluster
 import SystemModel
 
-/// Servers that need more memory than their container, or their host, has for them.
+/// Servers that need more memory than their container or host provides.
 struct MemoryShortages {
     private struct Shortage {
         var process: Int
         var need: MemoryShortage
         var end: Int64
-        /// The delay after which a supervisor such as systemd restarts a bare process.
+        /// The delay after which a supervisor such as systemd restarts a server without Kubernetes.
         var restartAfter: Int64?
     }
 
@@ -58,8 +58,8 @@ extension ClusterSimulation {
     /// Whether, at the horizon, its next start will be OOM-killed too.
     package func isKilledWhenLoaded(_ p: Int) -> Bool { faults.shortages.strikes(p, .loaded, at: events.now) }
 
-    /// While a child copies the data its parent needs memory for each page that is written, and for what the replicas
-    /// are to get after the copy. The headroom is unknown, so the kill time is uniform over the copy.
+    /// While a child copies the data its parent needs memory for each page that is written, and for the stream that the
+    /// replicas get after the copy. The headroom is unknown, so the kill time is uniform over the copy.
     func riskMemory(_ p: Int, copyingUntil childEnds: Int64) {
         guard faults.shortages.strikes(p, .copying, at: events.now), childEnds < ClusterSimulation.never else { return }
         // If the child writes a file first, that takes as long as sending it.

@@ -106,8 +106,8 @@ extension ClusterSimulation {
         return processes[gone].nodeID
     }
 
-    /// A server that lost its nodes.conf alone took the slots of its keys as it started (verifyClusterConfigWithData):
-    /// those that its shard was created with. No other node learns of that until it meets one.
+    /// A server that lost only its nodes.conf claimed the slots of its keys at startup (verifyClusterConfigWithData).
+    /// These are its shard's initial slots. Other nodes don't learn of this until it meets one of them.
     private func claims(of p: Int) -> [Orders.Order] {
         guard processes[p].isRenamed, hasKeys(p), let part = model.standing.part(ofMaster: shape.master(of: p) ?? p)
         else { return [] }

@@ -49,7 +49,7 @@ extension ClusterSimulation {
         processes[p].state == .running && nodes[p].isMaster && nodes[p].table.peers[0].ownsSlots
     }
 
-    /// Replicas do it before their master if the command is replicated.
+    /// If the command is replicated, replicas apply it before their master.
     private func command(_ input: Input, to master: Int) -> [Orders.Order] {
         (rules.replicatesSlotMoves ? replicas(of: master) : []).map { .command(input, to: $0) }
             + [.command(input, to: master)]

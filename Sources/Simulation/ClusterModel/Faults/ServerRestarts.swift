@@ -2,18 +2,18 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// A rolling restart of bare processes: which servers were already restarted.
+/// The progress of a rolling restart without Kubernetes.
 struct ServerRestarts {
     enum Turn: UInt8 {
         case waiting
-        /// CLUSTER FAILOVER was sent to a replica of it.
+        /// CLUSTER FAILOVER was sent to one of its replicas.
         case handingOver
         /// SIGTERM was sent; it may be back.
         case restarting
         case done
     }
 
-    /// The step of the timeline; nil before it, and when all are back.
+    /// The index of the timeline step; nil before the step and once all servers are back.
     fileprivate var step: Int?
     /// When the first rolling restart ended, ns after the fault; nil if none has.
     fileprivate(set) var ended: Int64?
@@ -81,8 +81,8 @@ extension ClusterSimulation {
             case .restartServers(let atOnce, let downtime, let handsOver) = scenario?.timeline[step].action
         else { return }
         for p in 0..<count where faults.restarts.isUnderWay(p) { goOn(p, downtime) }
-        // One hand-over after the other: replicas that ask for votes together do so for the same epoch, in which each
-        // master has one vote (clusterSendFailoverAuthIfNeeded), and most of them fail.
+        // Fail over one master at a time. Replicas that request votes together use the same epoch, in which each master
+        // has one vote (clusterSendFailoverAuthIfNeeded), so most of them would fail.
         let isFree = !faults.restarts.turns.contains(.handingOver)
         let free = isFree ? atOnce - (0..<count).count { faults.restarts.isUnderWay($0) } : 0
         for p in next(free) {
@@ -113,7 +113,7 @@ extension ClusterSimulation {
         } else if faults.restarts.turns[p] == .handingOver
             || events.now - faults.restarts.seen[p] > downtime + 2 * ServerRestarts.glance
         {
-            // Something else has ended it, for good.
+            // Something else has stopped the server permanently.
             faults.restarts.turns[p] = .done
         }
         switch faults.restarts.turns[p] {

@@ -4,10 +4,10 @@ import SystemModel
 
 /// Maps addresses to processes. A restarted server may get a new address, and its old one may be reassigned.
 struct Addresses: ~Copyable {
-    /// By process; `noAddress` where it has none.
+    /// By process; `noAddress` if it has none.
     private let own: UnsafeMutablePointer<Address>
     private let count: Int
-    /// The process that lives at an address, or -1; by Address.
+    /// The process at each address, or -1; indexed by Address.
     private var residents = FlatArray<Int16>()
     /// Addresses of hosts that lost power, until a process uses them again.
     private var vanished: [Address] = []
@@ -35,7 +35,7 @@ struct Addresses: ~Copyable {
     @inline(__always)
     func resident(at address: Address) -> Int { Int(residents[Int(address)]) }
 
-    /// The host there has no power: not even a refusal comes.
+    /// The host at the address has no power, so connects are not even refused.
     func isSilent(_ address: Address) -> Bool { vanished.contains(address) }
 
     /// - Parameter address: the next unused address, or a known one.

@@ -32,7 +32,7 @@ struct BusTraffic: ~Copyable {
 
     deinit { sent.deallocate() }
 
-    /// For the next replication.
+    /// For the next run.
     ///
     /// - Parameter restBegins: the start of the steady state.
     mutating func reset(restBegins: Int64, faultTime: Int64) {

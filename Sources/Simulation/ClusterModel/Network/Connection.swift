@@ -2,10 +2,10 @@ import RedisCluster
 
 /// One TCP connection of the cluster bus: opened by one process's cron, accepted by another.
 ///
-/// A cache line: two thousand servers have four million of these, and each message reads one.
+/// Fits a cache line, because 2,000 servers have four million connections and each message reads one.
 struct Connection: BitwiseCopyable {
     var opener: Int16 = -1
-    /// -1 until accepted: a black hole, or a connect under way.
+    /// -1 until accepted, which means that the connect is in progress or blackholed.
     var acceptor: Int16 = -1
     /// The acceptor in the opener's table.
     var openerPeer: PeerIndex = noPeer
@@ -16,22 +16,23 @@ struct Connection: BitwiseCopyable {
     var acceptorOpen = false
     /// Over loopback, where a message fits one segment and its acknowledgement may be delayed.
     var isLocal = false
-    /// Receiver in "pingpong" mode: acknowledgements are delayed for 40 ms, hoping for data to ride on.
+    /// The receiver is in "pingpong" mode: it delays ACKs for 40 ms to piggyback them on data.
     var delaysAcks = false
     /// Data of the opener arrived that no reply has acknowledged yet.
     var acknowledgementOwed = false
     /// Whether the acceptor's or the opener's inbox may hold data from this connection.
     var waitsAtAcceptor = false
     var waitsAtOpener = false
-    /// When the opener last wrote: up to 7.0 what one iteration queues leaves in one write (clusterWriteHandler). Only
-    /// the low 32 bits: it is needed just while an acknowledgement is awaited, which takes milliseconds.
+    /// When the opener last wrote. Up to 7.0, all data queued in one iteration is sent in one write
+    /// (clusterWriteHandler). The low 32 bits suffice, since this only matters during the milliseconds that an ACK
+    /// takes.
     var writtenAt: UInt32 = 0
     /// Counts uses of this slot: an event of an earlier use is ignored.
     var generation: UInt32 = 0
     var address: Address = noAddress
-    /// Where the opener's own socket is.
+    /// The local address of the opener's socket.
     var openerAddress: Address = noAddress
-    /// Latest arrival in each direction, which may be yet to come: bytes do not overtake each other.
+    /// The latest arrival time in each direction, possibly in the future. It keeps bytes in order.
     var lastToAcceptor: Int64 = 0
     var lastToOpener: Int64 = 0
     /// When the opener learns that all it sent was received.
@@ -41,7 +42,7 @@ struct Connection: BitwiseCopyable {
     enum State: UInt8, BitwiseCopyable { case free, connecting, established }
 }
 
-/// A message that leaves when the present loop iteration is over.
+/// A message that is sent at the end of the current loop iteration.
 struct Outgoing: BitwiseCopyable {
     var connection: ConnectionID
     var generation: UInt32

@@ -10,7 +10,7 @@ struct Connections: ~Copyable {
     private let count: Int
     /// Messages that wait on the opener's side of a connection: for the connect, or for an acknowledgement (Nagle).
     fileprivate var held = Queues<MessageRef>()
-    /// Up to 7.0 what one iteration queues leaves in one write (clusterWriteHandler).
+    /// Up to 7.0, all data queued in one iteration is sent in one write (clusterWriteHandler).
     fileprivate let writesEachMessage: Bool
 
     init(processes: Int, writesEachMessage: Bool) {
@@ -74,8 +74,8 @@ struct Connections: ~Copyable {
 
 /// TCP between two event loops: sends, Nagle's algorithm with delayed acknowledgements, and ends of streams.
 extension Network {
-    /// Linux's TCP_DELACK_MIN: how long a receiver in pingpong mode hopes for data to ride on. The acknowledgement then
-    /// leaves 40 to 44 ms after the data (measured over loopback: 40.1, median 42.7, p75 43.9 ms).
+    /// Linux's TCP_DELACK_MIN: how long a receiver in pingpong mode waits for data to piggyback its ACK on. The
+    /// acknowledgement then leaves 40 to 44 ms after the data (measured over loopback: 40.1, median 42.7, p75 43.9 ms).
     private static let delayedAcknowledgement: Int64 = 40_000_000
 
     // MARK: Receiving
@@ -144,7 +144,7 @@ extension Network {
         sendToAcceptor(message.connection, message.message, at: time, &events, &bus)
     }
 
-    /// The opener's bytes, by the receiver's acknowledgement state (tcp_event_data_recv, __tcp_ack_snd_check).
+    /// Sends the opener's bytes, according to the receiver's ACK state (tcp_event_data_recv, __tcp_ack_snd_check).
     private mutating func sendToAcceptor(
         _ id: ConnectionID, _ message: MessageRef, at time: Int64, _ events: inout EventList<Event>,
         _ bus: inout ClusterBus
@@ -158,13 +158,13 @@ extension Network {
             bus.release(message)
             return
         }
-        // Bytes do not overtake each other.
+        // Bytes arrive in order.
         let former = connection.pointee.lastToAcceptor
         let arrival = max(earliest, former)
         connection.pointee.lastToAcceptor = arrival
         events.schedule(.arrive(id, generation: connection.pointee.generation, message, toAcceptor: true), at: arrival)
         guard connection.pointee.isLocal else { return }
-        // An acknowledgement that nothing rode on within 40 ms went alone, and ended pingpong mode.
+        // An ACK that was not piggybacked within 40 ms was sent alone, which ended pingpong mode.
         if connection.pointee.acknowledgementOwed, arrival - former > Network.delayedAcknowledgement {
             connection.pointee.delaysAcks = false
         }
@@ -176,7 +176,7 @@ extension Network {
         connection.pointee.unacknowledgedUntil = acknowledged + (arrival - time)
     }
 
-    /// The acceptor's bytes: TCP_NODELAY is set there, so nothing is held; they carry the acknowledgement.
+    /// Sends the acceptor's bytes, which carry the ACK. That side sets TCP_NODELAY, so nothing is held back.
     @inline(__always)
     private mutating func reply(
         _ message: Outgoing, from p: Int, _ connection: UnsafeMutablePointer<Connection>, at time: Int64,
@@ -201,7 +201,7 @@ extension Network {
         }
     }
 
-    /// A PONG reached the opener: what was held may go.
+    /// A PONG reached the opener, so held data can be sent.
     @inline(__always)
     mutating func replyArrived(_ id: ConnectionID, _ events: inout EventList<Event>, _ bus: inout ClusterBus) {
         let connection = connections.pool.slots + Int(id)
@@ -220,7 +220,8 @@ extension Network {
 
     // MARK: Opening
 
-    /// An established link from `p` to `q`, warm: it has carried pings. Each has the other at a place in its table.
+    /// Creates an established link from `p` to `q` that has already carried pings, given each one's index in the
+    /// other's table.
     mutating func join(_ p: Int, _ q: Int, atOpener toQ: PeerIndex, atAcceptor toP: PeerIndex) -> ConnectionID {
         let id = connections.pool.allocate()
         let connection = connections.pool.slots + Int(id)
@@ -297,7 +298,7 @@ extension Network {
         }
     }
 
-    /// FIN (or RST) travels behind the bytes that are under way; one that is lost in a cut comes with a retransmission.
+    /// FIN or RST follows the bytes in flight. If a partition drops it, it arrives with a retransmission.
     private mutating func sendEnd(
         _ id: ConnectionID, from: Int, toAcceptor: Bool, at time: Int64, _ events: inout EventList<Event>
     ) {

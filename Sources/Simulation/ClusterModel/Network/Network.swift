@@ -5,11 +5,10 @@ import SystemModel
 
 /// The network between the servers: hosts, addresses, connections and packet delivery. It has no server state.
 ///
-/// Cuts and delays have ends that are known when they begin, so a packet's fate is decided when it is sent: it arrives,
-/// or its retransmission does.
+/// The end of a partition or delay is known when it begins, so a packet's fate is decided when it is sent: either it
+/// arrives, or its retransmission does.
 ///
-/// Functions that are called often are `mutating`, or inlined, for speed alone: otherwise they would get a copy of the
-/// whole value.
+/// Hot functions are `mutating` or inlined only for speed: otherwise they would copy the whole value.
 struct Network: ~Copyable {
     var addresses: Addresses
     var connections: Connections
@@ -50,7 +49,7 @@ struct Network: ~Copyable {
         dice.deallocate()
     }
 
-    /// For the next replication, in which every process has yet to be placed.
+    /// For the next run, in which every process has yet to be placed.
     mutating func reset(bootAge: Int64) {
         self.bootAge = bootAge
         addresses.reset()
@@ -87,7 +86,7 @@ struct Network: ~Copyable {
     /// No packet is lost or late.
     var isWhole: Bool { @inline(__always) get { reachability.faults.isEmpty } }
 
-    /// Until when packets from `p` to `q` sent at `time` vanish; nil if they pass.
+    /// Until when packets that `p` sends to `q` at `time` are dropped; nil if they get through.
     @inline(__always)
     func cutUntil(_ p: Int, _ q: Int, at time: Int64) -> Int64? { reachability.cutUntil(p, q, at: time) }
 
@@ -112,7 +111,7 @@ struct Network: ~Copyable {
         return total
     }
 
-    /// When stream bytes that are ready at `time` are sent successfully; nil if never. After a cut, TCP's
+    /// When stream bytes that are ready at `time` are sent successfully; nil if never. After a partition, TCP's
     /// retransmission series counts from `stalled` unless that is 0.
     mutating func departure(_ stalled: inout Int64, _ from: Int, _ to: Int, at time: Int64) -> Int64? {
         guard let end = cutUntil(from, to, at: time) else {
@@ -124,16 +123,16 @@ struct Network: ~Copyable {
         return nextAttempt(.ofData, of: from, after: end, since: stalled)
     }
 
-    /// When bytes that are ready at `time` are sent successfully; `never` if a cut has no end.
+    /// When bytes that are ready at `time` are sent successfully; `never` if a partition is permanent.
     mutating func passage(from: Int, to: Int, at time: Int64) -> Int64 {
         guard let end = cutUntil(from, to, at: time) else { return time }
         return end < ClusterSimulation.never
             ? nextAttempt(.ofData, of: from, after: end, since: time) : ClusterSimulation.never
     }
 
-    /// Whether bytes of an established stream get through at `time`. The first that do not begin a series of
-    /// retransmissions, and hold back those behind them until `heldUntil`: a stream resumes some time after its path
-    /// recovers. A cut of 20 s stalls it for up to 27 s.
+    /// Whether bytes of an established stream get through at `time`. The first lost bytes start a series of
+    /// retransmissions and block later bytes until `heldUntil`, so a stream resumes some time after its path recovers.
+    /// A partition of 20 s stalls it for up to 27 s.
     mutating func passes(_ heldUntil: inout Int64, from: Int, to: Int, at time: Int64) -> Bool {
         guard time >= heldUntil else { return false }
         let passed = passage(from: from, to: to, at: time)
@@ -141,8 +140,8 @@ struct Network: ~Copyable {
         return passed == time
     }
 
-    /// The first attempt of `p`'s kernel at or after `end`, in a series that began at `start`. Each host counts its
-    /// jiffies from another moment.
+    /// The first attempt of `p`'s kernel at or after `end`, in a series that began at `start`. Each host has its own
+    /// jiffy phase.
     private mutating func nextAttempt(
         _ series: Retransmission, of p: Int, after end: Int64, since start: Int64
     ) -> Int64 {
@@ -154,17 +153,17 @@ struct Network: ~Copyable {
 
     /// The outcome of a connection attempt that begins at `time`.
     ///
-    /// Between hosts of one link that is cut the kernel sends SYNs, which vanish, while its ARP entry for the neighbour
-    /// is valid. Then it sends three ARP requests, one a second, and the connect ends with EHOSTUNREACH; so does each
-    /// further one. The first request after the cut is answered, and the SYN follows at once. (Measured between two
-    /// bridged namespaces on Linux 6.18: entries were given up 28 and 35 s into the cut, and connects failed every 3.07
-    /// s from there on.)
+    /// In a partition between hosts of one link, the kernel sends SYNs, which are dropped, while its ARP entry for the
+    /// neighbour is valid. Then it sends three ARP requests, one a second, and the connect fails with EHOSTUNREACH, as
+    /// does each later one. The first request after the partition is answered, and the SYN follows at once. (Measured
+    /// between two bridged namespaces on Linux 6.18: entries expired 28 and 35 s into the partition, and from then on
+    /// connects failed every 3.07 s.)
     mutating func synFate(from p: Int, to q: Int, at time: Int64) -> SynFate {
         guard let end = cutUntil(p, q, at: time) else { return .arrives(time) }
         let isEndless = end >= ClusterSimulation.never
         let next = isEndless ? end : nextAttempt(connects, of: p, after: end, since: time)
         let forgotten = areOnOneHost(p, q) ? ClusterSimulation.never : reachability.forgottenAt(p, q, at: time)
-        // The first SYN that finds no entry.
+        // The first SYN that finds no ARP entry.
         let asked = nextAttempt(connects, of: p, after: forgotten, since: time)
         guard asked < next else { return isEndless ? .lost : .arrives(next) }
         let failed = asked + unreachableAfter.sample(&dice[p])
@@ -173,7 +172,7 @@ struct Network: ~Copyable {
         return answered < failed ? .arrives(answered) : .unreachable(failed)
     }
 
-    /// Between two ARP requests (net.ipv4.neigh.default.retrans_time_ms).
+    /// The interval between ARP requests (net.ipv4.neigh.default.retrans_time_ms).
     private static let askingInterval: Int64 = 1_000_000_000
 }
 

@@ -1,6 +1,6 @@
 import RedisCluster
 
-/// Many queues, first in, first out, over one pool of links: a steady state allocates nothing.
+/// Many FIFO queues that share one pool of links, so that a steady state allocates nothing.
 struct Queues<Element: BitwiseCopyable>: ~Copyable {
     /// One queue; its elements are in the pool.
     struct Queue: BitwiseCopyable {

@@ -1,14 +1,14 @@
-/// Which processes can reach each other. Cuts and delays have ends that are known when they begin, so a packet's fate
-/// is decided when it is sent: it arrives, or its retransmission does.
+/// Which processes can reach each other. The end of a partition or delay is known when it begins, so a packet's fate is
+/// decided when it is sent: either it arrives, or its retransmission does.
 struct Reachability {
-    /// A cut between two sets of processes, or a delay.
+    /// A partition or a delay between two sets of processes.
     struct Fault {
         var from: Int64
         var until: Int64
-        /// By process: packets between the two sides are hit.
+        /// The members of each side, by process. The fault affects packets between the sides.
         var left: [Bool]
         var right: [Bool]
-        /// Extra one-way delay in ns; nil where packets vanish.
+        /// The extra one-way delay in ns; nil if packets are dropped.
         var delay: Int64?
         /// The left side's host is cut off: a process that restarts elsewhere moves to the right side.
         var isOfHost = false
@@ -35,7 +35,7 @@ struct Reachability {
         }
     }
 
-    /// Until when packets from `a` to `b` sent at `time` vanish; nil if they pass.
+    /// Until when packets that `a` sends to `b` at `time` are dropped; nil if they get through.
     func cutUntil(_ a: Int, _ b: Int, at time: Int64) -> Int64? {
         var end: Int64?
         for fault in faults where fault.delay == nil && fault.parts(a, b, at: time) {
@@ -53,7 +53,7 @@ struct Reachability {
         return answer
     }
 
-    /// When a host expires its ARP entry for the other because of a cut in effect at `time`.
+    /// When a host expires its ARP entry for the other because of a partition in effect at `time`.
     func forgottenAt(_ a: Int, _ b: Int, at time: Int64) -> Int64 {
         var earliest = ClusterSimulation.never
         for fault in faults where fault.delay == nil && fault.parts(a, b, at: time) {

@@ -3,10 +3,10 @@ enum KernelTimer {
     /// ns.
     private static let jiffy: Int64 = 4_000_000
 
-    /// When a timer runs that is set at `time` for `delay` later, both ns: never early, and at a step of its wheel.
+    /// When a timer set at `time` with `delay` fires, in ns: never early, and on a step of the timer wheel.
     ///
-    /// The wheel has levels, each with steps eight times as long as the one before (calc_wheel_index). A timer of a
-    /// second so takes up to 32 ms more, and one that is re-armed whenever it fires takes 1.024 s: on Linux 6.18,
+    /// The wheel has levels, each with steps eight times as long as the one before (calc_wheel_index). So a timer of
+    /// one second takes up to 32 ms longer, and one that is re-armed whenever it fires takes 1.024 s: on Linux 6.18,
     /// unanswered SYNs were sent again 1.017, 2.042, 3.065 and 4.089 s after the first, on average.
     static func end(of delay: Int64, setAt time: Int64) -> Int64 {
         let now = time / jiffy
@@ -22,7 +22,7 @@ enum KernelTimer {
 
 /// When TCP tries again.
 struct Retransmission {
-    /// To the first retry, ns.
+    /// The time until the first retry, ns.
     var first: Int64
     /// The number of further intervals as long as the first. After these each is twice the one before, up to two
     /// minutes (TCP_RTO_MAX).
@@ -37,10 +37,10 @@ struct Retransmission {
     /// For an NFS server the round-trip time includes its commits. Measured: 1.6, 3.4, 6.9, 14, 28 and 56 s.
     static let ofRequests = Retransmission(first: 214_000_000)
 
-    /// When an NFS client's requests get through again at or after `time`, if nothing has since `start`.
+    /// When an NFS client's requests next get through, at or after `time`, if none has since `start`.
     ///
     /// The client drops its connection when nothing has been acknowledged for three minutes (TCP_USER_TIMEOUT: `timeo`
-    /// of 60 s, times `retrans` of 2 and one), and reconnects; each try lasts as long as Linux repeats SYNs.
+    /// of 60 s × (`retrans` of 2 + 1)), and reconnects; each try lasts as long as Linux repeats SYNs.
     static func requests(after time: Int64, since start: Int64) -> Int64 {
         let givenUp = start + 180_000_000_000
         let sentAgain = ofRequests.attempt(after: time, since: start)
@@ -54,7 +54,8 @@ struct Retransmission {
     /// Six repetitions of a SYN (tcp_syn_retries), ns.
     private static let connecting: Int64 = 127_000_000_000
 
-    /// A lost SYN is sent again after a second (TCP_TIMEOUT_INIT), and so a few more times (tcp_retransmit_timer).
+    /// A lost SYN is resent after one second (TCP_TIMEOUT_INIT), and a few more times at that interval
+    /// (tcp_retransmit_timer).
     static func ofConnects(linear: Int) -> Retransmission { Retransmission(first: 1_000_000_000, linear: linear) }
 
     /// The first attempt at or after `time` of a series that began at `start`.

@@ -1,13 +1,14 @@
 import RedisCluster
 
-/// While packets of a connection vanish: when the first unacknowledged one was sent, by direction; 0 if none.
+/// For each direction of a connection that drops packets, when the first unacknowledged one was sent; 0 if none.
 struct Stall: BitwiseCopyable, Equatable {
     var toAcceptor: Int64 = 0
     var toOpener: Int64 = 0
 }
 
 extension Network {
-    /// When bytes sent now would arrive if nothing went before them: after a cut by TCP's retransmission. Nil if never.
+    /// When bytes sent now would arrive, ignoring earlier bytes. After a partition they arrive by retransmission. Nil
+    /// if never.
     @inline(__always)
     mutating func arrival(
         of id: ConnectionID, toAcceptor: Bool, _ from: Int, _ to: Int, at time: Int64

@@ -31,7 +31,7 @@ extension ClusterSimulation {
             }
         }
         let listens = processes[q].isAlive || processes[q].portOpenUntil > sent
-        // On one host it is the connecting process's own kernel that refuses, at once.
+        // On one host, the connecting process's own kernel refuses at once.
         if !listens, network.areOnOneHost(p, q) {
             return (-1, sent + 2 * network.reachability.extraDelay(p, q, at: sent))
         }
@@ -42,7 +42,7 @@ extension ClusterSimulation {
     /// The result of a connect to an address without a process; nil if there is no answer.
     private func silence(_ p: Int, _ address: Address, at time: Int64) -> (acceptor: Int16, at: Int64)? {
         if let pods { return pods.answerOfDeadAddress(p, address, at: time) }
-        // A bare host that is up refuses connects to a dead process; one without power is silent.
+        // Without Kubernetes, a running host refuses connects to a dead process; one without power does not respond.
         return network.addresses.isSilent(address) ? nil : (-1, time + 100_000)
     }
 

@@ -5,13 +5,13 @@ import SystemModel
 
 /// redis-server's event loop: aeProcessEvents, serverCron and beforeSleep on one thread.
 ///
-/// An iteration reads what is ready, runs the timer if it is due, does what clusterBeforeSleep has to, and only then
-/// sends: bytes queued in an iteration leave in the next, after any save of nodes.conf. A save blocks everything.
+/// An iteration reads what is ready, runs the timer if it is due, and runs clusterBeforeSleep. Bytes queued in an
+/// iteration are sent in the next, after any save of nodes.conf. A save blocks everything.
 extension ClusterSimulation {
     /// A time beyond every horizon. Adding durations to it does not overflow.
     static let never = Int64.max / 4
 
-    /// A message or the end of a stream reaches a kernel; the process reads it when its loop comes round.
+    /// A message or the end of a stream reaches a kernel. The process reads it in its next loop iteration.
     @inline(__always)
     func arrive(_ item: InboxItem) {
         guard network.stands(item.connection, item.generation) else {
@@ -39,7 +39,7 @@ extension ClusterSimulation {
         iterate(p, reading: item, at: time)
     }
 
-    /// An iteration that begins with the one packet that is there.
+    /// An iteration that begins with a single pending packet.
     @inline(__always)
     private func iterate(_ p: Int, reading item: InboxItem, at start: Int64) {
         var time = start
@@ -48,7 +48,7 @@ extension ClusterSimulation {
         processes[p].readUntil = processes[p].busyUntil
     }
 
-    /// A busy process looks at its sockets again as soon as it is free.
+    /// A busy process polls its sockets again as soon as it is free.
     func scheduleWake(_ p: Int) {
         let process = processes + p
         guard process.pointee.state == .running, !process.pointee.wakePending,
@@ -73,7 +73,7 @@ extension ClusterSimulation {
         iterate(p, at: events.now)
     }
 
-    /// One round of the loop, and further ones as long as they have something to write.
+    /// Runs one loop iteration, and further ones while there is something to write.
     func iterate(_ p: Int, at start: Int64) {
         var time = start
         let reads = processes[p].inboxCount > 0
@@ -82,8 +82,8 @@ extension ClusterSimulation {
         if reads { processes[p].readUntil = processes[p].busyUntil }
     }
 
-    /// A round in which the sockets are not looked at: a signal that stops and continues a process ends its epoll_wait
-    /// with EINTR, which ae.c takes for nothing being ready, and goes on to the timers (aeApiPoll, signal(7)).
+    /// An iteration that reads no sockets. Stopping and continuing a process ends its epoll_wait with EINTR, which ae.c
+    /// treats as no socket being ready, so it goes on to the timers (aeApiPoll, signal(7)).
     func iterateInterrupted(_ p: Int, at start: Int64) { finishIteration(p, start) }
 
     /// Ends an iteration of the event loop, after all ready input has been read.
@@ -182,7 +182,7 @@ extension ClusterSimulation {
     @inline(__always)
     private func read(_ p: Int, _ item: InboxItem, _ time: inout Int64) {
         guard item.message >= 0 else {
-            // A closed socket is on no list any more.
+            // A closed socket is removed from epoll's lists.
             processes[p].lastRead = -1
             endOfStream(p, item)
             return
@@ -206,8 +206,8 @@ extension ClusterSimulation {
         bus.release(item.message)
     }
 
-    /// serverCron, in its order: shutdown, postponed AOF, replication once a second, the cluster ten times, both as
-    /// `rhythm` has it.
+    /// serverCron, in order: shutdown, the postponed AOF write, replicationCron once a second and clusterCron ten times
+    /// a second, as `rhythm` schedules them.
     @inline(__always)
     private func serverCron(_ p: Int, _ time: inout Int64) {
         if processes[p].shutdownRequested, shutdownStep(p, &time) { return }
@@ -218,7 +218,7 @@ extension ClusterSimulation {
             processes[p].secondsRun += 1
         }
         processes[p].untilReplicationCron -= 1
-        // Whether a tick is quiet is decided at its begin, here as in makeUpTicks.
+        // Whether a tick is quiet is decided at its start, as in makeUpTicks.
         let isClusterTick = isClusterTick(p)
         let isQuiet = isClusterTick && nodes[p].passQuietTick(at: wall(time))
         let tick = servers.ticks.next(p).pointee
@@ -229,7 +229,7 @@ extension ClusterSimulation {
         processes[p].wakeUp = tick.wakeUp
     }
 
-    /// Whether this tick runs clusterCron, which is counted.
+    /// Whether this tick runs clusterCron. Advances the counter.
     @inline(__always)
     private func isClusterTick(_ p: Int) -> Bool {
         if rhythm.cluster == 1 { return true }
@@ -277,7 +277,7 @@ extension ClusterSimulation {
         ensureTick(p)
     }
 
-    /// Lets the node handle one input, and does what it asks in its order. `time` advances by what blocks.
+    /// Lets the node handle one input, and performs its effects in order. Blocking effects advance `time`.
     func perform(_ input: Input, _ p: Int, _ time: inout Int64) {
         if underLoad { nodes[p].replication.offset = offset(of: p, at: time) }
         tell(input, p, at: time)
@@ -318,7 +318,7 @@ extension ClusterSimulation {
             }
         }
         queues.effects.removeAll()
-        // A new master saves its new role, and answers its clients after that; a longer wait ends with a thaw.
+        // A new master saves its role before it answers clients. A longer wait ends with a `thaw` event.
         if mayServe, processes[p].stalledUntil <= events.now { servingChanged(at: time) }
     }
 

@@ -5,8 +5,8 @@ import SystemModel
 
 /// The process lifecycle: death, exit, start, freeze.
 extension ClusterSimulation {
-    /// The process is gone now. `goodbye`: its kernel closes its sockets; otherwise its host vanished with it.
-    /// `isOrderly`: it has saved what it saves at a shutdown.
+    /// Ends the process now. With `goodbye` its kernel closes its sockets; otherwise its host is gone too. With
+    /// `isOrderly` it has completed its shutdown saves.
     func die(_ p: Int, goodbye: Bool, isOrderly: Bool = false) {
         guard processes[p].isAlive else { return }
         passQuietTicks(p, until: events.now)
@@ -48,7 +48,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// SIGCONT: the overdue timer runs first, then what the kernel buffered is read.
+    /// SIGCONT: the overdue timer runs first, then the process reads the data that the kernel buffered.
     func resume(_ p: Int) {
         guard processes[p].state == .frozen else { return }
         processes[p].state = .running
@@ -155,7 +155,8 @@ extension ClusterSimulation {
         processes[p].shutdownRequested = true
         note(p, "SIGTERM")
         if processes[p].state == .loading || processes[p].state == .running && loadsCopy(p) {
-            // Looked for every 2 MB that are loaded; nothing is saved (whileBlockedCron, sigShutdownHandler).
+            // Redis checks for a shutdown every 2 MB of loading, and saves nothing (whileBlockedCron,
+            // sigShutdownHandler).
             events.schedule(.exit(Int16(p), generation: processes[p].generation), at: events.now)
         } else if processes[p].state == .running {
             ensureTick(p)

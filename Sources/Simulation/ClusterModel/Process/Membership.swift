@@ -1,6 +1,6 @@
 import RedisCluster
 
-/// Whether a server belongs to the cluster, as operators want it.
+/// Whether operators intend a server to be a member of the cluster.
 extension ClusterSimulation {
     /// Marks it as a member after it was told to meet one.
     func join(_ p: Int) {

@@ -36,7 +36,7 @@ extension ClusterSimulation {
     }
 }
 
-/// Asks for bytes that will be read soon, without waiting for them.
+/// Prefetches bytes that will be read soon.
 @inline(__always)
 func prefetch(_ start: UnsafeRawPointer, byteCount: Int) {
     var offset = 0

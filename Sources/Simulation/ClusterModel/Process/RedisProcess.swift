@@ -5,29 +5,29 @@ struct RedisProcess: BitwiseCopyable {
     // The fields that every message reads come first, for cache locality.
     var state = State.absent
     var wakePending = false
-    /// Some of its inbox may have come over the same socket.
+    /// Some items in its inbox may be from the same socket.
     var inboxRepeats = false
-    /// A connect is under way: should it be refused, the next tick has something to do.
+    /// A connect is in progress. If it is refused, the next tick has work to do.
     var awaitsConnect = false
     /// Counts incarnations; events of earlier ones are ignored.
     var generation: UInt32 = 0
-    /// The event loop does something, or waits for storage, until then; `ClusterSimulation.never` is for good.
+    /// The event loop is busy, or waits for storage, until then; `ClusterSimulation.never` means permanently.
     var busyUntil: Int64 = 0
     /// When epoll returns for serverCron.
     var tickAt: Int64 = 0
     /// The time of the first refused connect before the next tick.
     var refusedAt = Int64.max
-    /// When serverCron may run: set as the handler returned + its period.
+    /// When serverCron is next due: the time at which the handler returned plus its period.
     var timerDue: Int64 = 0
-    /// From the timeout to the handler, drawn once a tick.
+    /// The delay from the timeout to the handler, drawn once per tick.
     var wakeUp: Int64 = 0
     /// The node's `quietUntil` and `linksLost` when its alarm was set; see `Ticks`.
     var foreseenQuiet: Int64 = 0
     var foreseenLosses: UInt32 = 0
-    /// How much is in its socket buffers, and what.
+    /// The number of items in its socket buffers, and the items themselves.
     var inboxCount: Int32 = 0
     var inbox = Queues<InboxItem>.Queue()
-    /// The socket that was read last, and when the round of the loop that did it was over.
+    /// The socket that was read last, and when that loop iteration ended.
     var lastRead: ConnectionID = -1
     /// Ticks until the next replicationCron.
     var untilReplicationCron: Int32 = 0
@@ -36,9 +36,9 @@ struct RedisProcess: BitwiseCopyable {
     var nodeID: NodeID = noNode
     /// Connects that are refused before the next tick.
     var refusals = Queues<Refusal>.Queue()
-    /// Ticks until the next clusterCron, where not every tick has one.
+    /// Ticks until the next clusterCron, if not every tick runs it.
     var untilClusterCron: Int32 = 0
-    /// How many replicationCrons there were.
+    /// The number of replicationCron runs so far.
     var secondsRun: Int64 = 0
     /// SIGTERM was delivered: the next serverCron begins the shutdown.
     var shutdownRequested = false
@@ -55,14 +55,14 @@ struct RedisProcess: BitwiseCopyable {
     /// When that wait began, and whether there has been one since the fault.
     var stalledSince: Int64 = 0
     var hasStalled = false
-    /// After SIGTERM: come back this long after the exit; -1 to stay away.
+    /// The delay from the exit after SIGTERM to the restart; -1 for no restart.
     var returnDelay: Int64 = -1
     var returnsElsewhere = false
     /// A dying process's files are still being closed: its bus port answers until then.
     var portOpenUntil: Int64 = 0
 
     enum State: UInt8, BitwiseCopyable {
-        /// Not started, or gone: its address refuses, or is silent as `vanished` or `PodWorld` has it.
+        /// Not running. Its address refuses connects, or does not respond, according to `vanished` or `PodWorld`.
         case absent
         /// Loading: connects succeed, nothing is answered.
         case loading

@@ -9,7 +9,7 @@ struct Refusal: BitwiseCopyable {
     var time: Int64
 }
 
-/// Refused connects, of which there is one a tick for each dead peer.
+/// Refused connects: one per tick for each dead peer.
 ///
 /// A refused connect is invisible outside the process, which does not react before its next tick. So a refusal has no
 /// event and no connection record: like a quiet tick, it is processed lazily when the process is next accessed. The
@@ -41,7 +41,7 @@ extension ClusterSimulation {
             } else if refusal.generation == processes[p].generation {
                 eventCount &+= 1
                 readRefusal(p, at: refusal.time)
-                // A peer may have been dropped meanwhile, or its link.
+                // The peer or its link may have been dropped meanwhile.
                 if nodes[p].link(to: refusal.peer) == .connecting {
                     nodes[p].forgetRefusedLink(refusal.peer)
                 }
@@ -49,7 +49,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// The loop wakes for it, and its next tick comes that much later.
+    /// The refusal wakes the loop, which delays its next tick accordingly.
     private func readRefusal(_ p: Int, at time: Int64) {
         let process = processes + p
         guard process.pointee.state == .running, process.pointee.busyUntil < ClusterSimulation.never else { return }
@@ -74,8 +74,8 @@ extension ClusterSimulation {
         }
     }
 
-    /// True if every peer without a link lives at an address that refuses, and quickly, until something happens to a
-    /// process or to the network; `settleRetries` sees to that.
+    /// True if the address of every peer without a link quickly refuses connects. This holds until a process or the
+    /// network changes, which `settleRetries` handles.
     func retriesAreFutile(_ p: Int) -> Bool {
         guard network.isWhole else { return false }
         return nodes[p].missingPeers { refusesAtOnce(p, $0, at: events.now) }

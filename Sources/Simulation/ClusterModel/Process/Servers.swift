@@ -105,7 +105,7 @@ struct Costs {
     let connect: Distribution
     let tick: Distribution
     let wakeUp: Distribution
-    /// Another host refuses a connect before the next tick, but for one time in a million.
+    /// Another host refuses a connect before the next tick, except once in a million times.
     let refusesBeforeNextTick: Bool
 
     init(_ environment: Environment, tickPeriod: Int64) {
@@ -118,7 +118,7 @@ struct Costs {
 }
 
 extension ClusterSimulation {
-    /// Resets every process for the next replication; events of the previous one are ignored.
+    /// Resets every process for the next run; events of the previous one are ignored.
     func resetProcesses() {
         alarms.silenceAll()
         queues.removeAll()
@@ -149,7 +149,7 @@ extension ClusterSimulation {
         processes[p].state = .running
         processes[p].timerDue = firstTick(p)
         processes[p].tickAt = processes[p].timerDue
-        // Both are counted from the first tick of a life, and the random ping is that of the tenth clusterCron.
+        // Both count from the process's first tick, and the random ping happens in every tenth clusterCron.
         let untilNextRound = Int(rhythm.cluster) * nodes[p].ticksUntilRandomPing + Int(processes[p].untilClusterCron)
         processes[p].untilReplicationCron = Int32(untilNextRound % Int(rhythm.replication))
         processes[p].secondsRun = Int64(dice[p].loop.below(1000))

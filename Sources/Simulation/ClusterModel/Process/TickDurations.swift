@@ -9,11 +9,11 @@ struct TickDurations: ~Copyable {
         var cost: Int64 = 0
         /// From the timeout after it to the handler of the next.
         var wakeUp: Int64 = 0
-        /// From the first tick of the stored ones to this one, if nothing but ticks happens.
+        /// The time from the first stored tick to this one, if only ticks happen.
         var since: Int64 = 0
     }
 
-    /// How many ticks can be looked at ahead: as many as can be quiet in a row, and the one after them.
+    /// The lookahead in ticks: the longest possible series of quiet ticks, plus one.
     static let ahead = 11
     private static let room = 64
 
@@ -26,7 +26,7 @@ struct TickDurations: ~Copyable {
     private let wakeUp: Distribution
     private let period: Int64
 
-    /// - Parameter period: from the end of a tick to the timeout for the next, ns.
+    /// - Parameter period: the time from the end of a tick to the timeout for the next, ns.
     init(processes: Int, cost: Distribution, wakeUp: Distribution, period: Int64) {
         count = processes
         (self.cost, self.wakeUp, self.period) = (cost, wakeUp, period)

@@ -3,8 +3,8 @@ import Randomness
 import RedisCluster
 import SystemModel
 
-/// How often serverCron runs, and which of its ticks do what: `hz` is how often a second, but its period is in whole
-/// milliseconds, and what has a period of its own is done in every n-th tick (run_with_period).
+/// The schedule of serverCron. It runs `hz` times a second, with a period in whole milliseconds, and tasks with their
+/// own period run in every n-th tick (run_with_period).
 struct Rhythm {
     /// Restarted when the handler returns (fixed delay, not fixed rate); ns.
     let period: Int64
@@ -20,7 +20,7 @@ struct Rhythm {
     }
 }
 
-/// When serverCron runs, without looking at every tick that finds nothing to do.
+/// Schedules serverCron without simulating each idle tick separately.
 ///
 /// A quiet tick is invisible outside its process. So quiet ticks are processed lazily, in a batch, when the process is
 /// next accessed: each draws its own durations and moves the tick's phase just as if an event had announced it. Each
@@ -41,7 +41,7 @@ extension ClusterSimulation {
                 ensureTick(p)
             }
         }
-        // A process that does not run, or never will again, waits for nothing.
+        // A process that is not running needs no alarm.
         if alarms[p] <= time { alarms.set(p, at: .max) }
     }
 
@@ -58,7 +58,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// Nothing waits for a tick but the cluster's own timers.
+    /// Only the cluster's own timers are waiting for a tick.
     @inline(__always)
     private func mayTickQuietly(_ p: Int, _ process: UnsafeMutablePointer<RedisProcess>) -> Bool {
         process.pointee.state == .running && process.pointee.inboxCount == 0 && !process.pointee.shutdownRequested
@@ -98,13 +98,13 @@ extension ClusterSimulation {
         return true
     }
 
-    /// How many of the next ticks neither ping at random nor look after replication.
+    /// How many of the next ticks run neither the random ping nor replicationCron.
     @inline(__always)
     private func quietTicks(_ p: Int, _ process: UnsafeMutablePointer<RedisProcess>) -> Int {
         min(Int(process.pointee.untilReplicationCron), nodes[p].ticksUntilRandomPing &- 1)
     }
 
-    /// The simulated instant at which the wall clock has left a millisecond; one beyond every horizon is as good.
+    /// The simulated time at which the wall clock passes a millisecond. All times beyond every horizon are equivalent.
     @inline(__always)
     private func simulated(endOf millisecond: Milliseconds) -> Int64 {
         (min(millisecond, ClusterSimulation.never / 1_000_000) + 1) &* 1_000_000 &- clock.offset

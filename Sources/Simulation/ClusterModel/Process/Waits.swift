@@ -5,7 +5,7 @@ import SystemModel
 
 /// Processes that wait for storage, or whose writes pause, and the visible effects.
 extension ClusterSimulation {
-    /// Longer waits are outages for the clients, and are reported; shorter ones are part of every write's latency.
+    /// Longer waits are downtime for clients and are reported; shorter ones are part of every write's latency.
     static let longWait: Int64 = 100_000_000
 
     /// pauseClients: availability is re-evaluated when the pause expires.
@@ -18,8 +18,8 @@ extension ClusterSimulation {
     /// The main thread waits for storage: its clients do too.
     func stall(_ p: Int, from time: Int64, until end: Int64) {
         guard end - time > ClusterSimulation.longWait else { return }
-        // The writes of this loop iteration have been executed, but not yet sent to the replicas. Under `always` it has
-        // not been answered either.
+        // The writes of this loop iteration have been executed, but not yet sent to the replicas. Under `always` they
+        // have not been answered either.
         if underLoad, availability.grows(p), model.conf.appendFsync != .always { leaveWriteUnsent(p, at: time) }
         tallyStall(p, from: time, until: end)
         processes[p].stalledUntil = end
@@ -28,7 +28,7 @@ extension ClusterSimulation {
         scheduleThaw(p, at: end)
     }
 
-    /// Waits that follow one another without a turn of the loop between them are one.
+    /// Consecutive waits without a loop iteration between them count as one.
     private func tallyStall(_ p: Int, from time: Int64, until end: Int64) {
         if processes[p].stalledUntil != time { processes[p].stalledSince = time }
         guard faultTime > 0, time <= horizon, min(end, horizon) > faultTime, faults.haveBegun else { return }
@@ -43,7 +43,7 @@ extension ClusterSimulation {
         events.schedule(.thaw(Int16(p), generation: processes[p].generation), at: max(end, events.now))
     }
 
-    /// Storage has answered: what was queued leaves.
+    /// Storage has answered, so the queued messages are sent.
     func thaw(_ p: Int) {
         if processes[p].stalledUntil != 0, processes[p].stalledUntil <= events.now {
             processes[p].stalledUntil = 0

@@ -13,12 +13,12 @@ struct Losses: BitwiseCopyable {
     fileprivate var history: UInt32 = 0
 }
 
-/// Acknowledged writes that are gone: those a deposed master's successor never got, and those that were in no file yet
-/// when a master died and came back as the master.
+/// Lost acknowledged writes: those that a deposed master's successor never received, and those that were not yet on
+/// disk when a master died and came back as master.
 extension ClusterSimulation {
     func hasData(_ p: Int) -> Bool { !links[p].isEmpty }
 
-    /// Its keys are gone, and with them the history that others could have in common with it.
+    /// Drops its keys, and with them any replication history that it shares with others.
     func dropData(of p: Int) {
         links[p].isEmpty = true
         links[p].dataset = -1
@@ -27,8 +27,8 @@ extension ClusterSimulation {
 
     // MARK: Losses at a failover
 
-    /// From here on the winner's history is the shard's; what else the deposed master acknowledged, or goes on to
-    /// acknowledge because it does not know yet, is lost when it follows the winner.
+    /// From now on the winner's history is the shard's. Any other writes that the deposed master has acknowledged, or
+    /// acknowledges before it learns of the failover, are lost when it follows the winner.
     func depose(_ deposed: Int, for winner: Int) {
         guard deposed >= 0, deposed != winner, underLoad else { return }
         let surviving = offset(of: winner, at: events.now)
@@ -48,8 +48,8 @@ extension ClusterSimulation {
         outcome[.writesLost] += wholeWrites(in: missing, of: p)
     }
 
-    /// Writes that end within a stretch of process `p`'s stream. Offsets grow evenly, so a stretch begins anywhere
-    /// within a write: it holds one more or less than its length, and their mean is the length.
+    /// The number of writes that end within a range of process `p`'s stream. Offsets grow evenly, so a range begins
+    /// anywhere within a write. The count is its length in writes, rounded up or down so that the mean is exact.
     private func wholeWrites(in bytes: Int64, of p: Int) -> Double {
         guard bytes > 0 else { return 0 }
         var dice = stream(.workload, p)
@@ -61,14 +61,14 @@ extension ClusterSimulation {
     /// Records the part of a dying master's stream that is in no file that survives until its restart.
     ///
     /// - Parameters:
-    ///   - machineIsLost: what the kernel had not flushed is gone as well.
-    ///   - isOrderly: it has saved what it saves at a shutdown.
+    ///   - machineIsLost: data that the kernel had not flushed is lost too.
+    ///   - isOrderly: the server has completed its shutdown saves.
     func leaveUnwritten(_ p: Int, machineIsLost: Bool, isOrderly: Bool, at time: Int64) {
         guard underLoad, nodes[p].isMaster, nodes[p].table.peers[0].ownsSlots, links[p].losses.surviving < 0
         else {
             return
         }
-        // A second death before it took writes again adds nothing to what the first has lost.
+        // A second crash before the master accepts writes again loses nothing more.
         let bytes = max(links[p].losses.unwritten, unwrittenBytes(p, machineIsLost, isOrderly, at: time))
         links[p].losses.unwritten = min(bytes, everything(of: p))
         links[p].losses.history = links[p].history.id
@@ -80,7 +80,7 @@ extension ClusterSimulation {
     private func unwrittenBytes(_ p: Int, _ machineIsLost: Bool, _ isOrderly: Bool, at time: Int64) -> Int64 {
         if storage.lost(of: p).contains(.dataset) { return everything(of: p) }
         if isOrderly, nodes[p].conf.appendOnly || nodes[p].conf.savePoints { return 0 }
-        // No RDB file is newer than the rehearsal.
+        // No RDB file is written during the run.
         guard nodes[p].conf.appendOnly else { return everything(of: p) }
         let since = machineIsLost ? storage.lastDurable(p, at: time) : storage.lastWritten(p, at: time)
         return Int64(Double(max(0, time - since)) * model.environment.writeBytesPerNanosecond)

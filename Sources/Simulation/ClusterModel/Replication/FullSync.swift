@@ -4,12 +4,12 @@ import SystemModel
 
 /// A process's state in full resynchronisations.
 struct FullCopies: BitwiseCopyable {
-    /// As a source: until when it has a child process for them, and whether replicas wait for one.
+    /// As a source: until when it has a child process for full resyncs, and whether replicas wait for one.
     fileprivate var childEnds: Int64 = 0
     fileprivate var isAwaited = false
     /// The offset at which that child began.
     fileprivate var childOffset: Int64 = 0
-    /// As a replica: when it asked for one.
+    /// As a replica: when it requested a full resync.
     fileprivate(set) var askedAt: Int64 = 0
     /// The offset of the dataset that it receives, and the time to load it once received.
     fileprivate var datasetOffset: Int64 = 0
@@ -19,7 +19,7 @@ struct FullCopies: BitwiseCopyable {
 /// Full resynchronisation (syncCommand, replicationCron, startBgsaveForReplication): a child process streams the
 /// dataset to the replicas' sockets, or writes a file that its parent sends.
 extension ClusterSimulation {
-    /// PSYNC can't be answered with a continuation.
+    /// Begins a full resync, because PSYNC can't continue the stream.
     func beginFullSync(_ r: Int, from q: Int) {
         let time = events.now + secondHandshake(r, with: q)
         links[r].state = .waiting
@@ -30,12 +30,12 @@ extension ClusterSimulation {
             if !model.conf.disklessSync { joinChild(r, of: q) }
             return
         }
-        // With a delay it is replicationCron that starts the child.
+        // If there is a delay, replicationCron starts the child.
         if !model.conf.disklessSync || model.conf.disklessSyncDelaySeconds == 0 { startChild(of: q, at: time) }
     }
 
-    /// In Redis 8 a replica requests the full copy on a separate connection (rdbChannelFullSyncWithMaster): how long it
-    /// takes until the source has that PSYNC, ns.
+    /// In Redis 8 a replica requests the full resync on a separate connection (rdbChannelFullSyncWithMaster). Returns
+    /// the time until the source receives that PSYNC, ns.
     private func secondHandshake(_ r: Int, with q: Int) -> Int64 {
         guard model.conf.copiesOnOwnConnection, model.conf.disklessSync else { return 0 }
         var duration: Int64 = 0
@@ -54,8 +54,8 @@ extension ClusterSimulation {
         }
     }
 
-    /// replicationCron's part for replicas that wait: a newline keeps each of them from giving up, and a child starts
-    /// as soon as the longest wait is long enough or enough of them wait (shouldStartChildReplication). Waits are
+    /// replicationCron's work for waiting replicas. A newline keeps each from timing out, and a child starts once the
+    /// longest wait or the number of waiting replicas is large enough (shouldStartChildReplication). Waits are
     /// differences of whole seconds.
     func serveWaitingReplicas(of q: Int, at time: Int64) {
         guard links[q].copies.isAwaited else { return }
@@ -128,7 +128,8 @@ extension ClusterSimulation {
 
     // MARK: Loading
 
-    /// It answers -LOADING: it loads its new dataset, or takes it from the socket in place of the old one.
+    /// Whether it answers -LOADING: it is loading its new dataset, or reading it from the socket in place of the old
+    /// one.
     func refusesWhileCopying(_ p: Int) -> Bool {
         loadsCopy(p) || links[p].state == .transfer && loadsFromSocket(p) && model.conf.disklessLoad != .swapDatabase
     }
@@ -137,7 +138,7 @@ extension ClusterSimulation {
     @inline(__always)
     func loadsCopy(_ p: Int) -> Bool { links[p].state == .loading }
 
-    /// The end of readSyncBulkPayload: what the replica had is gone, and it no longer needs the source. Until the new
+    /// The end of readSyncBulkPayload: the replica's old data is gone, and it no longer needs the source. Until the new
     /// dataset is loaded it reads the bus and answers, every 2 MB, but runs no serverCron and so starts no election
     /// (processEventsWhileBlocked).
     func beginLoading(_ r: Int, from q: Int) {
@@ -158,8 +159,8 @@ extension ClusterSimulation {
         }
     }
 
-    /// The replica's old data are freed first (replicationEmptyDbCallback), which is the main thread's only work: it is
-    /// silent, unless its version answers -LOADING meanwhile.
+    /// The replica first frees its old data (replicationEmptyDbCallback). This blocks the main thread, so the replica
+    /// is unresponsive, unless its version answers -LOADING meanwhile.
     private func timeToFree(_ r: Int) -> Int64 {
         guard !links[r].isEmpty, !model.conf.emptiesInBackground, model.conf.disklessLoad != .swapDatabase else {
             return 0
@@ -211,8 +212,8 @@ extension ClusterSimulation {
         }
     }
 
-    /// A new dump.rdb, which a server that persists nothing may be told to delete (rdb-del-sync-files). The AOF does
-    /// not count there: it is off during a synchronisation, and if it is on the file is never read.
+    /// Records a new dump.rdb, which a server without persistence may be set to delete (rdb-del-sync-files). The AOF is
+    /// ignored here: it is off during a sync, and if it is on, the file is never read.
     private func keepFile(_ p: Int, of history: History, upTo offset: Int64) {
         links[p].history.save(as: model.conf.deletesSyncFiles && !model.conf.savePoints ? 0 : history.id, at: offset)
     }

@@ -3,13 +3,13 @@ import SystemModel
 
 /// min-replicas-to-write: a master refuses writes while too few of its replicas have acknowledged recently.
 extension ClusterSimulation {
-    /// A good replica's last acknowledgement is at most min-replicas-max-lag whole seconds old; 0 of either switches
-    /// the rule off (refreshGoodSlavesCount).
+    /// A good replica's last acknowledgement is at most min-replicas-max-lag whole seconds old; 0 for either directive
+    /// disables the rule (refreshGoodSlavesCount).
     func wantsGoodReplicas(_ p: Int) -> Bool {
         nodes[p].conf.minReplicasToWrite > 0 && nodes[p].conf.minReplicasMaxLagSeconds > 0
     }
 
-    /// Otherwise writes are answered with NOREPLICAS.
+    /// If false, writes are answered with NOREPLICAS.
     func hasGoodReplicas(_ p: Int) -> Bool {
         !wantsGoodReplicas(p) || Int(links[p].goodReplicas) >= nodes[p].conf.minReplicasToWrite
     }

@@ -9,7 +9,7 @@ struct History: BitwiseCopyable {
     /// The id before a promotion, valid up to `previousEnd`.
     private var previous: UInt32 = 0
     private var previousEnd: Int64 = 0
-    /// As a source: before this offset the backlog has nothing.
+    /// As a source: the first offset in the backlog.
     private var backlogStart: Int64 = 0
     /// The ID and offset stored in dump.rdb; 0 if there is no file.
     private var savedID: UInt32 = 0
@@ -28,7 +28,7 @@ struct History: BitwiseCopyable {
 
     // MARK: Transitions
 
-    /// A full copy: the previous history is discarded (clearReplicationId2).
+    /// A full resync: the previous history is discarded (clearReplicationId2).
     mutating func adopt(_ source: History) { (id, previous) = (source.id, 0) }
 
     /// A partial resynchronisation: the old history stays valid up to here (slaveTryPartialResynchronization).
@@ -73,7 +73,8 @@ struct History: BitwiseCopyable {
         backlogStart = savedOffset
     }
 
-    /// A master has a new history, and since 7.0 the old one up to where its replicas may have followed it.
+    /// A master starts a new history. Since 7.0 it also keeps the old one, up to the offset that its replicas may have
+    /// reached.
     mutating func restore(as new: UInt32, keepsPrevious: Bool) {
         restart(as: new)
         guard keepsPrevious else { return }
@@ -89,7 +90,7 @@ extension ClusterSimulation {
         return lastHistory
     }
 
-    /// An orderly end leaves everything in dump.rdb.
+    /// A clean shutdown saves everything in dump.rdb.
     func saveSnapshot(_ p: Int) { links[p].history.save(as: links[p].history.id, at: links[p].offset) }
 
     /// Resets replication for a restarted server, which has no source yet.
@@ -103,18 +104,18 @@ extension ClusterSimulation {
         if isDatasetLost { links[p].isEmpty = true }
     }
 
-    /// Whether a starting server finds data: its AOF, a snapshot of one of its save points, or what a synchronisation
-    /// left.
+    /// Whether a starting server finds data: its AOF, a snapshot of one of its save points, or the file from a resync.
     func loadsFiles(_ p: Int) -> Bool { nodes[p].conf.appendOnly || nodes[p].conf.savePoints || !links[p].isEmpty }
 
-    /// loadDataFromDisk: an RDB tells a replica where it was, and since 7.0 a master up to where its replicas may have
-    /// followed it. After an AOF the history is a new one.
+    /// loadDataFromDisk: an RDB restores a replica's offset, and since 7.0 also the history that a master's replicas
+    /// may have followed. Loading an AOF starts a new history.
     private func loadHistory(_ p: Int) {
         let isTold = nodes[p].isMaster || rules.restoresReplicasHistory
         guard !nodes[p].conf.appendOnly, isTold, let end = links[p].history.savedEnd else {
             links[p].history.restart(as: mintHistory())
             links[p].isEmpty = !nodes[p].conf.appendOnly
-            // A master's offset goes on here, where only differences count; a replica has none before it is in sync.
+            // A master keeps its offset in this model, since only differences matter. A replica has none until it is in
+            // sync.
             if nodes[p].isReplica { forgetOffset(p, at: events.now) }
             return
         }

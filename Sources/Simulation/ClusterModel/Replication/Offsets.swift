@@ -2,7 +2,7 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// How far each server's data go: what masters have produced, and what of it has reached their replicas.
+/// Replication offsets: how much each master has produced, and how much has reached its replicas.
 extension ClusterSimulation {
     /// A master's produced or a replica's processed offset.
     func offset(of p: Int, at time: Int64) -> Int64 {
@@ -28,12 +28,11 @@ extension ClusterSimulation {
     /// Whether the process at the other end of its connection is still the same incarnation.
     func hasSource(_ r: Int) -> Bool { processes[Int(links[r].source)].generation == links[r].sourceGeneration }
 
-    /// How far a replica trails: the stream's way through two kernels and an event loop.
+    /// How far a replica lags: the stream's time through two kernels and an event loop.
     private var replicationLag: Int64 { 500_000 }
 
-    /// Updates the offsets of the replicas of `p` with what the stream has delivered: called before it is interrupted,
-    /// by a death or a cut. A replica has all that its source had handed to the kernel, not only what it has
-    /// acknowledged.
+    /// Updates the offsets of the replicas of `p` before a crash or partition interrupts the stream. A replica has all
+    /// data that its source had handed to the kernel, not only the data that it has acknowledged.
     func settleReplicas(of p: Int, at time: Int64) {
         guard underLoad else { return }
         for r in 0..<count where follows(r, p) {
@@ -43,8 +42,8 @@ extension ClusterSimulation {
                 leaveUnread(r, upTo: received(r, at: time))
             }
         }
-        // The stream follows a file at once, into the kernel of a replica that still loads, or comes beside a dataset
-        // that has a connection of its own; else it follows only when that is loaded (replicaStartCommandStream).
+        // The stream reaches a loading replica's kernel right after a file, or in parallel with a dataset on its own
+        // connection. Otherwise it starts only once the dataset is loaded (replicaStartCommandStream).
         guard !model.conf.disklessSync || model.conf.copiesOnOwnConnection else { return }
         for r in 0..<count where links[r].state == .loading && Int(links[r].source) == p {
             links[r].offset = received(r, at: time)
@@ -63,8 +62,8 @@ extension ClusterSimulation {
         nodes[p].replication.offset = links[p].offset
     }
 
-    /// A replica of `p` whose last acknowledgement is behind: one that is not in sync yet, or whose machine has
-    /// vanished silently, counts as well until repl-timeout (isReadyToShutdown: all of server.slaves).
+    /// Whether a replica of `p` lags in its acknowledgements. Replicas that are not in sync yet, or whose worker died
+    /// silently, also count until repl-timeout (isReadyToShutdown: all of server.slaves).
     func replicaLags(_ p: Int, at time: Int64) -> Bool {
         let produced = offset(of: p, at: time)
         let timeout = model.conf.replicationTimeoutSeconds * 1_000_000_000
@@ -79,7 +78,7 @@ extension ClusterSimulation {
         return false
     }
 
-    /// Whether writes reach its AOF: it is a master that takes writes, or a replica in sync with one.
+    /// Whether writes reach its AOF: it is a master that accepts writes, or a replica in sync with one.
     func writesReach(_ p: Int) -> Bool {
         availability.grows(links[p].state == .connected && links[p].source >= 0 ? Int(links[p].source) : p)
     }

@@ -36,7 +36,7 @@ struct ReplicaLink: BitwiseCopyable {
     /// Its socket holds what the source sent while it was stalled, up to this offset.
     var hasUnread = false
     var unreadOffset: Int64 = 0
-    /// TCP holds the source's bytes, or this replica's acknowledgements, back until then: a cut lost what went before.
+    /// TCP holds back the source's bytes, or this replica's ACKs, until then, because a partition dropped earlier data.
     var streamHeldUntil: Int64 = 0
     var acknowledgementsHeldUntil: Int64 = 0
     /// As a source: replicas whose last acknowledgement is recent enough for min-replicas-to-write.
@@ -58,15 +58,15 @@ struct ReplicaLink: BitwiseCopyable {
         case waiting
         /// The source's child writes the file that this replica is to get.
         case saving
-        /// The dataset is on its way.
+        /// The dataset is being transferred.
         case transfer
-        /// All of it has come and is being loaded. The source may close the connection meanwhile, and is -1 then.
+        /// The dataset has arrived and is being loaded. If the source closes the connection meanwhile, `source` is -1.
         case loading
         case connected
         /// The source has closed the stream, which this process has not read yet: it still sees the link as up.
         case ended
 
-        /// The source counts it among its replicas, and it has nothing yet.
+        /// The source counts it as a replica, but it has received no data yet.
         var awaitsDataset: Bool {
             self == .waiting || self == .saving || self == .transfer || self == .loading
         }

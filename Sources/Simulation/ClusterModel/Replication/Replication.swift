@@ -73,7 +73,7 @@ extension ClusterSimulation {
         for r in 0..<count where follows(r, p) { hear(r, from: p, at: time) }
     }
 
-    /// Whether bytes of a full copy are arriving; each resets repl-timeout (repl_transfer_lastio).
+    /// Whether bytes of a full resync are arriving; each resets repl-timeout (repl_transfer_lastio).
     private func receivesCopy(_ p: Int, at time: Int64) -> Bool {
         let source = Int(links[p].source)
         return links[p].state == .transfer && processes[source].state == .running
@@ -129,12 +129,12 @@ extension ClusterSimulation {
 
     // MARK: Links
 
-    /// replicationSetMaster: drop what was followed, connect at once, or at the next replicationCron.
+    /// replicationSetMaster: drops the old source, and connects at once or at the next replicationCron.
     func follow(_ p: Int, at time: Int64) {
         settleOffset(p, at: time)
         forgetReplica(p, at: time)
-        // Freeing the master's client dates the loss: without that a replica that moves could not start an election, as
-        // its data would seem decades old. Its node has forgotten by now that the link was up.
+        // Freeing the master's client records when the link was lost. Without that, a replica that moves could not
+        // start an election, as its data would seem decades old. By now its node no longer knows that the link was up.
         if links[p].state == .connected || links[p].state == .ended {
             nodes[p].replication.downSince = wall(time) / 1000
         }
@@ -172,7 +172,7 @@ extension ClusterSimulation {
         for r in 0..<count where Int(links[r].source) == p && links[r].state != .off { endStream(to: r, at: time) }
     }
 
-    /// A process died: its replicas' links break, if its kernel could say so, and its own are gone.
+    /// A process died. Its own links are gone, and its replicas' links break if its kernel could close them.
     func replicationLost(_ p: Int, goodbye: Bool, at time: Int64) {
         links[p].state = .off
         links[p].source = -1
@@ -232,7 +232,7 @@ extension ClusterSimulation {
             .replication(Int16(r), generation: processes[r].generation, step: links[r].step), at: max(time, events.now))
     }
 
-    /// PSYNC's answer, the end of the source's child, that of a full transfer, or that of loading.
+    /// Handles the reply to PSYNC, the exit of the source's child, or the end of a transfer or of loading.
     func replicationStep(_ r: Int, _ step: UInt32) {
         guard links[r].step == step else { return }
         if links[r].state == .loading { return endLoading(r) }
@@ -306,7 +306,8 @@ extension ClusterSimulation {
         settleOffset(r, at: events.now)
         if partial { links[r].partialSyncs += 1 } else { links[r].fullSyncs += 1 }
         links[r].connectedAt = events.now
-        // Only the end of a diskless transfer is acknowledged at once (readSyncBulkPayload); else replicationCron does.
+        // Only the end of a diskless transfer is acknowledged at once (readSyncBulkPayload); otherwise replicationCron
+        // sends the ACK.
         links[r].acknowledgedOffset = !partial && model.conf.disklessSync ? links[r].offset : -1
         links[r].acknowledgedAt = events.now
         links[r].acknowledgedTo = source

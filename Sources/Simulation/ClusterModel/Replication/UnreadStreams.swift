@@ -5,7 +5,7 @@ import SystemModel
 /// A stalled replica reads nothing. Its source's data and the end of the stream wait in its kernel until it resumes;
 /// only then does it see the link as lost, and its data begin to age.
 extension ClusterSimulation {
-    /// A cut begins: busy streams lose their first bytes at once, others when they next have some.
+    /// A partition begins. Busy streams lose their first bytes at once, and the others when they next send.
     func stallBusyStreams(at time: Int64) {
         guard underLoad else { return }
         for r in 0..<count where links[r].state == .connected {

@@ -5,10 +5,10 @@ import SystemModel
 
 /// The AOF: flushAppendOnlyFile on the main thread.
 ///
-/// Under `appendfsync everysec` the fsync is on another thread: with each new second the first write hands it one.
-/// While one runs, writes are postponed, for up to two seconds; then the write is made anyway, meets pages under
-/// writeback, and blocks the process until the fsync is done. Under `always` the main thread makes an fsync after each
-/// write and waits for it; under `no` there is none.
+/// With `appendfsync everysec`, the first write of each second starts an fsync on another thread. While it runs, writes
+/// are postponed for up to two seconds. After that the write is made anyway, hits pages under writeback, and blocks the
+/// process until the fsync is done. With `always`, the main thread runs an fsync after each write. With `no`, there is
+/// no fsync.
 ///
 /// Seconds are those of the wall clock, and so the same for all servers. Since Redis 7.4 and Valkey 8.0 each server
 /// counts its own, from its last fsync on.
@@ -19,14 +19,14 @@ struct AppendOnlyFile: BitwiseCopyable {
     fileprivate var fsyncSecond: Int64 = 0
     /// When the running background fsync ends; 0 if none runs.
     fileprivate var fsyncEnds: Int64 = 0
-    /// When the last one began, and the one before it, and since when written bytes have been dirty.
+    /// When the last two fsyncs began, and since when written bytes have been dirty.
     fileprivate var fsyncBegan: Int64 = 0
     fileprivate var fsyncBefore: Int64 = 0
     fileprivate var dirtySince: Int64 = 0
-    /// The last second whose first write was looked for, and that write's instant.
+    /// The last second whose first write was simulated, and the time of that write.
     fileprivate var appendSecond: Int64 = 0
     fileprivate var appendDue: Int64 = 0
-    /// When a write that is postponed because an fsync runs is made all the same; 0 if none is postponed.
+    /// When a write that waits for an fsync is made anyway; 0 if none is postponed.
     fileprivate var postponedUntil: Int64 = 0
 
     /// The result of a flush.
@@ -68,7 +68,7 @@ extension Storage {
 
     /// flushAppendOnlyFile, at the end of a loop iteration and, for a postponed write, in serverCron.
     ///
-    /// - Parameter isWritten: writes come, from clients or from the server's master.
+    /// - Parameter isWritten: whether the server receives writes, from clients or from its master.
     mutating func flushLog(_ p: Int, isWritten: Bool, at time: Int64, now: Int64)
         -> AppendOnlyFile.Flush
     {
@@ -79,8 +79,9 @@ extension Storage {
         }
     }
 
-    /// The writes since the process was last seen, each answered after its fsync; those that arrive during one share
-    /// the next. Only a fsync that still runs matters to what comes now, so only the last ones are simulated.
+    /// Simulates the writes since the process was last accessed. Each is answered after its fsync, and writes that
+    /// arrive during one fsync share the next. Only a running fsync affects later events, so only the last writes are
+    /// simulated.
     private mutating func flushAlways(_ p: Int, _ isWritten: Bool, at time: Int64, now: Int64) -> AppendOnlyFile.Flush {
         let window = Int64(min(100e6, 64e9 / load))
         if logs[p].appendDue < time - window { logs[p].appendDue = time - window + untilNextWrite(p) }
@@ -108,7 +109,7 @@ extension Storage {
         if logs[p].postponedUntil != 0 { logs[p].appendDue = time }
         logs[p].postponedUntil = 0
         if second > logs[p].appendSecond, isWritten {
-            // The first write of a new second; at least the first since the process was last seen.
+            // The first write of a new second, or at least the first since the process was last accessed.
             logs[p].appendSecond = second
             logs[p].appendDue = start(ofSecond: second, p) + untilNextWrite(p)
         }
@@ -116,15 +117,15 @@ extension Storage {
         return .done
     }
 
-    /// A write meets a running fsync: it waits until the second after the next, or for two seconds of its own.
+    /// Postpones a write during an fsync: until the second after next, or for two seconds if the server counts its own.
     private mutating func postpone(_ p: Int, _ second: Int64, at time: Int64, now: Int64) -> AppendOnlyFile.Flush {
         logs[p].postponedUntil = countsOwnSeconds ? time + 2 * Self.second : clock.start(ofSecond: second + 2)
         let limit = logs[p].postponedUntil + untilNextWrite(p)
         return logs[p].fsyncEnds > limit && limit > now ? .postponed(until: limit) : .done
     }
 
-    /// The first write of a second hands its fsync to the background thread. That begins with the write, which may have
-    /// been a moment ago: nothing waits for it before its end.
+    /// The first write of a second hands its fsync to the background thread. The fsync starts at that write, which may
+    /// be slightly in the past. That is safe, because only its end is waited for.
     private mutating func beginSync(_ p: Int, _ second: Int64, at time: Int64, now: Int64) {
         guard second > logs[p].fsyncSecond, logs[p].appendDue <= time else { return }
         logs[p].fsyncSecond = second
@@ -142,7 +143,7 @@ extension Storage {
         volumes[p].noteAppend()
     }
 
-    /// An outage began while an fsync was on its way: it is answered when the outage is over.
+    /// An outage began during an fsync, so the fsync completes when the outage ends.
     mutating func prolongSync(_ p: Int, now: Int64) {
         guard logs[p].fsyncEnds > now else { return }
         logs[p].fsyncEnds = max(logs[p].fsyncEnds, syncEnd(p, bytes: 1, at: now, now: now))
@@ -153,7 +154,7 @@ extension Storage {
 
     // MARK: Unsaved writes at a crash
 
-    /// Bytes that the kernel holds and the running server does not: all since the last fsync.
+    /// The dirty bytes in the kernel: everything written since the last fsync.
     func dirtyBytes(_ p: Int, at time: Int64) -> Int {
         guard appends, appendFsync != .always else { return 0 }
         return Int(Double(min(max(time - logs[p].dirtySince, 0), 60_000_000_000)) * bytesPerNanosecond)
@@ -171,8 +172,8 @@ extension Storage {
         switch appendFsync {
         case .always: return time
         case .no:
-            // The kernel writes back what has been dirty for 30 s, and looks every 5 s (vm.dirty_expire_centisecs and
-            // vm.dirty_writeback_centisecs, defaults).
+            // The kernel writes back pages that have been dirty for 30 s, and checks every 5 s (the defaults of
+            // vm.dirty_expire_centisecs and vm.dirty_writeback_centisecs).
             let cycle = 30e9 + 5e9 * dice[p].uniform()
             return time - Int64(dice[p].uniform() * cycle)
         case .everysec where appends:

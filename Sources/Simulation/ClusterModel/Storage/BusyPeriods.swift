@@ -1,20 +1,20 @@
 /// One server that works on one request at a time, in the order of arrival.
 ///
-/// Requests are offered as the simulation meets them, which is not quite the order of their arrivals: a process that is
-/// held up until an outage's end asks for its next request long before that instant. So the server keeps the periods in
-/// which it is busy, and a request takes the first gap after its arrival that is long enough.
+/// Requests are submitted in simulation order, which is not quite arrival order: a process that is blocked until an
+/// outage ends submits its next request long before that time. So the server tracks its busy periods, and a request
+/// takes the first sufficient gap after its arrival.
 struct BusyPeriods {
     private struct Period {
         var start: Int64
         var end: Int64
     }
 
-    /// Ascending and disjoint. What lies before the present is dropped, so there are rarely more than a few.
+    /// Ascending and disjoint. Past periods are dropped, so there are rarely more than a few.
     private var periods: [Period] = []
 
     mutating func removeAll() { periods.removeAll(keepingCapacity: true) }
 
-    /// When work of `service` ns that arrives at `arrival` is done. Nothing is offered that arrives before `now`.
+    /// When `service` ns of work that arrives at `arrival` is done. No request may arrive before `now`.
     mutating func serve(arrival: Int64, service: Int64, now: Int64) -> Int64 {
         guard service > 0 else { return arrival }
         periods.removeAll { $0.end <= now }

@@ -1,6 +1,6 @@
 /// One request to the NFS server.
 struct NFSRequest {
-    /// The reply waits for stable storage, where the export is `sync`.
+    /// The reply waits for stable storage, if the export is `sync`.
     var commits = false
     /// An open or a lock: after the server's restart it waits for the grace period.
     var opens = false
@@ -16,7 +16,7 @@ struct NFSRequest {
     /// SETATTR of a new size: a change of metadata, stable before the reply.
     static let truncate = NFSRequest(commits: true)
     static let commit = NFSRequest(commits: true)
-    /// RENAME: like every change of a directory stable before the reply.
+    /// RENAME: like every directory change, it is stable before the reply.
     static let rename = NFSRequest(commits: true)
 
     /// A WRITE that the server makes stable at once (FILE_SYNC).

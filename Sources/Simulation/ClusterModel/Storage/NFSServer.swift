@@ -28,7 +28,7 @@ struct NFSServer {
 
     mutating func add(_ outage: Storage.Outage) { outages.append(outage) }
 
-    /// When the reply to a request that process `p` sends at `time` is there; `never` if the server stays away.
+    /// When the reply arrives to a request that process `p` sends at `time`; `never` if the server stays unavailable.
     mutating func reply(
         to request: NFSRequest, of p: Int, at time: Int64, now: Int64, _ dice: inout RandomStream
     ) -> Int64 {
@@ -72,7 +72,7 @@ struct NFSServer {
         for index in outages.indices where outages[index].isOfHost { outages[index].hits[p] = false }
     }
 
-    /// The first instant from `time` on at which nothing keeps the server from `p`; `never` if it stays away.
+    /// The first time at or after `time` at which `p` can use the server; `never` if it stays unavailable.
     func usableAfter(_ p: Int, _ time: Int64) -> Int64 {
         var usable = time
         for outage in outages where outage.hits[p] && outage.from <= usable && usable < outage.resumes {

@@ -1,6 +1,6 @@
 import RedisCluster
 
-/// How long nodes.conf is: a save that leaves the file shorter pays for an ftruncate.
+/// The length of nodes.conf. A save that shortens the file needs an extra ftruncate.
 extension ClusterSimulation {
     /// Bytes that clusterSaveConfig writes, without padding (clusterGenNodesDescription and the vars line).
     func configLength(_ p: Int) -> Int {

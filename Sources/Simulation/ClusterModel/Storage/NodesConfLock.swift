@@ -28,7 +28,7 @@ struct NodesConfLock {
     private var state = State.free(from: 0)
     /// The host that holds it, or held it last.
     private(set) var host: Int16 = -1
-    /// The holder made the file; one that found it may have been given a read delegation.
+    /// The holder created the file. A client that opened an existing file may have been given a read delegation.
     private(set) var createdFile = true
     /// When the server forgets a silent client; `never` for version 3, which has no leases.
     private(set) var leaseEnds: Int64 = 0

@@ -1,9 +1,9 @@
 import SystemModel
 
 extension Storage {
-    /// A time in which the server, or the path to it from some mounts, does not work as usual.
+    /// A period in which the NFS server, or the path to it from some mounts, is degraded or down.
     ///
-    /// Its end is known when it begins, so a request that meets it is answered at an instant that is known too.
+    /// Its end is known when it begins, so the reply time of an affected request is known too.
     struct Outage {
         var kind: NFSFault
         var from: Int64
@@ -12,11 +12,12 @@ extension Storage {
         var hits: [Bool]
         /// The host of these processes is cut off: a process that restarts elsewhere is no longer affected.
         var isOfHost: Bool
-        /// When the server works again: `until` and what its file system or its service takes to come back.
+        /// When the server works again: `until` plus the recovery time of its file system or service.
         var resumes: Int64
         /// When opens and locks are granted again; later than `resumes` if a client never reclaims.
         var opensResume: Int64
-        /// Per process, while packets vanish: when the connection's first lost packet was sent; -1 if none is lost.
+        /// Per process, while packets are dropped: when the connection's first lost packet was sent; -1 if none is
+        /// lost.
         var firstLost: [Int64]
 
         init(kind: NFSFault, from: Int64, until: Int64, hits: [Bool], isOfHost: Bool = false) {
@@ -30,7 +31,7 @@ extension Storage {
             firstLost = Array(repeating: -1, count: kind == .drop ? hits.count : 0)
         }
 
-        /// True if requests of `p` get no answer at `time`; a slow server is not away.
+        /// True if requests of `p` get no answer at `time`; a slow server still answers.
         func holds(_ p: Int, at time: Int64) -> Bool {
             guard hits[p], from <= time, time < until else { return false }
             if case .slow = kind { return false }

@@ -5,10 +5,10 @@ import SystemModel
 
 /// The volumes under nodes.conf and the AOF: a local disk, or mounts of one NFS server.
 ///
-/// Storage affects Redis only through what its main thread waits for: saves of nodes.conf, and an AOF write while an
-/// fsync is stuck. Outages have ends that are known when they begin, so a wait's end is computed when it begins.
+/// Storage affects Redis only if the main thread waits for it: in saves of nodes.conf, and in an AOF write while an
+/// fsync is stuck. The end of an outage is known when it begins, so the end of a wait is computed at its start.
 ///
-/// Instants are simulated ns; `now` is the simulation's, `time` the asking process's, which may be ahead of it.
+/// Times are simulated ns. `now` is the simulation's time, and `time` the calling process's, which may be ahead.
 struct Storage {
     /// A flush of up to a page goes out as one stable WRITE; more goes as unstable WRITEs and a COMMIT.
     static let pageBytes = 4096
@@ -18,9 +18,9 @@ struct Storage {
     /// the main thread waits for each of them.
     let appends: Bool
     let appendFsync: RedisConf.AppendFsync
-    /// Writes a second.
+    /// Writes per second.
     let load: Double
-    /// From any instant to a process's next write.
+    /// The time from any instant to a process's next write.
     let nextWrite: Distribution
     let bytesPerNanosecond: Double
     /// nodes.conf is replaced by a new file instead of being rewritten in place.
@@ -30,7 +30,7 @@ struct Storage {
     let countsOwnSeconds: Bool
     /// nodes.conf of each process; nodes write it themselves.
     var nodesConf: [SavedConfig]
-    /// By process, as are the others.
+    /// Indexed by process, like the other arrays.
     var volumes: [Volume]
     var logs: [AppendOnlyFile]
     /// The random streams for each process's requests.
@@ -63,7 +63,7 @@ struct Storage {
         dice = Array(repeating: RandomStream(key: 0), count: count)
     }
 
-    /// For the next replication.
+    /// For the next run.
     ///
     /// - Parameters:
     ///   - serverDice: the NFS server's random stream.
@@ -80,7 +80,7 @@ struct Storage {
         }
     }
 
-    /// An outage begins, as the caller describes it; how its end comes about is decided here.
+    /// Begins the outage that the caller describes, and determines its recovery.
     mutating func add(_ outage: Outage) {
         var outage = outage
         let thaw = server.settings.thaw.sample(&outageDice)
@@ -111,14 +111,14 @@ struct Storage {
     /// True if a request of `p` at `time` would get no answer for now.
     func isAway(_ p: Int, at time: Int64) -> Bool { onNFS && server.isAway(p, at: time) }
 
-    /// The first instant from `time` on at which the volume of `p` answers: what a mount, an unmount, or the start of a
-    /// process waits for. `ClusterSimulation.never` if it stays away.
+    /// The first time at or after `time` at which the volume of `p` answers. Mounts, unmounts and process starts wait
+    /// for this. `ClusterSimulation.never` if it stays unavailable.
     func usableAfter(_ p: Int, _ time: Int64) -> Int64 { onNFS ? server.usableAfter(p, time) : time }
 
     /// When a save of nodes.conf is done: open, write in place, [fsync], [ftruncate], close (clusterSaveConfig).
     ///
-    /// On NFS it costs the OPEN and the flush, whether fsync or the close asks for that (close-to-open), and a SETATTR
-    /// where the file shrinks. The lock's descriptor stays open, so no CLOSE is sent.
+    /// On NFS it costs an OPEN, a flush triggered by the fsync or the close (close-to-open), and a SETATTR if the file
+    /// shrinks. The lock's descriptor stays open, so no CLOSE is sent.
     mutating func saveEnd(_ p: Int, bytes: Int, shrinks: Bool, fsync: Bool, at time: Int64, now: Int64) -> Int64 {
         guard onNFS else {
             var end = time + disk.save.sample(&dice[p])
@@ -149,7 +149,7 @@ struct Storage {
         onNFS ? flushEnd(p, bytes: bytes, at: time, now: now) : time + disk.sync.sample(&dice[p])
     }
 
-    /// When the close of a file's last descriptor is done: what is dirty is flushed first (close-to-open).
+    /// When the close of a file's last descriptor is done: dirty pages are flushed first (close-to-open).
     mutating func closeEnd(_ p: Int, dirty: Int, at time: Int64, now: Int64) -> Int64 {
         guard onNFS else { return time }
         let flushed = flushEnd(p, bytes: dirty, at: time, now: now)
@@ -176,7 +176,7 @@ struct Storage {
         return end
     }
 
-    /// When a file has a new name: the AOF's manifest and an RDB are renamed into place.
+    /// When a rename is done. The AOF's manifest and an RDB are renamed into place.
     mutating func renameEnd(_ p: Int, at time: Int64, now: Int64) -> Int64 {
         onNFS
             ? server.reply(to: .rename, of: p, at: time, now: now, &dice[p])

@@ -47,8 +47,8 @@ extension ClusterSimulation {
 
     // MARK: The end of a process, its files, and its successor
 
-    /// When the kernel has flushed what a dying process wrote: before any of its sockets is closed (exit_files flushes
-    /// every file in turn; what remains of a socket is torn down afterwards).
+    /// When the kernel has flushed a dying process's writes. This happens before any of its sockets is closed
+    /// (exit_files flushes every file in turn, and sockets are torn down afterwards).
     func flushAtDeath(_ p: Int) -> Int64 {
         storage.flushEnd(p, bytes: dirtyBytes(p, at: events.now), at: events.now, now: events.now)
     }
@@ -58,22 +58,22 @@ extension ClusterSimulation {
     /// reconnect meanwhile succeed, and ping a process that never answers. The lock on nodes.conf goes last. False if
     /// the process is gone at once.
     ///
-    /// That is how a killed server ends. One that shuts down has closed its ports itself, when everything was written
-    /// (closeListeningSockets), and peers are refused from the start. An AOF that has been rewritten since has a higher
-    /// number than most links, and is closed before them: that is not modelled.
+    /// This applies to a killed server. In a clean shutdown the server closes its ports itself once everything is
+    /// written (closeListeningSockets), so peers are refused from the start. Not modelled: a rewritten AOF has a higher
+    /// descriptor than most links, and is closed before them.
     func lingerOnStorage(_ p: Int, at time: Int64) -> Bool {
         guard storage.onNFS else { return false }
         let closed = storage.closeFiles(p, at: time, now: events.now)
         if !storage.hasShutDown(p, at: events.now) {
             keepPortOpen(p, until: closed)
         } else if closed < ClusterSimulation.never {
-            // The process ends with its files.
+            // The process ends once its files are closed.
             events.schedule(.portClosed(Int16(p), generation: processes[p].generation), at: closed)
         }
         return true
     }
 
-    /// The process may restart on another host, whatever happened to this one. Behind a cut the old server keeps
+    /// The process may restart on another host, whatever happened to this one. Behind a partition the old server keeps
     /// running but is no longer simulated; its only effect on its successor is that it writes to the same files.
     func leaveHost(_ p: Int) {
         if processes[p].isAlive {
@@ -91,7 +91,7 @@ extension ClusterSimulation {
         for p in targets { storage.prolongSync(p, now: events.now) }
     }
 
-    /// No packet of these processes' hosts gets through, none to the NFS server either.
+    /// Drops all packets of these processes' hosts, including those to the NFS server.
     func cutStorage(_ targets: [Int], until end: Int64) {
         guard storage.onNFS, !targets.isEmpty else { return }
         beginOutage(.drop, of: targets, until: end, isOfHost: true)
@@ -101,7 +101,7 @@ extension ClusterSimulation {
     private static let supervisorDelay: Int64 = 500_000_000
 
     /// A starting process opens and locks nodes.conf. True if it may go on now; otherwise it tries again when it can,
-    /// or fails for good.
+    /// or fails permanently.
     func openVolume(_ p: Int) -> Bool {
         switch storage.open(p, by: network.host(of: p), at: events.now) {
         case .opened: return true

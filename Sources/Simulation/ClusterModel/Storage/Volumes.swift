@@ -13,7 +13,7 @@ struct Volume {
     fileprivate var appendedBesideStray = false
     /// The files that will be missing at the server's next start.
     fileprivate var lost: LostFiles = []
-    /// When the present server has written all that it writes at a shutdown; `never` while it is not asked to end.
+    /// When the current server has finished its shutdown writes; `never` until it is told to shut down.
     fileprivate var shutdownWritten = ClusterSimulation.never
 
     mutating func noteAppend() { if strayReturns >= 0 { appendedBesideStray = true } }
@@ -39,7 +39,7 @@ struct LostFiles: OptionSet, BitwiseCopyable {
 /// The result of opening nodes.conf.
 enum Opening: Equatable {
     case opened
-    /// Storage is away until that instant.
+    /// Storage is unavailable until that time.
     case away(until: Int64)
     /// The NFS server waits for a lost client until then.
     case hangs(until: Int64)
@@ -97,10 +97,10 @@ extension Storage {
         return closed
     }
 
-    /// A server that was asked to end has written everything at `time`.
+    /// Records that a server finished its shutdown writes at `time`.
     mutating func noteShutdown(of p: Int, at time: Int64) { volumes[p].shutdownWritten = time }
 
-    /// It ends by itself, and not by a SIGKILL that came before.
+    /// Whether it shut down cleanly, before any SIGKILL.
     func hasShutDown(_ p: Int, at now: Int64) -> Bool { volumes[p].shutdownWritten <= now }
 
     /// The process's host becomes unreachable; if only its network is cut the process still runs, unfenced.

@@ -3,21 +3,21 @@ import Quantities
 import RedisCluster
 import SystemModel
 
-/// Which slots have a master that takes writes, and a server that answers reads, over time.
+/// Which slots have a master that accepts writes, and a server that answers reads, over time.
 struct Availability {
-    /// By slot range: the time in which no master takes its writes.
+    /// By slot range: the time in which no master accepts its writes.
     private(set) var parts: [Downtime] = []
     /// The server of each part; -1 if there is none.
     private(set) var servers: [Int] = []
     /// The current or last server of each part; -1 if it never had one.
     private(set) var holders: [Int] = []
-    /// The time in which some part has no master for writes, no master for reads, and no server at all for reads.
+    /// The downtime of any part: for writes, for reads from masters, and for reads from any server.
     private(set) var any = Downtime()
     private(set) var reads = Downtime()
     private(set) var readsWithReplicas = Downtime()
-    /// Processes that take writes: their offsets grow under load.
+    /// Processes that accept writes: their offsets grow under load.
     private var growing: [Bool] = []
-    /// By part, during a scan: which process takes writes, and which kind of server answers reads.
+    /// By part, during a scan: which process accepts writes, and which kind of server answers reads.
     private var found: [(writer: Int, readers: Readers)] = []
     /// For each part created by a split, in order: the part it came from, and when.
     private(set) var cuts: [(part: Int, time: Int64)] = []
@@ -43,7 +43,7 @@ struct Availability {
         growing[p] = grows
     }
 
-    /// Forgets what happened before the fault.
+    /// Discards everything before the fault.
     mutating func begin(at time: Int64) {
         any.begin(at: time)
         reads.begin(at: time)
@@ -81,7 +81,7 @@ struct Availability {
         }
     }
 
-    /// The process that takes a part's writes, according to the scan.
+    /// The process that accepts a part's writes, according to the scan.
     func writer(of part: Int) -> Int { found[part].writer }
 
     mutating func endLook(at time: Int64) {
@@ -131,10 +131,10 @@ extension ClusterSimulation {
         countShards(at: time)
     }
 
-    /// Whether packets pass between `p` and more than half of the nodes, itself included, dead ones too: a master that
-    /// is cut off with fewer goes on for a node timeout, but what it acknowledges then is lost once it is replaced, and
-    /// most clients can't reach it. If a host is cut off, clients are assumed to be on the other side, however many
-    /// nodes it has.
+    /// Whether `p` can reach more than half of the nodes, counting itself and dead ones. A master in a minority keeps
+    /// serving for a node timeout, but most clients can't reach it, and the writes that it acknowledges are lost once
+    /// it is replaced. If a host is partitioned, clients are assumed to be on the other side, however many nodes it
+    /// has.
     func isWithMajority(_ p: Int, at time: Int64) -> Bool {
         if network.isWhole { return true }
         if let isCutOff = network.isHostCutOff(p, at: time) { return !isCutOff }
@@ -145,7 +145,7 @@ extension ClusterSimulation {
         return reached * 2 > count
     }
 
-    /// A running master whose cluster_state is ok, whose writes are not paused and which has the replicas it wants.
+    /// A running master whose cluster_state is ok, whose writes are not paused and which has enough good replicas.
     private func takesWrites(_ p: Int, at time: Int64) -> Bool {
         processes[p].state == .running && nodes[p].isMaster && nodes[p].stateIsOk
             && processes[p].writesPausedUntil <= time && processes[p].stalledUntil <= time
@@ -162,8 +162,8 @@ extension ClusterSimulation {
         }
     }
 
-    /// Clients get an answer from a master, or from a replica if they have asked for READONLY (getNodeByQuery;
-    /// processCommand has those of a server that loads, or has no link to its master).
+    /// Clients can read from a master, or from a replica after READONLY (getNodeByQuery). processCommand has the rules
+    /// for a server that is loading or has no link to its master.
     private func answersReads(_ p: Int, at time: Int64) -> Bool {
         guard processes[p].state == .running, nodes[p].stateIsOk || nodes[p].conf.allowReadsWhenDown,
             processes[p].stalledUntil <= time, !refusesWhileCopying(p)
@@ -174,12 +174,13 @@ extension ClusterSimulation {
     /// A replica that serves no stale data has lost its link, or has one again.
     func linkChanged(at time: Int64) { if !model.conf.servesStaleData { servingChanged(at: time) } }
 
-    /// Computes the outage totals at the horizon.
+    /// Computes the downtime totals at the horizon.
     func tallyService(at horizon: Int64) {
         for part in availability.parts.indices {
             outcome.worstSlotUnserved = max(outcome.worstSlotUnserved, availability.parts[part].total(at: horizon))
         }
-        // Servers run ahead of each other by the length of a save, so that a slot may have gone before "some slot" did.
+        // Servers can be ahead of each other by the duration of a save, so one slot's downtime may exceed the "any
+        // slot" total.
         outcome.anySlotUnserved = max(availability.any.total(at: horizon), outcome.worstSlotUnserved)
         outcome.unservedAtHorizon = availability.any.isDown
         outcome[.readOutage] = Double(availability.reads.total(at: horizon))

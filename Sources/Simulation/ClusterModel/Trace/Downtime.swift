@@ -1,4 +1,4 @@
-/// The time in which something was out of service, added up over a replication.
+/// The time in which something was out of service, added up over a run.
 struct Downtime {
     /// -1 while it is in service.
     private var since: Int64 = -1
@@ -6,7 +6,7 @@ struct Downtime {
 
     var isDown: Bool { since >= 0 }
 
-    /// Forgets what happened before the fault.
+    /// Discards everything before the fault.
     mutating func begin(at time: Int64) {
         past = 0
         if isDown { since = time }

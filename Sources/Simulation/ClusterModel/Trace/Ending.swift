@@ -17,7 +17,7 @@ extension ClusterSimulation {
         var isAtWork: Bool { self == .master || self == .replica }
     }
 
-    /// A master owns slots, a replica is in sync with one that does, whether writes are taken or not.
+    /// A master owns slots, and a replica is in sync with such a master, whether or not writes are accepted.
     package func role(of p: Int) -> Role {
         if ownsSlots(p) { return .master }
         guard processes[p].state == .running else { return .away }
@@ -48,7 +48,7 @@ extension ClusterSimulation {
     /// The number of servers that ran at first and now neither serve nor replicate.
     var serversAway: Int { (0..<count).count { !processes[$0].isStranger && !role(of: $0).isAtWork } }
 
-    /// Machines whose loss alone would now make slots unavailable for good, because they hold the only copies or so
+    /// Workers whose loss alone would now make slots permanently unavailable, because they hold the only copies or so
     /// many masters that no replica could be promoted.
     package var fatalMachines: [Int] {
         var isFatal = [Bool](repeating: false, count: 1 + (0..<count).reduce(-1) { max($0, machine(of: $1)) })

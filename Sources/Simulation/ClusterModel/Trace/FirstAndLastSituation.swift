@@ -15,7 +15,7 @@ extension ClusterSimulation {
         return Situation(machines: machines, shape: shape).counting(model)
     }
 
-    /// Once the servers that are away have come back to their last worker, as replicas. Nil if some shard has no
+    /// The situation once the missing servers are back on their last workers as replicas. Nil if some shard has no
     /// master.
     package var lastSituation: Situation? {
         let first = Situation(machines: [], shape: shape).shards

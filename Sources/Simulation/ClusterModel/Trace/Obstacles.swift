@@ -3,7 +3,7 @@ import Randomness
 import RedisCluster
 import SystemModel
 
-/// Diagnoses why a replication did not recover.
+/// Diagnoses why a run did not recover.
 extension ClusterSimulation {
     func obstacle() -> Outcome.Obstacle {
         if neverForms { return .neverFormed }
@@ -18,7 +18,8 @@ extension ClusterSimulation {
         if unserved.contains(where: isStarved) { return .outOfMemory }
         if unserved.contains(where: awaitsNames) { return .awaitsNames }
         if unserved.contains(where: isStoppedInVain) { return .stoppedByProbe }
-        // If one part has no master none is served (full coverage): that part is the reason, not the first in order.
+        // With full coverage required, one part without a master stops all of them. That part is the cause, not the
+        // first.
         guard let part = unserved.first(where: { owner(of: $0) < 0 }) ?? unserved.first else {
             if isCutForGood { return .cutOff }
             return (0..<count).contains { processes[$0].isRenamed } ? .filesLost : .notYet
@@ -36,8 +37,8 @@ extension ClusterSimulation {
         if candidates.contains(where: { nodes[$0].election.obstacle == .dataAge }) {
             return model.defect == .refusedReplicas ? .replicasRefused : .dataTooOld
         }
-        // A node that answers at a master's address under another ID is not a failed master: no replica runs for its
-        // slots.
+        // A node that answers at a master's address under another ID is not a failed master: no replica starts an
+        // election for its slots.
         return believedOwners(of: part).contains { processes[$0].isRenamed } ? .filesLost : .notYet
     }
 
@@ -59,7 +60,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// A server that has, or had, the part comes up no more because of its probes.
+    /// Probes keep a current or former server of the part from starting.
     private func isStoppedInVain(_ part: Int) -> Bool {
         guard let pods else { return false }
         return (0..<count).contains { p in
@@ -115,13 +116,13 @@ extension ClusterSimulation {
         return index != noPeer && nodes[p].table.peers[Int(index)].address == network.addresses[q]
     }
 
-    /// Running masters with slots that one running node can reach, at best: those an election can count on.
+    /// The most running masters with slots that any running node can reach: the votes available to an election.
     private var largestElectorate: Int {
         let voters = (0..<count).filter { isRunning($0) && ownsSlotsAsMaster($0) }
         return (0..<count).filter(isRunning).map { p in voters.count { !isCutForGood(p, $0) } }.max() ?? 0
     }
 
-    /// Half of the masters or more were on one machine that is gone.
+    /// Half of the masters or more were on one worker that is gone.
     private var majorityWasTogether: Bool {
         let gone = (0..<count).filter { !isRunning($0) && ownsSlotsAsMaster($0) && machineIsLost(of: $0) }
         return gone.contains { p in
@@ -139,7 +140,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// All its replicas may have gone with its machine, or with those around it.
+    /// Its replicas may all have been lost with its worker, or with the workers around it.
     private func whyNoReplica(of part: Int) -> Outcome.Obstacle {
         if let master = believedOwners(of: part).first {
             let gone = replicas(of: master)
@@ -156,13 +157,13 @@ extension ClusterSimulation {
         return pods?.hasStuckPods == true ? .podStuck : .noReplicaLeft
     }
 
-    /// The machine under a process has no power, or is unreachable.
+    /// The process's worker has no power, or is unreachable.
     private func machineIsLost(of p: Int) -> Bool {
         if let pods { return pods.isLost(worker: network.host(of: p)) }
         return !processes[p].isAlive && network.addresses.isSilent(network.addresses[p])
     }
 
-    /// Adds the last trace line of a replication that did not recover.
+    /// Adds the last trace line of a run that did not recover.
     func tellObstacle(at horizon: Int64) {
         guard recorder.keepsStory else { return }
         let stuck = pods?.stuckPods ?? []

@@ -4,7 +4,7 @@ import Randomness
 package import RedisCluster
 import SystemModel
 
-/// Records a replication: milestones always, the trace only on request.
+/// Records a run: milestones always, the trace only on request.
 package struct Recorder {
     /// Set to keep every line.
     package var keepsStory = false
@@ -71,7 +71,8 @@ package struct Recorder {
         return false
     }
 
-    /// A repeat after this time counts as a new episode, ns: servers come to suspect a node within half a node timeout.
+    /// A repeat after this time counts as a new episode, ns: servers flag a node PFAIL within half a node timeout of
+    /// each other.
     private static let episode: Int64 = 10_000_000_000
 
     mutating func keep(_ observation: Observation, _ time: Int64, _ process: Int) {
@@ -86,7 +87,7 @@ struct News: Hashable {
     let subject: NodeID
     let value: Int64
 
-    /// Nil for what a server does itself.
+    /// Nil for a server's own actions.
     init?(_ observation: Observation) {
         guard observation.kind.isSeen else { return nil }
         kind = observation.kind
@@ -104,7 +105,7 @@ private struct SharedLine {
     var observers: Set<Int>
 }
 
-/// From `time` on, ns after the fault, `process` takes the writes of a part of the slots; -1 for none.
+/// From `time` on, ns after the fault, `process` accepts the writes of a part of the slots; -1 for none.
 package struct ServingChange: Sendable, Equatable {
     package let time: Int64
     package let part: Int
@@ -131,7 +132,7 @@ extension Observation.Kind {
         }
     }
 
-    /// After it a master may take writes that it refused before.
+    /// After it a master may accept writes that it refused before.
     var mayBeginService: Bool {
         switch self {
         case .stateOk, .electionWon, .takenOver, .becameMaster: true

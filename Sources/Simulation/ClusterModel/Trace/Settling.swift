@@ -4,8 +4,8 @@ import SystemModel
 
 /// Detects when a run can end before its horizon.
 extension ClusterSimulation {
-    /// Every slot takes writes, and nothing is under way that could change that. The caller must make sure that the
-    /// scenario has no further step and restarts no bare process.
+    /// Every slot accepts writes, and nothing in progress could change that. The caller must make sure that the
+    /// scenario has no further step and restarts no server outside Kubernetes.
     package var isSettled: Bool {
         !availability.any.isDown && (0..<count).allSatisfy { isSteady($0) || staysAway($0) } && !awaitsMigration
             && (0..<count).allSatisfy { processes[$0].state != .running || hasCurrentView($0) }
@@ -25,13 +25,13 @@ extension ClusterSimulation {
         pods?.pods.contains { $0.containerSince > now - time } ?? false
     }
 
-    /// Some slot has no master that takes writes.
+    /// Some slot has no master that accepts writes.
     package var refusesWrites: Bool { availability.any.isDown }
 
     /// The length of the run that has just ended, from the fault on, ns.
     package var timeSinceFault: Int64 { horizon - faultTime }
 
-    /// The time since the fault in which some slot had no master that takes writes, ns.
+    /// The time since the fault in which some slot had no master that accepts writes, ns.
     package var downtimeSoFar: Int64 { availability.any.total(at: now) }
 
     /// It runs in its role, and nothing is about to stop it.

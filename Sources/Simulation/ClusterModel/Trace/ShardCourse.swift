@@ -4,10 +4,10 @@ import RedisCluster
 /// had last.
 package struct ShardCount: Sendable, Equatable, BitwiseCopyable {
     package let time: Int64
-    /// Shards with slots that take no writes: `anySlotUnserved` runs while there are any.
+    /// Shards with slots that refuse writes. `anySlotUnserved` grows while there are any.
     package let unwritable: Int32
-    /// Those of them whose master is gone, or cut off with a minority, and not replaced. The other shards' masters
-    /// refuse writes, as when cluster_state is fail, or wait for storage.
+    /// The unwritable shards whose master is gone or in a minority partition, and has not been replaced. The other
+    /// shards' masters refuse writes, as when cluster_state is fail, or wait for storage.
     package let masterless: Int32
 
     package init(time: Int64, unwritable: Int, masterless: Int) {
@@ -17,7 +17,7 @@ package struct ShardCount: Sendable, Equatable, BitwiseCopyable {
     }
 }
 
-/// How many shards are out of service from the fault on: what has changed, and when.
+/// The number of shards out of service over time, from the fault on.
 struct ShardCourse {
     private(set) var changes: [ShardCount] = []
     /// -1 before the fault.
@@ -88,7 +88,7 @@ extension ClusterSimulation {
             && nodes[p].owners[part] == ClusterNode.myself && isWithMajority(p, at: time)
     }
 
-    /// A replica has become the master of its shard, whether it takes writes yet or not.
+    /// A replica has become the master of its shard, whether or not it accepts writes yet.
     func noteMaster(_ p: Int) {
         for part in availability.parts.indices where nodes[p].owners[part] == ClusterNode.myself {
             availability.course.setMaster(ofPart: part, to: p)

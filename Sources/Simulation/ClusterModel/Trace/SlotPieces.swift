@@ -8,7 +8,7 @@ package struct SlotPiece: Sendable {
     package let origin: (piece: Int, time: Int64)?
     /// The master that was created with these slots.
     package let master: Int
-    /// The current or last master that took their writes; nil if there never was one.
+    /// The current or last master that accepted their writes; nil if there never was one.
     package let holder: Int?
 }
 

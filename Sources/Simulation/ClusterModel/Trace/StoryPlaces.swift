@@ -1,7 +1,7 @@
 import SystemModel
 
-/// Describes a fault that hits many bare hosts at once: "rack a1 loses power, with 83 servers, 41 of them masters". Nil
-/// if the step's machines are not within one fault domain.
+/// Describes a fault that hits many hosts without Kubernetes at once: "rack a1 loses power, with 83 servers, 41 of them
+/// masters". Nil if the step's hosts are not within one fault domain.
 extension ClusterSimulation {
     func losesPower(_ target: Target, _ step: Int) -> String? { told(target, step, "loses power", "lose power") }
 

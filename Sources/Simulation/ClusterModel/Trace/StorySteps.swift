@@ -1,6 +1,6 @@
 import SystemModel
 
-/// The scenario's own steps in plain words, with their targets in this replication.
+/// The scenario's own steps in plain words, with their targets in this run.
 extension ClusterSimulation {
     var stepLines: [StoryLine] {
         guard let scenario else { return [] }

@@ -2,20 +2,20 @@ import Kubernetes
 import RedisCluster
 import SystemModel
 
-/// The trace of one replication.
+/// The trace of one run.
 package struct Story: Sendable {
     /// Each process's own line of CLUSTER NODES before the fault.
     package var cast: [(process: Int, line: String)]
-    /// In the order of time; only what happens from the fault on.
+    /// The events from the fault on, in time order.
     package var lines: [StoryLine]
     package var outcome: Outcome
-    /// For how long it was watched, ns after the fault.
+    /// The end of the observation, ns after the fault.
     package var end: Int64
     /// The things that are missing at the end, in words: waiting pods, and masters without a replica.
     package var missing: [String]
 }
 
-/// A replication as a trace, for `rehearse timeline`. Tracing changes nothing: the outcome is that of `replicate`.
+/// Traces a run for `rehearse timeline`. Tracing does not affect it: the outcome is that of `replicate`.
 extension ClusterSimulation {
     package func tell(_ index: Int) -> Story {
         recorder.keepsStory = true
@@ -55,7 +55,7 @@ extension ClusterSimulation {
         return lines
     }
 
-    /// Keeps what a log would say, and which lines of this observer's CLUSTER NODES have changed since its last entry.
+    /// Records the log message, and the lines of this observer's CLUSTER NODES that changed since its last entry.
     func tellStory(_ observation: Observation, _ p: Int, _ after: Int64) {
         guard recorder.keepsStory, recorder.views.count == count else { return }
         let sentence = self.sentence(observation)
@@ -78,7 +78,7 @@ extension ClusterSimulation {
         recorder.keep(line)
     }
 
-    /// Pings and pongs come and go all the time, and links with them: a line that differs in nothing else stays out.
+    /// Ping, pong and link fields change all the time, so a line that differs only in those is omitted.
     ///
     /// - Parameter ids: the nodes whose lines are wanted; the others are reported later, if at all. Nil means all.
     private func changedLines(_ p: Int, about ids: [NodeID]? = nil) -> [(before: String, after: String)] {

@@ -4,8 +4,8 @@ import SystemModel
 
 /// The views that continuous polling of every process with CLUSTER NODES would show of a run.
 ///
-/// Lines are noted at the end of the loop iteration that changed them: only then does a server answer queries. Pings,
-/// pongs and links alone are no change, as in a recording of a real cluster.
+/// Lines are recorded at the end of the loop iteration that changed them, since only then does a server answer queries.
+/// As in a recording of a real cluster, changes of ping, pong and link fields alone are ignored.
 package struct Watch: Sendable {
     /// Enables recording.
     package var isOn = false
@@ -30,7 +30,7 @@ package struct Watch: Sendable {
         package let line: ClusterView.Node
     }
 
-    /// A process's own cluster_state turned; ns after the fault.
+    /// A change of a process's own cluster_state; ns after the fault.
     package struct StateSight: Sendable {
         package let time: Int64
         package let observer: Int
@@ -67,7 +67,7 @@ package struct Watch: Sendable {
         knownState = Array(repeating: true, count: count)
     }
 
-    /// True for what differs from what this observer showed before.
+    /// Returns true if the digest differs from this observer's previous one.
     fileprivate mutating func learn(_ digest: Digest, at peer: Int, of observer: Int) -> Bool {
         while known[observer].count <= peer {
             known[observer].append(
@@ -99,9 +99,9 @@ package struct Watch: Sendable {
     }
 }
 
-/// The initial state of a replication that replays a recording; it replaces the random draws.
+/// The initial state of a run that replays a recording; it replaces the random draws.
 package struct Beginning: Sendable, Equatable {
-    /// From the views that `pongAges` are of to the scenario's first step, ns.
+    /// The time from the views that `pongAges` refer to until the scenario's first step, ns.
     package var lead: Int64
     /// The servers' wall clock at the time of the views, µs since the epoch. Gossip carries pong times in whole
     /// seconds.
@@ -121,8 +121,8 @@ package struct Beginning: Sendable, Equatable {
 }
 
 extension ClusterSimulation {
-    /// Runs one replication and keeps what every observer showed from `lead` ns before the fault on. Watching changes
-    /// nothing, and the outcome is that of `replicate`, unless each process is asked every `askedEvery` ns.
+    /// Simulates one run and records every observer's view from `lead` ns before the fault on. The outcome is that of
+    /// `replicate`, unless each process is queried every `askedEvery` ns.
     package func watch(_ index: Int, lead: Int64 = 0, askedEvery interval: Int64? = nil) -> Outcome {
         prepare(index)
         horizon = faultTime + (scenario?.horizon ?? 0)
@@ -141,8 +141,7 @@ extension ClusterSimulation {
         return outcome
     }
 
-    /// Notes what process `p` shows since the end of an iteration at `time`; without a time it only updates the
-    /// baseline.
+    /// Records the view of process `p` at the end of an iteration at `time`. Without a time, only updates the baseline.
     func look(_ p: Int, at time: Int64?) {
         if let time, time >= ClusterSimulation.never { return }
         // Under its new ID it is a different observer, which is not polled.

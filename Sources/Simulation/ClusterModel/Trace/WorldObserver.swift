@@ -3,11 +3,11 @@ import SystemModel
 
 /// A read-only observer that samples the simulation from time to time, such as a client.
 package protocol WorldObserver {
-    /// Looks at the world `time` ns after the fault (before it where negative) and says when to look next, later than
-    /// `time`; nil is never again.
+    /// Samples the simulation `time` ns after the fault (before it if negative). Returns the time of the next sample,
+    /// which must be later, or nil to stop.
     mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64?
 
-    /// The replication may end with the last look: nothing that matters can happen any more.
+    /// The run may end after the last sample, since nothing relevant can happen any more.
     var hasSeenEnough: Bool { get }
 }
 
@@ -16,8 +16,8 @@ extension WorldObserver {
 }
 
 extension ClusterSimulation {
-    /// Runs one replication to the scenario's horizon with an observer from `start` ns after the fault. The outcome is
-    /// the same as without, unless the observer ends it early.
+    /// Simulates one run to the scenario's horizon, with an observer from `start` ns after the fault. The observer does
+    /// not change the outcome, unless it ends the run early.
     package func replicate(_ index: Int, observedBy observer: inout some WorldObserver, from start: Int64) -> Outcome {
         prepare(index)
         horizon = faultTime + (scenario?.horizon ?? 0)
@@ -32,7 +32,7 @@ extension ClusterSimulation {
         return outcome
     }
 
-    /// Every server runs and says cluster_state:ok, every replica is in sync, and every slot takes writes.
+    /// Every server runs and says cluster_state:ok, every replica is in sync, and every slot accepts writes.
     package var isHealthy: Bool { !availability.any.isDown && (0..<count).allSatisfy(servesAgain) }
 }
 
@@ -51,9 +51,9 @@ package enum WriteAnswer: Sendable, Equatable {
     case done
     /// MOVED to an address.
     case moved(Address)
-    /// CLUSTERDOWN, LOADING or NOREPLICAS: not now.
+    /// A temporary error: CLUSTERDOWN, LOADING or NOREPLICAS.
     case refused
-    /// Nothing yet.
+    /// No reply yet.
     case silence
 }
 
@@ -66,7 +66,7 @@ extension ClusterSimulation {
     /// The process's generation; a connection belongs to one generation.
     package func life(of p: Int) -> UInt32 { processes[p].generation }
 
-    /// The server that takes the writes of a part now; -1 if none does.
+    /// The server that accepts the writes of a part now; -1 if none does.
     package func server(ofPart part: Int) -> Int { availability.servers[part] }
 
     package func connect(to address: Address, at time: Int64) -> ConnectAnswer {
@@ -79,7 +79,7 @@ extension ClusterSimulation {
         return network.addresses.isSilent(address) ? .silence : .refused
     }
 
-    /// Packets to the process vanish.
+    /// Packets to the process are dropped.
     private func isBeyondReach(_ p: Int, at instant: Int64) -> Bool {
         pods?.isLost(worker: network.host(of: p)) == true || !isWithMajority(p, at: instant)
     }
@@ -135,12 +135,12 @@ extension ClusterSimulation {
         }
     }
 
-    /// Servers behind the Service: Ready pods, or the running ones of bare processes.
+    /// The servers behind the Service: the Ready pods, or without Kubernetes the running servers.
     package var endpoints: [Int] { (0..<count).filter(isEndpoint) }
 
     package func isEndpoint(_ p: Int) -> Bool { pods?.isReady(p) ?? processes[p].isAlive }
 
-    /// A replica in sync that would confirm a write of master `p` follows it.
+    /// Whether master `p` has a replica in sync that would confirm a write.
     package func hasReplicaInSync(_ p: Int, at time: Int64) -> Bool {
         (0..<count).contains { r in
             follows(r, p) && processes[r].state == .running && processes[r].stalledUntil <= faultTime + time
@@ -148,15 +148,15 @@ extension ClusterSimulation {
         }
     }
 
-    /// How many pods of that name are gone, with their objects; 0 for bare processes.
+    /// How many pod objects of that name have been removed; 0 without Kubernetes.
     package func removals(of p: Int) -> Int32 { pods?.pods[p].incarnation ?? 0 }
 
-    /// A pod that no node takes.
+    /// Whether the pod is unschedulable.
     package func isPending(_ p: Int) -> Bool { pods?.pods[p].phase == .pending }
 
     /// The pod that must be Ready before this one is created again; nil if there is none.
     package func predecessor(of p: Int) -> Int? { pods?.predecessor(of: p) }
 
-    /// The machine of a process, by index; -1 if it has none.
+    /// The worker of a process, by index; -1 if it has none.
     package func machine(of p: Int) -> Int { network.host(of: p) }
 }

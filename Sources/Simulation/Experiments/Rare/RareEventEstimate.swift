@@ -4,22 +4,22 @@ package import Statistics
 
 /// The result of a search for a rare event.
 package struct RareEventEstimate: Sendable {
-    /// Replications behind the estimate, and those in which the event occurred.
+    /// Runs behind the estimate, and those in which the event occurred.
     package let replications: Int
     package let hits: Int
-    /// Replications of all stages.
+    /// Runs of all stages.
     package let searched: Int
-    /// The probability with its 95 % interval: Student's on the logarithm, so that it stays above 0; open above where
-    /// the hits are too few to say.
+    /// The probability with its 95 % interval: Student's interval on the logarithm, so that it stays above 0. It has no
+    /// upper bound if there are too few hits.
     package let estimate: Estimate
     /// The effective sample size of the weighted hits.
     package let effectiveHits: Double
-    /// Mean of all likelihood ratios: 1, give or take its interval, or something is wrong with the weights.
+    /// The mean of all likelihood ratios. If its interval excludes 1, the weights are wrong.
     package let meanWeight: Estimate
-    /// Upper bound (95 %) of the probability of unobserved events that need no extreme delay: three over the number of
-    /// replications, times the largest likelihood ratio met.
+    /// Upper bound (95 %) of the probability of unobserved events that need no extreme delay: 3 divided by the number
+    /// of runs, times the largest likelihood ratio seen.
     package let unseen: Double
-    /// The delays that have more extreme draws in hits than in other replications, largest excess first.
+    /// The delays that have more extreme draws in hits than in other runs, largest excess first.
     package let causes: [Cause]
 
     package struct Cause: Sendable, Equatable {
@@ -30,7 +30,7 @@ package struct RareEventEstimate: Sendable {
         package let draws: Double
     }
 
-    /// Too few hits carry the interval to trust it.
+    /// The interval rests on too few hits to be trusted.
     package var isVague: Bool { effectiveHits < 20 }
 
     var relativeHalfWidth: Double {

@@ -2,8 +2,8 @@ package import DiscreteEvent
 import Glibc
 import Statistics
 
-/// One thread's context for tilted replications: a simulation whose delays come from the meter, and a scoring function.
-/// The higher the score the nearer to the event.
+/// One thread's context for tilted runs: a simulation whose delays come from the meter, and a scoring function. A
+/// higher score is closer to the event.
 package struct WeightedTrial {
     package let meter: TailMeter
     package let score: (Int) -> Double
@@ -14,10 +14,10 @@ package struct WeightedTrial {
     }
 }
 
-/// How often each tail of each delay is drawn on purpose.
+/// How often each tail of each delay is forced.
 package struct TailProposal: Codable, Sendable, Equatable {
     package struct Tilt: Codable, Sendable, Equatable {
-        /// Share of draws from the lower and the upper tail.
+        /// The fraction of draws from the lower and the upper tail.
         package var lower = 0.0
         package var upper = 0.0
         /// Tail probability below which a draw is extreme.
@@ -29,19 +29,18 @@ package struct TailProposal: Codable, Sendable, Equatable {
 
 /// The probability of an event that hardly ever happens, by importance sampling.
 ///
-/// Replications run under tilted delays (`TailMeter`), and each counts as much as it is more likely in truth than under
-/// the tilt: the mean of event times likelihood ratio is an unbiased estimate whatever the tilt (Asmussen & Glynn,
-/// Stochastic Simulation, 2007, chapter V). How much each tail is tilted is found by the cross-entropy method
-/// (Rubinstein & Kroese, 2004): round by round the tenth of replications that came nearest to the event, weighed by
-/// their likelihood ratios, says how many extreme draws of each delay it takes. The replications that give the
-/// estimate are run afterwards, under a tilt that no longer changes, so that the search does not bias it.
+/// Runs use tilted delays (`TailMeter`), and each is weighted by its likelihood ratio: its true probability over its
+/// probability under the tilt. The weighted mean is an unbiased estimate for any tilt (Asmussen & Glynn, Stochastic
+/// Simulation, 2007, chapter V). The cross-entropy method finds the tilt of each tail (Rubinstein & Kroese, 2004): in
+/// each round, the weighted 10 % of runs closest to the event determine how many extreme draws of each delay are
+/// needed. The runs for the estimate follow with a fixed tilt, so that the search does not bias it.
 ///
 /// The method finds events caused by long or short delays. Events with other causes appear no sooner than in ordinary
-/// replications; `RareEventEstimate.unseen` bounds that part.
+/// runs; `RareEventEstimate.unseen` bounds that part.
 package struct RareEventSampler: Sendable {
     /// Names of the delays.
     package let delays: [String]
-    /// The score from which on the event has happened.
+    /// The event has happened if the score reaches this value.
     package let threshold: Double
     /// Makes a thread's trial.
     package let makeTrial: @Sendable (TailProposal) -> WeightedTrial
@@ -58,25 +57,25 @@ package struct RareEventSampler: Sendable {
         self.shouldStop = shouldStop
     }
 
-    /// The maximum number of replications over all stages.
+    /// The maximum number of runs over all stages.
     package static func most(exploration: Int, maximum: Int) -> Int { pilot + mostRounds * exploration + maximum }
 
-    /// Replications that count how often each delay is drawn.
+    /// The number of pilot runs, which count how often each delay is drawn.
     private static let pilot = 50
     private static let mostRounds = 8
-    /// Forced tail draws per replication, over all delays: initially, at most and at least.
+    /// Forced tail draws per run, over all delays: initially, at most and at least.
     private static let (firstDraws, mostDraws, leastDraws) = (2.0, 5.0, 0.4)
-    /// Largest share of tail draws of one delay.
+    /// The maximum fraction of tail draws for one delay.
     private static let mostShare = 0.8
 
-    /// How often one delay was drawn in a replication, and how many of these draws came from its tails.
+    /// How often one delay was drawn in a run, and how many of these draws came from its tails.
     struct Draws: Sendable {
         var draws: Int
         var lower: Int
         var upper: Int
     }
 
-    /// The result of one replication.
+    /// The result of one run.
     struct Observation: Sendable {
         var score: Double
         var logWeight: Double
@@ -89,10 +88,10 @@ package struct RareEventSampler: Sendable {
     /// Estimates the probability.
     ///
     /// - Parameters:
-    ///   - exploration: replications of a round of the search.
-    ///   - maximum: replications of the estimate at most.
-    ///   - precision: half-width of the interval over the estimate at which to stop.
-    ///   - onProgress: called now and then with the replications done, of all stages.
+    ///   - exploration: the runs per round of the search.
+    ///   - maximum: the maximum number of runs for the estimate.
+    ///   - precision: the interval's half-width, relative to the estimate, at which to stop.
+    ///   - onProgress: called periodically with the number of finished runs over all stages.
     package func estimate(
         exploration: Int, maximum: Int, precision: Double, workers: Int, onProgress: (Int) -> Void = { _ in }
     ) -> RareEventEstimate? {
@@ -121,7 +120,7 @@ package struct RareEventSampler: Sendable {
         return RareSearch(proposal: proposal, searched: next)
     }
 
-    /// - Parameter observe: returns the estimate's replications for a range of their numbers.
+    /// - Parameter observe: returns the estimate's runs for a range of their numbers.
     func estimate(
         after search: RareSearch, exploration: Int, maximum: Int, precision: Double,
         observe: (Range<Int>) -> [Observation]
@@ -148,7 +147,7 @@ package struct RareEventSampler: Sendable {
         TailProposal(tilts: Array(repeating: TailProposal.Tilt(), count: delays.count))
     }
 
-    /// Every delay that is drawn at all, both tails alike.
+    /// Tilts both tails equally for every delay that is drawn at all.
     private func firstProposal(_ observations: [Observation]) -> TailProposal {
         var proposal = untilted
         guard !observations.isEmpty else { return proposal }
@@ -158,7 +157,7 @@ package struct RareEventSampler: Sendable {
         let tails = 2 * draws.count { $0 > 0 }
         for delay in delays.indices where draws[delay] > 0 {
             let each = RareEventSampler.firstDraws / Double(tails)
-            // One draw in five replications is that extreme by nature.
+            // Without a tilt, one draw in five runs is that extreme.
             let extreme = min(0.2 / draws[delay], 0.2)
             let share = min(each / draws[delay], RareEventSampler.mostShare / 2)
             proposal.tilts[delay] = TailProposal.Tilt(lower: share, upper: share, extreme: extreme)
@@ -166,7 +165,7 @@ package struct RareEventSampler: Sendable {
         return proposal
     }
 
-    /// One round of the cross-entropy method; whether enough of the round were events.
+    /// One round of the cross-entropy method. Also reports whether enough of the round's runs hit the event.
     private func improved(
         _ proposal: TailProposal, _ observations: [Observation]
     ) -> (TailProposal, isThere: Bool) {
@@ -220,8 +219,8 @@ package struct RareEventSampler: Sendable {
 
     // MARK: Running
 
-    /// Observations of the replications in their order, whatever the number of workers; only the first ones if
-    /// `shouldStop` turned true.
+    /// The runs' observations in order, regardless of the thread count; only the first ones if `shouldStop` became
+    /// true.
     func run(
         _ range: Range<Int>, _ proposal: TailProposal, _ workers: Int, onProgress: (Int) -> Void
     ) -> [Observation] {

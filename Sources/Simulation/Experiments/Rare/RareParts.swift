@@ -1,10 +1,10 @@
 import Foundation
 
-/// The result of the search for a tilt. From here on replications give the estimate, and several machines can share
-/// them: each has made the same search.
+/// The result of the search for a tilt. The runs that follow give the estimate. Several computers can share them, since
+/// each has made the same search.
 struct RareSearch: Codable, Equatable, Sendable {
     var proposal: TailProposal
-    /// Replications that it took.
+    /// The number of runs that the search took.
     var searched: Int
 }
 
@@ -15,7 +15,7 @@ struct RarePartHeader: PartHeading {
     var format = RarePartHeader.currentFormat
     /// The digest of everything that the results depend on.
     var digest: String
-    /// The maximum number of replications for the estimate.
+    /// The maximum number of runs for the estimate.
     var replications: Int
     var part: Int
     var parts: Int
@@ -25,7 +25,7 @@ struct RarePartHeader: PartHeading {
     func size(of part: SweepPart) -> Int { part.size(alternatives: 1, replications: replications) }
 }
 
-/// One replication under the tilt.
+/// One run under the tilt.
 private struct ObservationLine: Codable {
     var replication: Int
     var score: Double
@@ -50,16 +50,15 @@ private struct ObservationLine: Codable {
 }
 
 extension RareEventSampler {
-    /// The number of replications between two writes to the file.
+    /// The number of runs between two writes to the file.
     private static let chunk = 200
 
-    /// Does one part of the estimate's replications, and keeps them in a file as they come; a partly written file is
-    /// resumed.
+    /// Simulates one part of the estimate's runs, and appends them to a file. A partly written file is resumed.
     ///
     /// - Parameters:
     ///   - digest: the digest of the inputs.
     ///   - command: the command line for the whole estimate.
-    ///   - onProgress: called with the number of finished replications and their total.
+    ///   - onProgress: called with the number of finished runs and their total.
     /// - Returns: whether the part is complete.
     package func run(
         _ part: SweepPart, into path: String, digest: String, command: [String], exploration: Int, maximum: Int,
@@ -98,7 +97,7 @@ extension RareEventSampler {
         return true
     }
 
-    /// The estimate that one machine would have made.
+    /// The same estimate that a single computer would have made.
     package func estimate(from parts: RareParts, exploration: Int, precision: Double) -> RareEventEstimate? {
         estimate(
             after: parts.search, exploration: exploration, maximum: parts.observations.count, precision: precision

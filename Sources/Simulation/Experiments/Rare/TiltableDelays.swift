@@ -40,7 +40,7 @@ enum TiltableDelays {
 }
 
 extension RareEventSampler {
-    /// For an event of a scenario. Delays that are the same every time are left alone.
+    /// Creates a sampler for an event of a scenario. Constant delays are not tilted.
     package init(
         _ event: ReplicationEvent, model: SystemModel, scenario: Scenario, seed: UInt64,
         shouldStop: @escaping @Sendable () -> Bool = { false }
@@ -68,7 +68,7 @@ extension RareEventSampler {
     }
 }
 
-/// How near a replication came to an event.
+/// How near a run came to an event.
 struct EventScore: Sendable {
     /// The score at which the event has occurred.
     static let threshold = 1.0
@@ -77,7 +77,7 @@ struct EventScore: Sendable {
 
     init(_ event: ReplicationEvent) { self.event = event }
 
-    /// 1 if the event occurred. Otherwise below 1, and the higher the nearer the value is to the limit.
+    /// 1 if the event occurred. Otherwise below 1, and higher for values closer to the limit.
     func score(of value: Double) -> Double {
         if event.holds(for: value) { return 1 }
         guard case .compares(let comparison, let limit) = event.condition, limit.value.isFinite else { return 0 }

@@ -1,4 +1,4 @@
-/// Every value of each factor with every value of the others; the last factor moves fastest.
+/// All combinations of the factors' values; the last factor varies fastest.
 package enum Grid {
     /// One list of values for each combination, in the order of the factors.
     package static func combinations(of factors: [[String]]) -> [[String]] {

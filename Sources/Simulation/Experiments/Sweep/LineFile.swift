@@ -1,6 +1,6 @@
 import Foundation
 
-/// A file of JSON lines that grows while results come, and from which a stopped process continues.
+/// An append-only file of JSON lines, from which an interrupted process can resume.
 ///
 /// Lines are appended whole. Lines that reached the kernel survive a kill -9, and a partly written line is removed
 /// before the next one is written. One process writes the file at a time.
@@ -26,7 +26,7 @@ final class LineFile {
 
     deinit { if descriptor >= 0 { close(descriptor) } }
 
-    /// Hands over the lines that are there with their numbers, and writes the header of a file that has none.
+    /// Passes the existing lines with their numbers to `take`, and writes the header if the file has none.
     ///
     /// - Parameter take: throws for a line that does not belong there; the first one is the header.
     func begin(header: some Encodable, _ take: (Data, Int) throws(JournalError) -> Void) throws(JournalError) {
@@ -66,7 +66,7 @@ final class LineFile {
         try append(bytes)
     }
 
-    /// Whole lines, as another file has them.
+    /// Appends whole lines copied from another file.
     func append(_ bytes: Data) throws(JournalError) {
         var written = 0
         while written < bytes.count {
@@ -79,7 +79,7 @@ final class LineFile {
         }
     }
 
-    /// All of it is on the disk when this returns.
+    /// Flushes everything to disk.
     func sync() throws(JournalError) {
         guard fsync(descriptor) == 0 else { throw JournalError(path, why: LineFile.reason(errno), isOutput: true) }
     }

@@ -1,7 +1,7 @@
 import ClusterModel
 import Quantities
 
-/// A replication as a line of a journal: exact, so that a table read back equals the one written. Times are ns.
+/// A run as a line of a journal: exact, so that a table read back equals the one written. Times are ns.
 struct OutcomeLine: Codable {
     let facts: Facts
     /// By figure, each under its name beside the facts; `OutcomeTable.unknown` if the journal's version had none.
@@ -22,7 +22,7 @@ struct OutcomeLine: Codable {
         var milestones: [Int64]
     }
 
-    /// - Parameter offset: the number of the replication in the table's first row.
+    /// - Parameter offset: the number of the run in the table's first row.
     init(alternative: Int, replication: Int, of table: OutcomeTable, from offset: Int = 0) {
         let row = table[replication - offset]
         facts = Facts(

@@ -1,6 +1,6 @@
 import Foundation
 
-/// The first line of a part's file: which part of which question it is.
+/// The first line of a part's file, which identifies the job and the part.
 protocol PartHeading: Codable, Equatable, Sendable {
     static var currentFormat: String { get }
     var format: String { get }
@@ -9,13 +9,13 @@ protocol PartHeading: Codable, Equatable, Sendable {
     var parts: Int { get }
     /// The command line for the whole job, without the program's name.
     var command: [String] { get }
-    /// The number of replications over all parts, for the whole job or for each of its alternatives.
+    /// The number of runs over all parts, for the whole job or for each of its alternatives.
     var replications: Int { get }
-    /// Replications of a part, a line each.
+    /// The number of runs in a part, one per line.
     func size(of part: SweepPart) -> Int
 }
 
-/// The files of all parts of one question, read in any order; one that is there twice counts once.
+/// The files of all parts of one job, read in any order. Duplicates count once.
 struct PartFiles<Header: PartHeading> {
     let header: Header
     /// By number, from 1.
@@ -28,7 +28,7 @@ struct PartFiles<Header: PartHeading> {
     struct Part {
         let path: String
         let data: Data
-        /// Where the lines behind the header begin.
+        /// Where the lines after the header begin.
         let begin: Int
     }
 
@@ -103,7 +103,7 @@ struct PartFiles<Header: PartHeading> {
 package struct PartPile {
     package enum Kind { case sweep, rareEvent }
 
-    /// By the first line of the first file.
+    /// Determined by the first line of the first file.
     package let kind: Kind
     let files: [(path: String, data: Data)]
 

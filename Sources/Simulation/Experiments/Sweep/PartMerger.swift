@@ -1,6 +1,6 @@
 import Foundation
 
-/// Joins the parts of a sweep to the journal that one machine would have written, byte for byte.
+/// Merges the parts of a sweep into the journal that a single computer would have written, byte for byte.
 package struct PartMerger {
     /// The command line for the whole sweep.
     package var command: [String] { files.header.command }

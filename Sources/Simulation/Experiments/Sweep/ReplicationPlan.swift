@@ -1,37 +1,38 @@
 import Statistics
 package import SystemModel
 
-/// How many replications: a number, or as many as a precision takes, within bounds.
+/// The number of runs: either fixed, or as many as a precision goal needs, within bounds.
 package struct ReplicationPlan: Sendable, Equatable {
     package let minimum: Int
     package let maximum: Int
-    /// Nil runs `minimum` of them, which then is `maximum` too.
+    /// If nil, there are exactly `minimum` runs, and `maximum` equals `minimum`.
     package let goal: PrecisionGoal?
 
-    /// A fixed number of replications, at least 1.
+    /// A fixed number of runs, at least 1.
     package init(replications: Int) {
         minimum = replications
         maximum = replications
         goal = nil
     }
 
-    /// From `minimum` (at least 1) to `maximum` replications, until the goal is reached.
+    /// From `minimum` (at least 1) to `maximum` runs, until the goal is reached.
     package init(minimum: Int, maximum: Int, goal: PrecisionGoal) {
         self.minimum = minimum
         self.maximum = max(minimum, maximum)
         self.goal = goal
     }
 
-    /// The next number of replications to look at the interval after `count` of them. It grows by half each time: an
-    /// interval that is looked at after every replication would stop when chance makes it narrow.
+    /// The run count at which to check the interval next, after `count` runs. It grows by 50 % each time, because
+    /// checking after every run would stop as soon as the interval is narrow by chance.
     func next(after count: Int) -> Int { count < minimum ? minimum : min(maximum, count + max(1, count / 2)) }
 
     /// The precision achieved.
     package struct Reached: Sendable, Equatable {
         package let goal: PrecisionGoal
-        /// Half of the interval, to its wider side, in the statistic's unit; infinite where the interval has no end.
+        /// The half-width of the interval on its wider side, in the statistic's unit; infinite if the interval is
+        /// unbounded.
         package let halfWidth: Double
-        /// The same as a share of the value; nil if that is 0 or endless.
+        /// The half-width as a fraction of the value; nil if the value is 0 or infinite.
         package let relative: Double?
         package let isReached: Bool
 
@@ -58,10 +59,10 @@ package struct ReplicationPlan: Sendable, Equatable {
 }
 
 extension Runner {
-    /// Runs what a plan asks for, on top of what `table` (of at least `plan.maximum` rows) holds already. The number of
-    /// replications depends on their outcomes alone, not on the workers or on where a run was interrupted.
+    /// Adds the runs that a plan needs to `table`, which must have room for `plan.maximum` rows. The number of runs
+    /// depends only on their outcomes, not on the threads or on interruptions.
     ///
-    /// - Returns: whether the plan is carried out; false if `shouldStop` turned true before.
+    /// - Returns: whether the plan was completed; false if `shouldStop` became true first.
     package func run(
         _ plan: ReplicationPlan, into table: OutcomeTable, workers: Int,
         shouldStop: @escaping @Sendable () -> Bool = { false }, onProgress: (Int) -> Void = { _ in }

@@ -19,9 +19,8 @@ package struct Alternative: Sendable {
     }
 }
 
-/// Runs alternatives one after the other, each on all cores, with common random numbers: replication n of every
-/// alternative has the same seed and the same streams, so that what differs between them is the alternative and not the
-/// luck.
+/// Runs alternatives one after the other, each on all cores, with common random numbers. Run n of every alternative has
+/// the same seed and streams, so that differences come from the alternative and not from chance.
 package struct Sweep: Sendable {
     package let alternatives: [Alternative]
     package let statistics: [Statistic]
@@ -46,7 +45,7 @@ package struct Sweep: Sendable {
     /// Rows that are written to a journal together.
     static let chunk = 50
 
-    /// The results of one alternative. Only what is reported is kept of its replications.
+    /// The results of one alternative. Only the reported values of its runs are kept.
     struct Samples {
         var replications: Int
         /// By statistic.
@@ -63,11 +62,11 @@ package struct Sweep: Sendable {
         return Set((statistics + expected + precise).compactMap(\.quantity.figure))
     }
 
-    /// Runs everything, or what is done until `shouldStop` turns true.
+    /// Runs all alternatives, or stops early if `shouldStop` becomes true.
     ///
     /// - Parameters:
-    ///   - journal: takes up the results as they come, and gives those that it has.
-    ///   - onProgress: called with the alternative's index and the number of its finished replications.
+    ///   - journal: stores new results, and supplies those that it already has.
+    ///   - onProgress: called with the alternative's index and the number of its finished runs.
     package func run(
         workers: Int, journal: SweepJournal? = nil, shouldStop: @escaping @Sendable () -> Bool = { false },
         onProgress: (Int, Int) -> Void = { _, _ in }
@@ -92,7 +91,7 @@ package struct Sweep: Sendable {
         return SweepResult(self, samples)
     }
 
-    /// Those of the sweep, and those of the scenario's file.
+    /// The sweep's expectations, and those of the scenario's file.
     private func expectations(of alternative: Alternative) -> [ForecastExpectation] {
         expectations + alternative.scenario.expectations.filter { !expectations.contains($0) }
     }
@@ -107,19 +106,19 @@ package struct SweepResult: Sendable {
         package let isComplete: Bool
         /// By statistic.
         package let estimates: [Estimate]
-        /// Differences from the baseline, by statistic; nil for the baseline itself, and where both are endless.
+        /// Differences from the baseline, by statistic; nil for the baseline itself, and if both are infinite.
         package let differences: [Difference?]
         package let verdicts: [Verdict]
         package let reached: ReplicationPlan.Reached?
     }
 
-    /// The difference from the baseline, over the replications that both have.
+    /// The difference from the baseline, over the runs that both have.
     package struct Difference: Sendable, Equatable {
         package let estimate: Estimate
-        /// Replication by replication the same.
+        /// The results are equal in every run.
         package let isIdentical: Bool
 
-        /// The 95 % interval does not hold 0.
+        /// The 95 % interval excludes 0.
         package var isVisible: Bool {
             !isIdentical && (estimate.interval.low > 0 || estimate.interval.high < 0)
         }

@@ -1,10 +1,10 @@
 import Foundation
 import Quantities
 
-/// The results of a sweep, one JSON object a line, written while it runs: what a stopped sweep continues from.
+/// The results of a sweep, one JSON object per line, written while it runs so that an interrupted sweep can resume.
 ///
-/// Lines come in the order of alternatives and replications, so a journal that was continued holds the same bytes as
-/// one that never stopped. After each alternative it is on the disk.
+/// Lines are ordered by alternative and run, so a resumed journal has the same bytes as an uninterrupted one. It is
+/// flushed to disk after each alternative.
 package final class SweepJournal {
     private let file: LineFile
     /// The rows that the file held, by alternative, until they are asked for.
@@ -13,7 +13,7 @@ package final class SweepJournal {
 
     /// Opens the journal of a sweep, creating it if necessary.
     ///
-    /// - Parameter digest: of the inputs; a file made of others is refused.
+    /// - Parameter digest: the digest of the inputs. A file with a different digest is rejected.
     package init(path: String, digest: String, alternatives: [String]) throws(JournalError) {
         known = Array(repeating: [], count: alternatives.count)
         ended = Array(repeating: false, count: alternatives.count)
@@ -64,7 +64,7 @@ package final class SweepJournal {
         try file.append(rows.map { OutcomeLine(alternative: alternative, replication: $0, of: table) })
     }
 
-    /// The alternative is complete, and on the disk when this returns.
+    /// Marks the alternative as complete, and flushes it to disk.
     func end(_ alternative: Int, replications: Int) throws(JournalError) {
         guard !ended[alternative] else { return }
         try file.append([AlternativeEndLine(alternative: alternative, replications: replications)])

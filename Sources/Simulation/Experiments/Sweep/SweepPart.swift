@@ -1,7 +1,7 @@
 import Foundation
 
-/// One of several equal shares of a sweep, one per machine: an equal number of replications in the order of
-/// alternatives, whatever they cost.
+/// One of several parts of a sweep, one per computer. Parts have equal numbers of runs, in the order of the
+/// alternatives, regardless of their cost.
 package struct SweepPart: Sendable, Equatable, CustomStringConvertible {
     /// From 1.
     package let number: Int
@@ -16,7 +16,7 @@ package struct SweepPart: Sendable, Equatable, CustomStringConvertible {
     /// `3/40`
     package var description: String { "\(number)/\(count)" }
 
-    /// The part's replications, by alternative.
+    /// The part's runs, by alternative.
     func shares(alternatives: Int, replications: Int) -> [(alternative: Int, replications: Range<Int>)] {
         let total = alternatives * replications
         let (begin, end) = (total * (number - 1) / count, total * number / count)
@@ -27,7 +27,7 @@ package struct SweepPart: Sendable, Equatable, CustomStringConvertible {
         }
     }
 
-    /// How many replications it has in all.
+    /// How many runs it has in all.
     func size(alternatives: Int, replications: Int) -> Int {
         shares(alternatives: alternatives, replications: replications).reduce(0) { $0 + $1.replications.count }
     }
@@ -52,12 +52,12 @@ struct PartHeader: PartHeading {
 }
 
 extension Sweep {
-    /// Does one part, and keeps its replications in a file as they come; a partly written file is resumed.
+    /// Simulates one part, and appends its runs to a file. A partly written file is resumed.
     ///
     /// - Parameters:
     ///   - digest: the digest of the inputs.
     ///   - command: the command line for the whole sweep.
-    ///   - onProgress: called with the number of finished replications and their total.
+    ///   - onProgress: called with the number of finished runs and their total.
     /// - Returns: whether the part is complete.
     package func run(
         _ part: SweepPart, into path: String, digest: String, command: [String], workers: Int,
