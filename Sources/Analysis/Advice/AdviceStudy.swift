@@ -4,13 +4,13 @@ import Statistics
 package import Survival
 import SystemModel
 
-/// The answer of `advise`: the result of every single failure, and each possible change with its effect.
+/// The result of `advise`: the outcome of every single failure, and each possible change with its effect.
 package struct AdviceStudy {
     /// One simulated fault.
     package struct FaultRow: Sendable {
         package let fault: String
         package let aftermath: Aftermath
-        /// The time in which some slot has no master that takes writes.
+        /// The time in which some slot has no master that accepts writes.
         package let outage: Durations
         /// The most frequent reason why it did not recover.
         package let obstacle: String?
@@ -25,7 +25,7 @@ package struct AdviceStudy {
     /// Nil if interrupted before they were simulated.
     package private(set) var losses: MachineLosses?
     package private(set) var plan = AdvicePlan()
-    /// The operator's action once the worst worker is lost; nil if no loss is fatal, or if nothing helps.
+    /// The operator's action after the worst worker loss; nil if no loss is fatal, or if nothing helps.
     package private(set) var rescue: (machine: String, intervention: Intervention)?
     package private(set) var isComplete = false
 

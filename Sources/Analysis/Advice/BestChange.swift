@@ -2,7 +2,7 @@ import Assessment
 import Statistics
 package import SystemModel
 
-/// The one change that helps a question's figure most: tried, with the figure before and after.
+/// The change that most improves a command's main figure, with the simulated figure before and after.
 package struct BestChange: Sendable {
     /// The recommendation, as a headline.
     package internal(set) var title: String
@@ -10,23 +10,23 @@ package struct BestChange: Sendable {
     package let measure: Measure
     /// Commands or YAML, as they are typed.
     package internal(set) var apply: [String]
-    /// The command that says more, such as what it costs; nil if the answer itself does.
+    /// The command that gives details, such as trade-offs; nil if the output already has them.
     package let command: String?
     /// Set if the change was simulated on the question's own scenario.
     package var trial: Trial?
     /// The measure that the change makes worse.
     package var price: Measure?
-    /// The change itself, where it is one of the model's.
+    /// The change itself, if it is a change of the model.
     package var proposal: Proposal?
 
-    /// The question with the change: the case whose outage is the median.
+    /// The scenario with the change applied: the run with the median downtime.
     package struct Trial: Sendable {
         package let model: SystemModel
         package let scenario: Scenario
         /// The servers' names, if the change renumbers them.
         package let names: [String]?
         package let replication: Int
-        /// For how long some slot takes no writes in half of the cases, ns; infinite if that does not end.
+        /// The median downtime, ns; infinite if it does not end.
         package let outage: Double
     }
 

@@ -14,7 +14,7 @@ package struct ChangeSearch {
         package var isWell: Bool
         /// Recovered with nothing missing: no replica, pod or eviction.
         package var isWhole: Bool
-        /// Some slot has no master that takes writes, ns; infinite if that does not end.
+        /// The time in which some slot has no master that accepts writes, ns; infinite if it does not end.
         package var outage: Double
 
         package init(isWell: Bool, isWhole: Bool, outage: Double) {
@@ -61,24 +61,23 @@ package struct ChangeSearch {
 
     /// A downtime below this is not worth reducing, ns.
     private static let negligible = 100e6
-    /// Replications per change: enough to distinguish always from never, and one second from ten.
+    /// Runs per change: enough to distinguish always from never, and one second from ten.
     package static let least = 12
     private static let most = 40
-    /// The search may take a quarter of the question's own replications, and up to `few` of them in any case, since
-    /// these take no time.
+    /// The search may use 25 % as many runs as the forecast, and up to `few` runs in any case, since these are quick.
     private static let part = 4
     private static let few = 4 * least
 
     private let model: SystemModel
     private let scenario: Scenario
     private let before: [End]
-    /// Replications that all changes together may take.
+    /// The total number of runs that all changes may use.
     private let budget: Int
     private let reader: ChangeReader?
     private var homes: [ServerHome]?
 
     /// - Parameters:
-    ///   - before: the forecast's replications, in order.
+    ///   - before: the forecast's runs, in order.
     ///   - homes: where the servers keep nodes.conf; without them a claim is proposed, but not written into files.
     package init(
         _ model: SystemModel, _ scenario: Scenario, before: [End], homes: [ServerHome]? = nil,
@@ -105,7 +104,7 @@ package struct ChangeSearch {
         budget = 3 * count
     }
 
-    /// Nil if nothing helps beyond chance, or if the replications are too few to tell.
+    /// Nil if nothing helps beyond chance, or if the runs are too few to tell.
     package func best(_ effort: Effort) -> BestChange? {
         guard budget >= ChangeSearch.least, let goal else { return nil }
         let candidates = Array(proposals(for: goal).prefix(budget / ChangeSearch.least))
@@ -125,7 +124,7 @@ package struct ChangeSearch {
     /// A deletion, a restart or a drain, whose downtime `advise` measures too.
     private var isOneGracefulStop: Bool { scenario.timeline.map(\.action.impact) == [.gracefulStop] }
 
-    /// Nil if it makes the figure better by losing something else.
+    /// Nil if the change improves the figure by making something else worse.
     private func change(_ proposal: Proposal, _ goal: Goal, _ after: [End]) -> BestChange? {
         let isHarmful = Goal.allCases.prefix { $0 != goal }.contains {
             $0.measure(before, after)?.effect == .worse
@@ -160,7 +159,7 @@ package struct ChangeSearch {
 
     // MARK: What could help
 
-    /// Those that fit the scenario, the likeliest help first.
+    /// The proposals that fit the scenario, the most promising first.
     private func proposals(for goal: Goal) -> [Proposal] {
         let actions = scenario.timeline.map(\.action)
         let runsHooks = actions.contains { $0.impact == .gracefulStop }
@@ -179,11 +178,11 @@ package struct ChangeSearch {
             case .handOver: return runsHooks
             case .dataBeforeNext: return isRollout || isAboutEvictions && all.faults.deployment?.isBudgeted == true
             case .safeDrain: return isAboutEvictions
-            // Pods of a dead worker stay with it, however many others there are.
+            // Pods stay bound to a dead worker, however many other workers there are.
             case .spareWorker: return false
             case .disruptionBudget, .nodeTimeout, .moreProcessor: return false
             case .minReplicas: return model.conf.minReplicasToWrite > 0
-            // Placement decides whether a fault is survived. A newly added machine would be the only one that keeps its
+            // Placement decides whether a fault is survived. A newly added worker would be the only one that keeps its
             // power.
             case .anotherWorker, .anotherWorkerThenReplicas:
                 return !hitsEveryMachine && isQuicklyArranged && goal == .well

@@ -1,8 +1,8 @@
 import Assessment
 package import SystemModel
 
-/// The default faults for client recovery: a dead master, machine or zone. A gracefully deleted pod may be back, or
-/// have handed over, before clients notice.
+/// The default faults for client recovery: a dead master, worker or zone. A gracefully deleted pod may be back, or have
+/// handed over, before clients notice.
 package struct ClientFaults {
     private let model: SystemModel
     private let faults: StandardFaults
@@ -22,21 +22,21 @@ package struct ClientFaults {
         return scenario
     }
 
-    /// Some clients look at the topology once a minute, or give a connection up after one.
+    /// Some clients refresh the topology once a minute, or time out a connection after a minute.
     private func watchedForClients(_ scenario: Scenario) -> Scenario {
         var scenario = scenario
         scenario.horizon += 120_000_000_000
         return scenario
     }
 
-    /// The loss of the machine with the most masters, if the placement is known.
+    /// The loss of the worker with the most masters, if the placement is known.
     private var machine: Scenario? {
         guard faults.occupied.count > 1 else { return nil }
         guard let worst = worst(of: faults.occupied.map { [$0] }) else { return nil }
         return scenario("the loss of \(worst[0])", losing: worst)
     }
 
-    /// The same for a zone, or else a rack or other fault domain.
+    /// The loss of the zone with the most masters, or else of a rack or other fault domain.
     private var zone: Scenario? {
         let zones = faults.domains.filter { $0.key == faults.domains.first?.key }
         guard let worst = worst(of: zones.map(\.machines)), let zone = zones.first(where: { $0.machines == worst })
@@ -51,7 +51,7 @@ package struct ClientFaults {
     }
 
     /// The group whose loss takes the most shards, then the most masters. The first one on a tie, or if the scheduler
-    /// places the pods in each replication.
+    /// places the pods in each run.
     private func worst(of groups: [[String]]) -> [String]? {
         let isKnown = faults.deployment.map { $0.placement != nil } ?? true
         guard isKnown else { return groups.first }

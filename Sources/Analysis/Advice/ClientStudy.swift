@@ -4,20 +4,20 @@ import ClusterModel
 import RedisCluster
 package import SystemModel
 
-/// When the application is back: from a fault to the moment from which a client's writes succeed on every slot, for
-/// clients of different behaviour, over the same replications.
+/// The application's recovery time: from a fault until a client's writes succeed on every slot. Different clients are
+/// compared over the same runs.
 package struct ClientStudy: Sendable {
     package struct Row: Sendable {
         package let client: ClientBehaviour
         package let access: ClientAccess
-        /// To the first success after the last failure; 0 where nothing failed, infinite if something still does.
+        /// The time to the first success after the last failure; 0 if nothing failed, infinite if writes still fail.
         package let back: Durations
     }
 
     package let rows: [Row]
-    /// The servers themselves: until some slot's last time without a master is over.
+    /// The servers' own recovery time: until the last period in which some slot has no master ends.
     package let servers: Durations?
-    /// Why they are not back, or what they lack then; nil if nothing is wrong.
+    /// Why the servers have not recovered, or what they still lack; nil if nothing is wrong.
     package let remains: EndState?
     package let isComplete: Bool
 
@@ -27,7 +27,7 @@ package struct ClientStudy: Sendable {
         var remains: String?
     }
 
-    /// The client is connected and at work before the fault strikes.
+    /// How long the client is connected and active before the fault.
     private static let lead: Int64 = 2_000_000_000
 
     package init(
@@ -68,13 +68,13 @@ package struct ClientStudy: Sendable {
         isComplete = true
     }
 
-    /// The first of the faults that are asked about where no scenario is named.
+    /// The first of the default faults, which are used if no scenario is named.
     package static func defaultScenario(_ model: SystemModel) -> Scenario { ClientFaults(model).master }
 }
 
 extension ClientStudy {
-    /// The other way to set up the same library that has the application back soonest, for the first library that has
-    /// one. Nil if none does.
+    /// The alternative configuration of the same library that recovers soonest, for the first library that has one. Nil
+    /// if none does.
     package var bestChange: BestChange? {
         let changes = rows.filter(\.client.isAsItComes).lazy.compactMap { plain in
             let others = rows.filter { $0.access == plain.access && $0.client.library == plain.client.library }.map {

@@ -8,11 +8,11 @@ import SystemModel
 package struct EndState: Sendable, Equatable {
     /// The most frequent one.
     package let sentence: String
-    /// Replications that end with something wrong, and those of them that end with this.
+    /// The runs that end with a problem, and how many of them end with this one.
     package let count: Int
     package let same: Int
 
-    /// Replications to inspect; their end states hardly differ.
+    /// The number of runs to inspect; their end states hardly differ.
     static let looks = 8
 
     /// Nil if nothing remains.
@@ -33,12 +33,12 @@ package struct EndState: Sendable, Equatable {
     }
 }
 
-/// Describes the end state of one replication.
+/// Describes the end state of one run.
 struct EndStateReader: Sendable {
     private let model: SystemModel
     private let horizon: Int64
     private let faults: StandardFaults
-    /// Machines that are not back at the horizon, and workers that were drained.
+    /// Workers that are not back at the horizon, and workers that were drained.
     private let lost: [String]
     private let drained: [String]
 
@@ -82,7 +82,7 @@ struct EndStateReader: Sendable {
         let alive = Set(simulation.endpoints)
         let shards = simulation.slotPieces.enumerated().map { part, piece in
             let server = simulation.server(ofPart: part)
-            // After a resharding the slots may be with another shard than at first.
+            // After a resharding, the slots may belong to a different shard.
             let first = piece.holder.map { model.shape.master(of: $0) ?? $0 } ?? piece.master
             return Shard(
                 slots: model.standing.realSlots(of: piece.slots), master: server < 0 ? nil : server,
@@ -129,7 +129,7 @@ struct EndStateReader: Sendable {
     /// Slots that have always moved together.
     private struct Shard {
         var slots: [ClosedRange<Int>]
-        /// The server that takes their writes.
+        /// The server that accepts their writes.
         var master: Int?
         /// The shard that had them last, as the cluster was created: its master, then its replicas.
         var servers: [Int]
@@ -218,14 +218,14 @@ struct EndStateReader: Sendable {
         return study.recreate(pod: pod, given: others, explainingAll: true)
     }
 
-    /// Which machines would bring the slots back; nil if none is awaited.
+    /// Which workers would bring the slots back; nil if none is awaited.
     private func homecoming(of shards: [Shard], _ simulation: ClusterSimulation) -> String? {
         var awaited: [[String]] = []
         for shard in shards {
             let machines = Set(shard.servers.compactMap { machine(of: $0, simulation) }).intersection(lost).sorted()
             if !awaited.contains(machines) { awaited.append(machines) }
         }
-        // Any one of a shard's machines is enough for it.
+        // Any one of a shard's workers is enough for it.
         if awaited.count == 1 { return awaited[0].isEmpty ? nil : "\(EndStateReader.list(awaited[0], "or")) is back" }
         guard awaited.allSatisfy({ $0.count == 1 }), awaited.count <= 4 else {
             return "a machine of each shard is back"
@@ -312,7 +312,7 @@ struct EndStateReader: Sendable {
         return "\(waits)\(until)\(reasons.isEmpty ? "" : ": \(whose)\(reasons.joined(separator: "; "))")"
     }
 
-    /// Why no other worker takes a pod, in the scheduler's judgement.
+    /// The scheduler's reasons why no other worker can take a pod.
     private func reasons(
         for pod: Int, from home: String, _ deployment: KubernetesDeployment, _ simulation: ClusterSimulation,
         _ alive: Set<Int>

@@ -3,14 +3,14 @@ import Kubernetes
 package import Statistics
 import SystemModel
 
-/// The placement and roles at the end of a scenario, and which single loss would then be fatal, over all replications.
+/// The placement and roles at the end of a scenario, and which single loss would then be fatal, over all runs.
 package struct Endings: Sendable {
     package struct Machine: Sendable {
         package let name: String
         /// On average.
         package let masters: Double
         package let replicas: Double
-        /// How often its loss alone would now take slots for good.
+        /// How often its loss alone would now make slots permanently unavailable.
         package let fatal: Share
     }
 
@@ -23,29 +23,29 @@ package struct Endings: Sendable {
         package let share: Share
     }
 
-    /// Machines that have servers at the end.
+    /// Workers that have servers at the end.
     package let machines: [Machine]
-    /// In the order of slots; empty if they were moved, and so are not cut alike in each replication.
+    /// In slot order. Empty if slots were moved, since the ranges then differ between runs.
     package let holders: [Holder]
     package let replications: Int
-    /// How often there is one whose loss alone would now take slots for good.
+    /// How often there is a worker whose loss alone would now make slots permanently unavailable.
     package let anyFatal: Share
-    /// The number of machines, with or without servers.
+    /// The number of workers, with or without servers.
     package let known: Int
 
-    /// The end state of one replication.
+    /// The end state of one run.
     struct Seen: Sendable {
         var masters: [Int]
         var replicas: [Int]
         var fatal: [Int]
         /// Whether each server exists, in any state.
         var present: [Bool]
-        /// By range: the slots, their server, and its machine.
+        /// By range: the slots, their server, and its worker.
         var holders: [(slots: ClosedRange<Int>, server: Int, machine: Int)]
 
         /// - Parameters:
-        ///   - simulation: as a replication has ended.
-        ///   - machines: how many there are.
+        ///   - simulation: a simulation at the end of a run.
+        ///   - machines: the number of workers.
         init(_ simulation: ClusterSimulation, machines: Int) {
             masters = Array(repeating: 0, count: machines)
             replicas = masters
@@ -75,7 +75,7 @@ package struct Endings: Sendable {
         }
     }
 
-    /// Nil without any.
+    /// Nil if `seen` is empty.
     init?(_ seen: [Seen], _ model: SystemModel) {
         let names = Endings.machineNames(model)
         guard let anyFatal = Share(seen.count { !$0.fatal.isEmpty }, of: seen.count) else { return nil }

@@ -14,7 +14,7 @@ package enum Disturbance: String, Sendable, CaseIterable {
     case copyOnWrite
     /// The NFS server stops responding.
     case storage
-    /// A machine's packets vanish.
+    /// A worker's packets are dropped.
     case network
 
     /// The effect on the servers. All pauses have the same one.
@@ -35,7 +35,7 @@ package enum Disturbance: String, Sendable, CaseIterable {
         }
     }
 
-    /// In the whole cluster: pauses are counted for masters, losses of packets for machines.
+    /// The rate for the whole cluster: pauses are counted per master, packet losses per worker.
     func perMonth(_ model: SystemModel) -> Double {
         let rates = model.environment.disturbances
         let faults = StandardFaults(model)
@@ -52,11 +52,10 @@ package enum Disturbance: String, Sendable, CaseIterable {
 
 private enum Mechanism: CaseIterable { case pause, stall, cut }
 
-/// How often a month a replica is promoted although its master would have come back by itself.
+/// How often per month a replica is promoted although its master would have recovered by itself.
 ///
-/// Rates come from the environment; the probability of a promotion, given how long the disturbance lasts, is simulated
-/// for each stratum of lengths, and weighted with the stratum's share of the lengths. So what happens once in years
-/// costs no more replications than what happens daily.
+/// Rates come from the environment. The probability of a promotion is simulated for each stratum of disturbance
+/// lengths, and weighted by the stratum's probability. So a rare disturbance needs no more runs than a daily one.
 package struct FalseFailovers: Sendable {
     package struct Part: Sendable {
         package let disturbance: Disturbance
@@ -83,19 +82,20 @@ package struct FalseFailovers: Sendable {
         return Estimate(value: value, interval: Interval(low: max(0, value - below), high: value + above))
     }
 
-    /// Edges of the strata, as multiples of the node timeout. A server that is away for less than 0.8 of it is never
-    /// suspected: a PONG must be missing for the whole of it (clusterCron). The last stratum is open.
+    /// The edges of the strata, as multiples of the node timeout. A server that is unresponsive for less than 0.8 of it
+    /// is never flagged PFAIL, since a PONG must be missing for the whole timeout (clusterCron). The last stratum is
+    /// open.
     static let edges = [0.8, 0.95, 1.05, 1.2, 1.4, 1.7, 2.2, 3.0]
-    /// Lengths that are simulated in a stratum, evenly apart.
+    /// The number of evenly spaced lengths that are simulated in a stratum.
     static let lengths = 4
     /// About how many lengths are simulated to find the shortest one that ends in a promotion.
     private static let searchSteps = 4
     /// Disturbances that occur less often than this in a month are not simulated, and count as promotions.
     private static let negligibleRate = 1e-5
 
-    /// Replications that this takes.
+    /// The number of runs that this takes.
     ///
-    /// - Parameter each: replications of a case.
+    /// - Parameter each: the runs per case.
     package static func replications(_ model: SystemModel, each: Int) -> Int {
         mechanisms(model).count * searchSteps * perLength(each)
     }
@@ -169,7 +169,8 @@ package struct FalseFailovers: Sendable {
             }
             return rate > negligibleRate
         }
-        // By run: the grid indices among which its shortest length with a promotion is. The last one means none.
+        // For each run, the range of grid indices that contains its shortest length with a promotion. The last index
+        // means none.
         var ranges = Array(repeating: 0...(relevant * lengths), count: perLength(effort.replications))
         while ranges.contains(where: { $0.count > 1 }) {
             let open = ranges.indices.filter { ranges[$0].count > 1 }
@@ -217,7 +218,7 @@ package struct FalseFailovers: Sendable {
         }
     }
 
-    /// Over the lengths that a disturbance has; the ends of the strata's intervals join as independent errors do.
+    /// Weights the strata by the disturbance's distribution of lengths. Their intervals combine as independent errors.
     private static func weighted(_ strata: [Share], _ length: Distribution, _ timeout: Int64, scale: Double) -> Estimate
     {
         var (value, below, above) = (0.0, 0.0, 0.0)
@@ -236,12 +237,12 @@ package struct FalseFailovers: Sendable {
 }
 
 extension Distribution {
-    /// The share of durations below `length` ns, by bisection of the quantiles.
+    /// The fraction of durations below `length` ns, by bisection of the quantiles.
     package func probability(below length: Double) -> Double {
         var (low, high) = (0.0, 1.0)
         if quantile(0) >= length { return 0 }
         if quantile(1) < length { return 1 }
-        // 60 halvings are finer than the numbers are.
+        // 60 halvings exceed the precision of a Double.
         for _ in 0..<60 {
             let middle = (low + high) / 2
             if quantile(middle) < length { low = middle } else { high = middle }

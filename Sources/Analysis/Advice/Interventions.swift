@@ -16,16 +16,15 @@ package struct Intervention: Sendable {
     package let risk: String?
     /// When the operator acts, ns after the fault.
     package let at: Int64
-    /// All slots are served again, of the replications tried.
+    /// The fraction of runs in which all slots are served again.
     package let recovered: Share
-    /// For how long some slot took no writes in all, from the fault on.
+    /// The total downtime from the fault on.
     package let outage: Durations
-    /// How to ask the same scenario with it.
+    /// The setting that adds this remedy to the same scenario.
     package let setting: String?
 }
 
-/// Finds what ends a fault that would last: pods that are deleted by force, a worker that takes pods again, replicas
-/// that take over without a vote.
+/// Finds a remedy for lasting downtime: force-deleting pods, uncordoning a worker, or CLUSTER FAILOVER TAKEOVER.
 package struct InterventionSearch {
     private let model: SystemModel
     private let scenario: Scenario
@@ -46,8 +45,8 @@ package struct InterventionSearch {
     /// The one that helps most; nil if none helps, or if nothing is wrong.
     ///
     /// - Parameters:
-    ///   - recovered: the share of replications that come right by themselves.
-    ///   - most: replications of each.
+    ///   - recovered: the fraction of runs that recover by themselves.
+    ///   - most: the maximum number of runs per remedy.
     package func best(insteadOf recovered: Double, most: Int, _ effort: Effort) -> Intervention? {
         try? find(insteadOf: recovered, most: most, effort)
     }
@@ -72,7 +71,7 @@ package struct InterventionSearch {
         let at = (scenario.timeline.last?.at ?? 0) + InterventionSearch.delay
         var rescued = scenario
         rescued.timeline += candidate.actions.map { Scenario.Step(at: at, action: $0) }
-        // Bare processes may have restarts pending, which a settled cluster does not show.
+        // Servers without Kubernetes may have restarts pending, which a settled cluster does not show.
         rescued.horizon = max(scenario.horizon, at + (faults.isKubernetes ? faults.horizon : model.usualHorizon))
         let outcomes =
             faults.isKubernetes
@@ -96,7 +95,7 @@ package struct InterventionSearch {
 
     private var candidates: [Candidate] {
         let all = [uncordon, force, takeover, meet].compactMap(\.self)
-        // Where the majority is gone and so is a shard, both are needed.
+        // If both the quorum and a shard are lost, both remedies are needed.
         guard let force, let takeover else { return all }
         return all + [
             Candidate(
@@ -108,7 +107,7 @@ package struct InterventionSearch {
 
     // MARK: What can be typed
 
-    /// Workers that were drained, and take no pods yet.
+    /// Uncordons the workers that were drained.
     private var uncordon: Candidate? {
         var drained: [String] = []
         for step in scenario.timeline {
@@ -136,7 +135,7 @@ package struct InterventionSearch {
             commands: shell.reconnection.flatMap(\.shown), risk: nil)
     }
 
-    /// Machines that don't come back.
+    /// Workers that don't come back.
     private var lost: [String] {
         scenario.timeline.map(\.action).filter { $0.kind == .machineFault && $0.duration == nil }.flatMap(\.machines)
     }
@@ -147,7 +146,7 @@ package struct InterventionSearch {
             places.indices.filter { places[$0].map(lost.contains) ?? false }.map(faults.name(of:))
         }
         guard pods?.isEmpty != true else { return nil }
-        // Where the scheduler places the pods, kubectl has to find them.
+        // If the scheduler places the pods, kubectl has to find them.
         let selector = Phrase.shellQuoted(deployment.roster.selector.option)
         let targets =
             pods.map { [$0.map(Phrase.shellQuoted).joined(separator: " ")] }
@@ -163,7 +162,7 @@ package struct InterventionSearch {
             setting: "scenario.force")
     }
 
-    /// Promotes a replica of each lost master without a vote, for when no majority is left.
+    /// Promotes a replica of each lost master with CLUSTER FAILOVER TAKEOVER, for when the quorum is lost.
     private var takeover: Candidate? {
         let situations = Situations(model)
         guard situations.isKnown, !lost.isEmpty else { return nil }

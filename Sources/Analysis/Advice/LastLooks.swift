@@ -7,7 +7,7 @@ package import SystemModel
 
 /// Details of a forecast's runs that the table of outcomes lacks, recorded as each run ends.
 ///
-/// To run them once more for it would double the time of a large cluster's forecast, which takes minutes.
+/// Repeating the runs for this would double the time of a large cluster's forecast, which takes minutes.
 package final class LastLooks: Sendable {
     private let model: SystemModel
     private let reader: EndStateReader
@@ -15,10 +15,10 @@ package final class LastLooks: Sendable {
     private let machines: Int
     private let observations = Mutex(Observations())
 
-    /// Only this many replications, the first ones, are recorded.
+    /// Only this many runs, the first ones, are recorded.
     private static let most = 200
 
-    /// By replication.
+    /// By run.
     private struct Observations {
         var ends: [Int: End] = [:]
         /// The remaining problems of the first runs that end with one.
@@ -39,7 +39,7 @@ package final class LastLooks: Sendable {
         machines = Endings.machineNames(model).count
     }
 
-    /// Records a finished replication. Called from several threads.
+    /// Records a finished run. Called from several threads.
     ///
     /// - Parameter simulation: one that `keepsServing`.
     package func note(_ simulation: ClusterSimulation, _ outcome: Outcome) {
@@ -52,7 +52,7 @@ package final class LastLooks: Sendable {
             observations.withLock { $0.ends[index] = end }
         }
         guard !outcome.recovered || !outcome.missing.isEmpty else { return }
-        // Replications finish out of order: later ones must not displace earlier ones.
+        // Runs finish out of order: later ones must not displace earlier ones.
         let before = observations.withLock { $0.remains.keys.count { $0 < index } }
         guard before < EndState.looks else { return }
         let sentence = reader.sentence(simulation, outcome)
@@ -69,10 +69,10 @@ package final class LastLooks: Sendable {
 
     package var drift: Drift? { Drift(ends.map(\.situations), in: ClusterState(model)) }
 
-    /// How long the first rolling restart of bare servers took.
+    /// How long the first rolling restart of servers without Kubernetes took.
     package var restart: WorkLength? { WorkLength(scenario, restartsEnded: ends.map(\.restartsEnded)) }
 
-    /// Nil if it was not noted.
+    /// Nil if it was not recorded.
     package func unserved(in replication: Int) -> [Range<Int64>]? {
         observations.withLock { $0.ends[replication]?.unserved }
     }

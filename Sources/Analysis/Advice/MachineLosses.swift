@@ -11,7 +11,7 @@ package struct MachineLosses: Sendable {
         package let verdict: Verdict
         /// The harm by the protocol's rules, with the roles that the simulation uses.
         package let harm: Harm?
-        /// The probability that all slots take writes again.
+        /// The probability that all slots accept writes again.
         package let survived: Estimate
         /// Why the simulation found a harm where the rules found none; else nil.
         package let surprise: String?
@@ -39,20 +39,20 @@ package struct MachineLosses: Sendable {
     /// The files say where every server is.
     package var isPlaced: Bool { state.situations.isKnown }
 
-    /// The probability that all slots take writes again, whichever worker is lost.
+    /// The probability that all slots accept writes again, whichever worker is lost.
     package var anySurvived: Double { survival(of: losses) }
 
-    /// The same for zones; nil if there is none with several workers.
+    /// The probability that all slots accept writes again, whichever zone is lost; nil if no zone has several workers.
     package var anyDomainSurvived: Double? { domains.isEmpty ? nil : survival(of: domains) }
 
     private func survival(of losses: [Loss]) -> Double {
         ([state.survivalProbability(of: losses.map(\.fault))] + losses.map(\.survived.value)).min() ?? 1
     }
 
-    /// The fatal losses, those that take the quorum first.
+    /// The fatal losses, starting with those that lose the quorum.
     package var fatal: [Loss] { Self.fatal(losses) }
 
-    /// The same for zones, except those that contain a worker whose loss alone is fatal.
+    /// The fatal zone losses, except zones that contain a worker whose loss alone is fatal.
     package var fatalDomains: [Loss] {
         let workers = Set(fatal.map(\.name))
         return Self.fatal(domains.filter { workers.isDisjoint(with: $0.fault.workers ?? []) })
@@ -67,8 +67,8 @@ package struct MachineLosses: Sendable {
 extension MachineLosses.Loss {
     fileprivate init(_ fault: Fault, _ state: ClusterState, _ result: FaultResult?) {
         let exact = state.survivalProbability(of: [fault])
-        // Without a placement the runs lose another worker, and say something of this one only if the rules find none
-        // fatal.
+        // If the placement is unknown, the runs lose a different worker. They apply to this one only if the rules find
+        // no worker fatal.
         let isAboutIt = state.situations.isKnown || result.map { state.survivalProbability(of: $0.faults) } == 1
         let simulated = isAboutIt ? result?.aftermath.recovered : nil
         // The simulation can only make it worse. Many figures are tested, so the interval is a wide one.

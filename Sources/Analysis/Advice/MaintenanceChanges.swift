@@ -18,7 +18,7 @@ struct MaintenanceChanges {
     /// A restart's downtime below this is negligible, ns.
     private static let negligible = 100e6
 
-    /// For the time in which some slot takes no writes while all pods are restarted.
+    /// The best change for the downtime of a rolling restart.
     func ofRestart() throws(Interrupted) -> BestChange? {
         let restarts = rows.filter { $0.work.work == .rollingRestart && $0.end == .done }
         guard let plain = restarts.first(where: { !$0.work.failoverFirst }),
@@ -27,7 +27,7 @@ struct MaintenanceChanges {
         let handingOver = restarts.first(where: \.work.failoverFirst)
         var changes: [(Proposal, BestChange)] = []
         if let handingOver, let hook = proposals.handOver { changes.append(change(hook, plain, handingOver)) }
-        // Where masters hand over and slots are unserved all the same, their replicas were not ready for it.
+        // If slots are unserved although masters fail over first, their replicas were not ready.
         if (handingOver ?? plain).anySlot.p50.value > MaintenanceChanges.negligible,
             let waiting = proposals.dataBeforeNext
         {
@@ -48,7 +48,8 @@ struct MaintenanceChanges {
         return (proposal, BestChange(title: proposal.title, measure: measure, apply: proposal.apply, command: nil))
     }
 
-    /// For the downtime of the worst drain. The order of evictions decides it, so the median may show nothing.
+    /// The best change for the worst drain's downtime. The order of evictions decides it, so the median may show
+    /// nothing.
     func ofWorstDrain() throws(Interrupted) -> BestChange? {
         let drains = rows.filter { row in
             guard case .drain = row.work.work else { return false }
@@ -69,7 +70,7 @@ struct MaintenanceChanges {
         return try advisor.bestHarmless(of: changes, needsGain: true)
     }
 
-    /// For pods that have nowhere to go while their worker is drained.
+    /// The best change for pods that are unschedulable while their worker is drained.
     func ofPendingPods() throws(Interrupted) -> BestChange? {
         let stranding = rows.first { row in
             guard case .drain = row.work.work, row.end == .done else { return false }

@@ -7,8 +7,8 @@ package import Statistics
 import Survival
 package import SystemModel
 
-/// Rolling restarts and drains: how long slots are without a master, in all, in the worst shard and by pod, with and
-/// without a failover before each stop, with and without a disruption budget.
+/// The downtime of rolling restarts and drains: in total, in the worst shard and per pod. Each is simulated with and
+/// without a failover before each stop, and with and without a PDB.
 package struct MaintenanceStudy: Sendable {
     package typealias Work = Maintenance
 
@@ -16,14 +16,14 @@ package struct MaintenanceStudy: Sendable {
         package let work: Work
         /// A preStop hook hands the master's role over.
         package let failoverFirst: Bool
-        /// A budget is added that lets one pod go at a time.
+        /// A PDB is added that allows one disruption at a time.
         package let hasBudget: Bool
     }
 
     /// How a restart or drain ends.
     package enum End: String, Sendable {
         case done
-        /// In no replication, and nothing moves any more: a pod fits on no node, or a budget refuses to let one go.
+        /// It finishes in no run, and nothing changes any more: a pod is unschedulable, or a PDB blocks an eviction.
         case never = "never done"
         /// Still in progress at the horizon.
         case underWay = "longer than was watched"
@@ -32,14 +32,14 @@ package struct MaintenanceStudy: Sendable {
 
     package struct Row: Sendable {
         package let work: Case
-        /// Some slot has no master that takes writes.
+        /// The time in which some slot has no master that accepts writes.
         package let anySlot: Durations
-        /// The slots that fare worst.
+        /// The downtime of the worst slots.
         package let worstSlot: Durations
-        /// By pod: the mean time for which slots that it served last were unserved, ns.
+        /// For each pod, the mean downtime of the slots that it served last, ns.
         package let byPod: [Estimate]
-        /// By pod: the mean part of `anySlot` in which the slots that waited longest had been served by it, ns. They
-        /// sum to the mean of `anySlot` where every outage ends.
+        /// For each pod, the mean part of `anySlot` in which it was the last server of the longest-waiting slots, ns.
+        /// The values sum to the mean of `anySlot` if the downtime ends in every run.
         package let caused: [Estimate]
         /// Here, recovered also requires that the maintenance has finished.
         package let aftermath: Aftermath
@@ -49,14 +49,14 @@ package struct MaintenanceStudy: Sendable {
         /// The problems that remain at the end; nil if there are none.
         package let remains: EndState?
         package let end: End
-        /// The drained worker had no pod in any replication.
+        /// The drained worker had no pod in any run.
         package let movesNobody: Bool
         package let drift: Drift?
     }
 
     package let rows: [Row]
     package let pods: [String]
-    /// For the restart, and where nothing helps that, for the drains.
+    /// The best change for the restart or, if nothing helps that, for the drains.
     package let bestChange: BestChange?
     package let isComplete: Bool
 
@@ -65,12 +65,12 @@ package struct MaintenanceStudy: Sendable {
         let hasSeveralSets = (faults.deployment?.roster.sets.count ?? 0) > 1
         let restarts: [Work] = hasSeveralSets ? [.rollingRestart, .restartInTurn] : [.rollingRestart]
         let upgrades: [Work] = SampleSize(model).isLarge ? [] : [.upgrade(workers: faults.occupied)]
-        // The controller asks no budget before it deletes: a rolling restart is the same with one.
+        // The controller ignores PDBs, so a rolling restart is the same with one.
         let budgets = faults.deployment?.isBudgeted == true ? [false] : [false, true]
         let works =
             restarts.map { ($0, [false]) } + faults.occupied.map { (.drain(workers: [$0]), budgets) }
             + upgrades.map { ($0, [false]) }
-        // Masters whose own hook hands over do so in any case.
+        // Masters that have their own failover hook always use it.
         let hooks = faults.deployment?.handsOver == true ? [false] : [false, true]
         return works.flatMap { work, budgets in
             budgets.flatMap { budget in
@@ -79,7 +79,7 @@ package struct MaintenanceStudy: Sendable {
         }
     }
 
-    /// The model's servers are pods.
+    /// The model's servers must be pods.
     package init(_ model: SystemModel, reader: ChangeReader? = nil, _ effort: Effort) {
         let cases = MaintenanceStudy.cases(model)
         var rows: [Row] = []
@@ -125,7 +125,7 @@ package struct MaintenanceStudy: Sendable {
             drift: Drift(results.map(\.situations), in: ClusterState(model)))
     }
 
-    /// The result of one replication of a restart or drain.
+    /// The result of one run of a restart or drain.
     private struct Course: Sendable {
         var outcome: Outcome
         var byPod: [Double]
@@ -134,12 +134,12 @@ package struct MaintenanceStudy: Sendable {
         var doneAt: Int64?
         /// The maintenance has finished and the cluster has had time to recover, or nothing changes any more.
         var isOver: Bool
-        /// Set for the first replications only.
+        /// Set for the first runs only.
         var remains: String?
         var situations: (first: Situation, last: Situation?)
     }
 
-    /// Runs every replication until it is over.
+    /// Runs every run until it is over.
     private static func watch(
         _ model: SystemModel, _ scenario: Scenario, _ goal: MaintenanceGoal, _ effort: Effort
     ) -> [Course]? {
@@ -163,7 +163,7 @@ package struct MaintenanceStudy: Sendable {
         }
     }
 
-    /// Time in which a part of the slots is unserved, ns, charged to the pod that served it last.
+    /// The downtime of each slot range, ns, attributed to the pod that served it last.
     static func charges(_ changes: [ServingChange], pods: Int, until end: Int64) -> [Double] {
         var charged = [Double](repeating: 0, count: pods)
         let parts = (changes.map(\.part).max() ?? -1) + 1

@@ -4,8 +4,8 @@ import DiscreteEvent
 package import Statistics
 package import SystemModel
 
-/// A server that comes back against the failover that replaces it: the probability of a promotion as a function of how
-/// long the server is away.
+/// The race between a server's restart and the failover that replaces it: the probability of a promotion as a function
+/// of how long the server is down.
 package struct RestartRace: Sendable {
     /// Whether the server comes back at its old address.
     package enum Return: String, Sendable, CaseIterable {
@@ -16,7 +16,7 @@ package struct RestartRace: Sendable {
     }
 
     package struct Point: Sendable {
-        /// From the server's end to its successor's start, ns.
+        /// The time from the server's exit to its restart, ns.
         package let away: Int64
         package let promoted: Share
         package let outage: Durations
@@ -25,19 +25,19 @@ package struct RestartRace: Sendable {
     package struct Curve: Sendable {
         package let how: Return
         package let points: [Point]
-        /// Where a promotion becomes likelier than not, ns; an end of the interval is infinite if the points don't
-        /// bound it.
+        /// The time at which a promotion becomes likelier than not, ns. An end of the interval is infinite if the
+        /// points don't bound it.
         package let crossing: Estimate?
     }
 
     package let curves: [Curve]
     /// The result of deleting a pod with the model's own durations.
     package let asModelled: (promoted: Share, outage: Durations)?
-    /// The same where only the server's process dies, and the kubelet starts its container again.
+    /// The result if only the server's process dies, and the kubelet restarts its container.
     package let crashed: (promoted: Share, outage: Durations)?
     package let isComplete: Bool
 
-    /// Replications that it takes, with `each` of them a case.
+    /// The number of runs needed, with `each` runs per case.
     package static func replications(times: [Int64], each: Int) -> Int {
         (times.count * Return.allCases.count + 2) * each
     }
@@ -86,7 +86,8 @@ package struct RestartRace: Sendable {
         return Point(away: away, promoted: promoted, outage: outage)
     }
 
-    /// With manifests the kubelet and the controllers take the whole time: all their other durations are 0.
+    /// With manifests, the whole time is assigned to the kubelet and the controllers, and all their other durations are
+    /// 0.
     private static func experiment(_ model: SystemModel, _ how: Return, _ away: Int64) -> (SystemModel, Action) {
         guard StandardFaults(model).isKubernetes else {
             return (model, .kill(.masters(count: 1), restartAfter: away, newAddress: how == .newAddress))
@@ -113,8 +114,8 @@ package struct RestartRace: Sendable {
         }
     }
 
-    /// Between the last point below one half and the first above it, on the straight line between them; the interval
-    /// holds every point whose own interval holds one half.
+    /// Interpolates linearly between the last point below 50 % and the first above it. The interval covers every point
+    /// whose own interval contains 50 %.
     static func crossing(_ points: [(away: Int64, promoted: Share)]) -> Estimate? {
         guard let above = points.firstIndex(where: { $0.promoted.value >= 0.5 }), above > 0 else { return nil }
         let (one, other) = (points[above - 1], points[above])

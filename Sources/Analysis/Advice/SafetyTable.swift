@@ -4,12 +4,12 @@ package import SystemModel
 /// The effect of each single failure on the quorum and the shards, now and after any next failover. Exact by the rules
 /// of the protocol, weighted by the probability of each placement.
 package struct SafetyTable: Sendable {
-    /// A machine, all those of a zone, or one server.
+    /// The loss of a worker, a zone or one server.
     package struct Row: Sendable {
         package let name: String
-        /// The fault domain; nil for a machine or a server.
+        /// The fault domain; nil for a worker or a server.
         package let domain: FaultDomain?
-        /// Masters that are gone with it, in the likeliest placement.
+        /// The masters that are lost, in the likeliest placement.
         package let mastersLost: [Int]
         /// In the likeliest placement.
         package let verdict: Situation.Loss
@@ -18,7 +18,7 @@ package struct SafetyTable: Sendable {
         package let losesMajority: Double
         package let losesShard: Double
         package let recovers: Double
-        /// The same after a failover, each replica being the next to be promoted with the same probability.
+        /// The probability of recovery after one more failover, with each replica equally likely to be promoted.
         package let recoversAfterFailover: Double
         /// Promotions after which its loss is survived, and after which it is not, in the likeliest placement.
         package let fatalAfter: [Int]
@@ -26,7 +26,7 @@ package struct SafetyTable: Sendable {
 
     package let situations: Situations
     package let machines: [Row]
-    /// Zones and other fault domains, with all their machines, in the order of `StandardFaults.domains`.
+    /// Zones and other fault domains, with all their workers, in the order of `StandardFaults.domains`.
     package let domains: [Row]
     package let servers: [Row]
 

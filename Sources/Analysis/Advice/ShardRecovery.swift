@@ -3,18 +3,18 @@ import ClusterModel
 package import Experiments
 package import Statistics
 
-/// How many shards take no writes at each moment after a fault, over the replications.
+/// How many shards refuse writes at each moment after a fault, over all runs.
 package struct ShardRecovery: Sendable {
     package let replications: Int
-    /// Shards of whose slots some have no master that takes writes.
+    /// Shards in which some slots have no master that accepts writes.
     package let unwritable: Course
-    /// Those of them whose master is gone and not replaced.
+    /// The unwritable shards whose master is gone and has not been replaced.
     package let masterless: Course
-    /// ns after the fault; evenly spaced, until nothing changes any more in 19 of 20 replications.
+    /// Evenly spaced times in ns after the fault, until nothing changes any more in 95 % of runs.
     package let moments: [Int64]
 
     package struct Course: Sendable {
-        /// Most shards at once.
+        /// The peak number of shards.
         package let most: Estimate
         /// The times from which at most half as many shards, and no shards, are out of service; ns.
         package let half: Durations
@@ -23,15 +23,14 @@ package struct ShardRecovery: Sendable {
         package let counts: [Range]
     }
 
-    /// The median, and the middle 90 % of the replications.
+    /// The median, and the middle 90 % of the runs.
     package struct Range: Sendable, Equatable {
         package let p5: Int
         package let p50: Int
         package let p95: Int
     }
 
-    /// Nil if in half of the replications no two shards are without writes at once, or if the table has not kept how
-    /// many were.
+    /// Nil if in half of the runs no two shards refuse writes at once, or if the table has no shard counts.
     package init?(_ table: OutcomeTable) {
         let courses = Array(table.shardCourses)
         let unwritable = courses.map { ShardSteps($0) { $0.unwritable } }
@@ -47,14 +46,14 @@ package struct ShardRecovery: Sendable {
         (self.unwritable, self.masterless, replications) = (allUnwritable, allMasterless, courses.count)
     }
 
-    /// A round number of which at most 60 are needed; ns.
+    /// A round step size that needs at most 60 steps, ns.
     private static func step(until end: Int64) -> Int64 {
         let steps: [Int64] = [100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 60_000, 120_000, 300_000, 600_000]
         return steps.map { $0 * 1_000_000 }.first { end / $0 < 60 } ?? end / 60 + 1
     }
 }
 
-/// One of a replication's two shard counts, as a step function of time.
+/// One of a run's two shard counts, as a step function of time.
 private struct ShardSteps {
     let steps: [(time: Int64, count: Int)]
     let most: Double
@@ -64,7 +63,8 @@ private struct ShardSteps {
         most = Double(steps.map(\.count).max() ?? 0)
     }
 
-    /// From when on it is at most that share of the most; infinite if it is not at the horizon.
+    /// The time from which the count stays at or below that fraction of its peak; infinite if it is higher at the
+    /// horizon.
     func end(_ share: Double) -> Double {
         guard let last = steps.lastIndex(where: { Double($0.count) > share * most }) else { return 0 }
         return last + 1 < steps.count ? Double(steps[last + 1].time) : .infinity

@@ -5,13 +5,13 @@ import RedisCluster
 package import Statistics
 package import SystemModel
 
-/// How long slots are without a master after a failure, against how often a month a healthy master is replaced: both as
-/// functions of `cluster-node-timeout`.
+/// The trade-off between downtime after a failure and false failovers per month, as functions of
+/// `cluster-node-timeout`.
 package struct TimeoutTradeoff: Sendable {
     package struct Point: Sendable {
         /// `cluster-node-timeout`, ms.
         package let timeout: Int64
-        /// Time without a master that takes writes after the loss of a master.
+        /// The downtime after the loss of a master.
         package let outage: Durations
         /// A replica is promoted before the lost one is back.
         package let promoted: Share
@@ -19,19 +19,19 @@ package struct TimeoutTradeoff: Sendable {
     }
 
     package let points: [Point]
-    /// All timeouts that were asked for are there.
+    /// All requested timeouts were simulated.
     package let isComplete: Bool
     /// Index of the knee; nil if there are fewer than three points.
     package private(set) var knee: Int?
 
-    /// Below this, false failovers a month count as none: one in eight years.
+    /// A monthly false failover rate below this counts as zero: one in eight years.
     package static let negligible = 0.01
-    /// Timeouts that people choose, ms.
+    /// Commonly used timeouts, ms.
     package static let usual: [Int64] = [1, 2, 3, 4, 5, 7, 10, 15, 20, 30].map { $0 * 1000 }
     /// Runs per timeout behind the recommendation.
     private static let decisiveRuns = 12
 
-    /// Replications that it takes, with `each` of them a case.
+    /// The number of runs needed, with `each` runs per case.
     package static func replications(_ model: SystemModel, timeouts: [Int64], each: Int) -> Int {
         timeouts.count * (each + FalseFailovers.replications(model, each: each))
     }
@@ -82,12 +82,12 @@ package struct TimeoutTradeoff: Sendable {
         return Point(timeout: timeout, outage: outage, promoted: promoted, falseFailovers: wrong)
     }
 
-    /// The point farthest below the chord between the first and the last one, with the outage and the logarithm of the
-    /// false failovers both scaled to 0 ... 1: left of it a shorter timeout buys little outage for many false
-    /// failovers, right of it the other way round (Satopää and others' "kneedle", 2011). Nil if there is no curve.
+    /// The point farthest below the chord between the first and last points, with downtime and the logarithm of false
+    /// failovers both scaled to 0 ... 1 ("kneedle", Satopää et al., 2011). Left of it, a shorter timeout saves little
+    /// downtime and adds many false failovers; right of it, the reverse is true. Nil if there is no curve.
     ///
-    /// - Parameter now: the model's own timeout. It stays where it is about as far below the chord: between such points
-    ///   one second more is worth the false failovers that it saves.
+    /// - Parameter now: the model's own timeout. It is kept if it is about as far below the chord, because between such
+    ///   points an extra second is worth the false failovers that it avoids.
     package static func knee(_ curve: [(outage: Double, falseFailovers: Double)], now: Int? = nil) -> Int? {
         let points = curve.map { (x: $0.outage, y: log10(max($0.falseFailovers, negligible))) }
         guard points.count >= 3, points.allSatisfy({ $0.x.isFinite }) else { return nil }
@@ -105,9 +105,9 @@ package struct TimeoutTradeoff: Sendable {
 }
 
 extension TimeoutTradeoff {
-    /// The knee instead of the model's own timeout, by the outage that it saves; nil if it saves none.
+    /// Proposes the knee instead of the model's own timeout, with the downtime that it saves; nil if it saves none.
     ///
-    /// - Parameter model: as it is.
+    /// - Parameter model: the unchanged model.
     package func bestChange(for model: SystemModel) -> BestChange? {
         let present = model.conf.nodeTimeout
         guard let knee, let now = points.first(where: { $0.timeout == present }) else { return nil }

@@ -10,12 +10,12 @@ package struct WorkLength: Sendable {
     /// worker is empty; ns.
     package let length: Durations
 
-    /// A tenth of the replications is simulated again for it, within these bounds.
+    /// 10 % of the runs are repeated for this measurement, within these bounds.
     private static let looks = 12...40
 
-    /// Nil if a scenario has no such work, or somebody stopped it.
+    /// Nil if the scenario has no restart or drain, or if interrupted.
     ///
-    /// - Parameter most: the forecast's replications.
+    /// - Parameter most: the forecast's runs.
     package init?(_ model: SystemModel, _ scenario: Scenario, most: Int, _ effort: Effort) {
         guard let (goal, start) = WorkLength.goal(model, scenario), !goal.isNobodyReplaced else { return nil }
         let count = min(most, max(Self.looks.lowerBound, min(most / 10, Self.looks.upperBound)))
@@ -29,9 +29,9 @@ package struct WorkLength: Sendable {
         self.length = length
     }
 
-    /// Measures the first rolling restart of bare servers. Nil if a scenario has none.
+    /// Measures the first rolling restart of servers without Kubernetes. Nil if a scenario has none.
     ///
-    /// - Parameter ends: of replications, ns after the fault; nil if it did not end.
+    /// - Parameter ends: when the restart ended in each run, ns after the fault; nil if it did not end.
     init?(_ scenario: Scenario, restartsEnded ends: [Int64?]) {
         let step = scenario.timeline.first { if case .restartServers = $0.action { true } else { false } }
         guard let start = step?.at, let length = Durations(ends.map { $0.map { Double($0 - start) } ?? .infinity })
@@ -74,7 +74,7 @@ package struct WorkLength: Sendable {
         let longestTurn = PodTurn(model, goal.deployment).longest + waiting
         let settling = StandardFaults(model).horizon
         scenario.horizon = max(scenario.horizon, start + Maintenance.horizon(model) + goal.work.waitingTime(model))
-        // A few replications check that the horizon is long enough; the figures come from all of them.
+        // A few runs check that the horizon is long enough; the figures come from all of them.
         for _ in 0..<3 {
             let horizon = scenario.horizon
             let areOver = effort.map(model, scenario, count: 4) { simulation, index -> Bool in

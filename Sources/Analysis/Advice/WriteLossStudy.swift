@@ -6,13 +6,13 @@ import RedisCluster
 package import Statistics
 package import SystemModel
 
-/// Writes that were acknowledged and are gone, fault by fault, with what is said to prevent that:
-/// min-replicas-to-write, and clients that WAIT for a replica.
+/// Lost acknowledged writes for each fault, with and without the usual protections: min-replicas-to-write, and clients
+/// that WAIT for a replica.
 package struct WriteLossStudy: Sendable {
     package enum Protection: String, Sendable, CaseIterable {
         case none
         case minReplicas
-        /// The same with acknowledgements that may be 2 s old instead of 10 s.
+        /// min-replicas-to-write with a maximum lag of 2 s instead of 10 s.
         case minReplicasSoon
         case wait
 
@@ -29,12 +29,12 @@ package struct WriteLossStudy: Sendable {
     package struct Row: Sendable {
         package let fault: String
         package let protection: Protection
-        /// Writes that are gone, in a fault; under WAIT only those for which it had returned 1.
+        /// The writes lost per fault. With WAIT, only those for which it returned 1 count.
         package let lost: Estimate
         package let lostP99: Estimate
-        /// Faults that cost a write at all.
+        /// The fraction of faults that lose any write.
         package let anyLost: Share
-        /// Some shard's servers were all on the machine that is gone.
+        /// All servers of some shard were on the lost worker.
         package let wholeShard: Share
         /// How long some slot's writes are refused, or can't be confirmed, ns; infinite if that does not end.
         package let unavailable: Durations
@@ -47,9 +47,9 @@ package struct WriteLossStudy: Sendable {
     package let waitLatency: (p50: Double, p99: Double)
     package let isComplete: Bool
 
-    /// Replications that it takes, with `each` of them a case.
+    /// The number of runs needed, with `each` runs per case.
     package static func replications(_ model: SystemModel, each: Int) -> Int {
-        // One run says both what is lost without protection and what WAIT would have saved.
+        // One run shows both the loss without protection and the writes that WAIT would have saved.
         faults(model).count * 3 * each
     }
 
@@ -105,7 +105,7 @@ package struct WriteLossStudy: Sendable {
         ].compactMap(\.self)
     }
 
-    /// A machine that is gone for good takes its volumes with it, but for those on NFS.
+    /// A permanently lost worker takes its volumes with it, except those on NFS.
     private static func wholeShards(_ model: SystemModel, _ fault: Scenario, _ outcomes: [Outcome]) -> Share? {
         let isGone = fault.timeline.contains { step in
             if case .crashNode(_, duration: nil) = step.action { true } else { false }
@@ -141,9 +141,8 @@ package struct WriteLossStudy: Sendable {
         }
     }
 
-    /// There and back between a master and a replica on another machine, and the replica's turn of its loop: WAIT sends
-    /// REPLCONF GETACK at once, and a replica answers it at once (replication.c). What the stream still has to carry
-    /// goes before it.
+    /// The round trip between a master and a replica on another worker, plus one iteration of the replica's loop. WAIT
+    /// sends REPLCONF GETACK at once, and a replica answers at once (replication.c). Pending stream data is sent first.
     private static func latency(_ model: SystemModel, seed: UInt64) -> (p50: Double, p99: Double) {
         var dice = RandomStream(seed: seed, replication: 0, purpose: .network, entity: 0)
         let isSpread = StandardFaults(model).machines.count > 1
@@ -157,7 +156,7 @@ package struct WriteLossStudy: Sendable {
     }
 }
 
-/// Time in which a write to some slots would not be confirmed by a replica: they are unserved, or no replica follows.
+/// The time in which no replica would confirm a write to some slots, because they are unserved or have no replica.
 private struct ConfirmationWatch: WorldObserver {
     static let step: Int64 = 50_000_000
     private(set) var total = 0.0

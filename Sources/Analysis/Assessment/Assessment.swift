@@ -53,7 +53,7 @@ package final class Assessment {
         return results
     }
 
-    /// The same from a fixed number of runs, to compare with those of another model.
+    /// The results from a fixed number of runs, to compare with those of another model.
     package func results(of kind: FaultKind, runs: Int) throws(Interrupted) -> [FaultResult] {
         var results: [FaultResult] = []
         for faults in classes(of: kind) {

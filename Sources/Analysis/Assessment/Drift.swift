@@ -21,7 +21,7 @@ package struct Drift: Sendable {
     package let reason: Reason
     /// The runs that end with a fatal place and did not begin with one.
     package let share: Share
-    /// The same once the failback job has run, or `share` if there is no such job.
+    /// The runs that still end that way after the failback job has run, or `share` if there is no such job.
     package let lasting: Share
 
     /// It happens in enough runs to be worth a warning, and no job undoes it.

@@ -1,7 +1,7 @@
 package import Statistics
 
-/// Durations in ns of which some had not ended when watching did: those count as endless, so that a quantile that
-/// reaches them is infinite.
+/// Durations in ns, some of which may not have ended at the horizon. These count as infinite, as does a quantile that
+/// reaches them.
 package struct Durations: Sendable, Equatable {
     package let count: Int
     package let unended: Int
@@ -11,7 +11,7 @@ package struct Durations: Sendable, Equatable {
     /// Over those that ended; nil if none did.
     package let mean: Estimate?
 
-    /// Nil for no durations. Endless ones are infinite.
+    /// Nil if `lengths` is empty. Durations that did not end are infinite.
     package init?(_ lengths: [Double]) {
         guard let summary = Summary(lengths) else { return nil }
         count = lengths.count

@@ -22,7 +22,7 @@ package struct Effort: Sendable {
     private final class Counter: Sendable { let value = Atomic<Int>(0) }
 
     /// - Parameters:
-    ///   - replications: of each case, at least 1.
+    ///   - replications: the runs per case, at least 1.
     ///   - workers: threads, at least 1.
     ///   - shouldStop: asked before each run.
     ///   - onProgress: called with the number of runs finished so far, on the thread that started them.
@@ -40,13 +40,13 @@ package struct Effort: Sendable {
 
     package var isInterrupted: Bool { shouldStop() }
 
-    /// The outcomes of a case's replications; nil if interrupted.
+    /// The outcomes of a case's runs; nil if interrupted.
     package func outcomes(_ model: SystemModel, _ scenario: Scenario, count: Int? = nil) -> [Outcome]? {
         map(model, scenario, count: count) { simulation, index in simulation.replicate(index) }
     }
 
     /// Like `outcomes`, but each run ends when the cluster has settled. It goes on past the scenario's horizon while
-    /// Kubernetes may still restart a server. The scenario must not restart bare processes.
+    /// Kubernetes may still restart a server. The scenario must not restart servers outside Kubernetes.
     package func settledOutcomes(_ model: SystemModel, _ scenario: Scenario, count: Int? = nil) -> [Outcome]? {
         let lastStep = scenario.timeline.last?.at ?? 0
         let watch = SettleWatch(scenario, patience: scenario.horizon - lastStep, waitsForKubernetes: true)
@@ -58,8 +58,8 @@ package struct Effort: Sendable {
         }
     }
 
-    /// Like `outcomes`, but if some replications recover just after the horizon, all unfinished ones are run again with
-    /// a scenario's usual horizon. A longer horizon does not change the earlier course of a replication.
+    /// Like `outcomes`, but if some runs recover just after the horizon, all unfinished ones are run again with a
+    /// scenario's usual horizon. A longer horizon does not change the earlier course of a run.
     package func lasting(_ model: SystemModel, _ scenario: Scenario) -> [Outcome]? {
         guard var outcomes = outcomes(model, scenario) else { return nil }
         var longer = scenario
@@ -69,7 +69,7 @@ package struct Effort: Sendable {
         func again(_ numbers: [Int]) -> [Outcome]? {
             map(model, longer, numbers: numbers) { simulation, index in simulation.replicate(index) }
         }
-        // A few replications show whether waiting changes anything: most permanent losses stay permanent.
+        // A few runs show whether waiting changes anything: most permanent losses stay permanent.
         let looks = SampleSize(model).looks
         guard let first = again(Array(open.prefix(looks))) else { return nil }
         guard first.contains(where: \.recovered) else { return outcomes }
@@ -78,7 +78,7 @@ package struct Effort: Sendable {
         return outcomes
     }
 
-    /// As thorough as this one, up to a number of replications of each case.
+    /// A copy with at most this many runs per case.
     package func limited(to most: Int) -> Effort { with(replications: min(replications, most)) }
 
     package func with(replications: Int) -> Effort {
@@ -87,9 +87,9 @@ package struct Effort: Sendable {
         return effort
     }
 
-    /// The result of `body` for each replication, in order; nil if interrupted.
+    /// The result of `body` for each run, in order; nil if interrupted.
     ///
-    /// - Parameter body: runs the replication of that number on the simulation, and nothing else.
+    /// - Parameter body: must simulate the run with that number, and nothing else.
     package func map<Result: Sendable>(
         _ model: SystemModel, _ scenario: Scenario, count: Int? = nil,
         _ body: @escaping @Sendable (ClusterSimulation, Int) -> Result
@@ -97,7 +97,7 @@ package struct Effort: Sendable {
         map(model, scenario, numbers: Array(0..<max(1, count ?? replications)), body)
     }
 
-    /// The same for the given replication numbers.
+    /// The same for the given run numbers.
     package func map<Result: Sendable>(
         _ model: SystemModel, _ scenario: Scenario, numbers: [Int],
         _ body: @escaping @Sendable (ClusterSimulation, Int) -> Result

@@ -9,7 +9,7 @@ package struct FaultResult: Sendable {
     package let verdict: Verdict
     /// Never empty.
     package let trials: [Trial]
-    /// The time in which some slot takes no writes; for maintenance, summed over all its steps.
+    /// The time in which some slot refuses writes; for maintenance, summed over all its steps.
     package let downtime: Durations
     package let aftermath: Aftermath
 

@@ -3,7 +3,7 @@ import DiscreteEvent
 import Kubernetes
 package import SystemModel
 
-/// Planned work on the pods.
+/// Planned maintenance of the pods.
 package enum Maintenance: Sendable, Equatable {
     /// Restarts all StatefulSets at once.
     case rollingRestart
@@ -54,7 +54,7 @@ package struct MaintenanceGoal: Sendable {
 
     package var isUpgrade: Bool { if case .upgrade = work { true } else { false } }
 
-    /// Each set's strategy spares all of its pods.
+    /// No set's update strategy replaces any pod.
     package var isNobodyReplaced: Bool { !isDrain && !isUpgrade && podsToRestart.isEmpty }
 
     /// The pods that a rolling update replaces: none under OnDelete, and none below a partition.

@@ -2,17 +2,16 @@ import DiscreteEvent
 import Kubernetes
 package import SystemModel
 
-/// How long the turn of a pod takes in a rolling restart or a drain: its end, its successor's start, what that loads,
-/// and until the next one may go. It says how long to watch a work, not how long one takes: that is simulated.
+/// Estimates the time per pod in a rolling restart or drain: termination, restart, loading, and the wait until the next
+/// pod may go. It only sets the horizon; the actual duration is simulated.
 package struct PodTurn: Sendable {
-    /// All pods' turns one after another, ns: nine of ten turns are shorter than what is counted for each.
+    /// The total for all pods in sequence, ns. The time counted for each pod is its 90th percentile.
     let all: Int64
-    /// The longest in which nothing may be seen to change although something goes on, ns.
+    /// The longest time without a visible change while maintenance is still in progress, ns.
     package let longest: Int64
 
     private static let second = 1_000_000_000.0
-    /// The scheduler looks at a pod that fitted nowhere again after a minute, and at an eviction that was refused
-    /// after five seconds.
+    /// An unschedulable pod is retried after a minute, and a refused eviction after five seconds.
     private static let retry: Int64 = 60_000_000_000
     /// An allowance for signals, sandboxes and the controller's passes.
     private static let rest = 5 * second
@@ -28,7 +27,7 @@ package struct PodTurn: Sendable {
         longest = PodTurn.bounded(Double(late.max() ?? 0) + stop + Double(PodTurn.retry))
     }
 
-    /// A day is longer than anybody watches.
+    /// No horizon needs to exceed a day.
     private static func bounded(_ time: Double) -> Int64 { Int64(min(max(time, 0), 86_400 * second)) }
 
     private static func time(

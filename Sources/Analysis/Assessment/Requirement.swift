@@ -4,7 +4,7 @@ package import Survival
 /// The result of one condition of a gate: a kind of fault must be survived within a downtime limit.
 package struct RequirementResult: Sendable {
     package let kind: FaultKind
-    /// ns.
+    /// In ns.
     package let limit: Double
     package let verdict: Verdict
     /// The result that decides the verdict; nil if the cluster has no such fault.

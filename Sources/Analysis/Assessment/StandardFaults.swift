@@ -2,10 +2,11 @@ import Kubernetes
 import RedisCluster
 package import SystemModel
 
-/// Faults that every model knows, as scenarios: what scenario files would say, by name.
+/// Built-in scenarios that every model has without a scenario file.
 package struct StandardFaults: Sendable {
     package let model: SystemModel
-    /// Machines on which a server is, or can be; with manifests without those that no pod of the set could run on.
+    /// The workers that have or could get a server. With manifests, those that no pod of the set could run on are
+    /// excluded.
     package let machines: [String]
 
     package init(_ model: SystemModel) {
@@ -17,18 +18,18 @@ package struct StandardFaults: Sendable {
             }
     }
 
-    /// Machines that can be lost with servers on them: a cordoned worker keeps its pods.
+    /// Workers that can be lost with servers on them: a cordoned worker keeps its pods.
     package var occupied: [String] {
         guard let deployment, let placement = deployment.placement else { return machines }
         let held = Set(placement.compactMap(\.self)).union(machines)
         return deployment.objects.nodes.map(\.name).filter(held.contains)
     }
 
-    /// Zones and other fault domains that contain several machines.
+    /// Zones and other fault domains that contain several workers.
     package var domains: [FaultDomain] { model.faultDomains }
 
-    /// Ended servers are replaced within seconds, elections that fail are repeated after four node timeouts: what has
-    /// not recovered by then will not recover by itself.
+    /// Dead servers are replaced within seconds, and failed elections are repeated after four node timeouts. A cluster
+    /// that has not recovered by this horizon will not recover by itself.
     package var horizon: Int64 { 30_000_000_000 + 8 * model.longestNodeTimeout * 1_000_000 }
 
     package var isKubernetes: Bool { deployment != nil }
@@ -54,7 +55,7 @@ package struct StandardFaults: Sendable {
         scenario(name, name, [Scenario.Step(at: 0, action: action)], horizon: horizon)
     }
 
-    /// A pod is deleted, or a bare process killed for good.
+    /// A pod is deleted or, without Kubernetes, a server is killed permanently.
     package func lose(_ target: Target, named name: String) -> Scenario {
         if isKubernetes {
             return scenario("delete \(name)", .deletePod(target, graceSeconds: nil), horizon: 2 * horizon)
@@ -69,7 +70,7 @@ package struct StandardFaults: Sendable {
             ? scenario("a master hangs", .freeze(master, duration: nil)) : lose(master, named: "a master")
     }
 
-    /// A machine loses power for good.
+    /// A worker loses power permanently.
     package func crash(_ machine: String) -> Scenario {
         scenario("lose \(machine)", .crashNode(.node(machine), duration: nil))
     }
@@ -91,7 +92,7 @@ extension Double {
 }
 
 extension SystemModel {
-    /// Writes per second and master of a model that is asked about writes and has none.
+    /// The default writes per second and master, for a question about writes on a model without load.
     package static let usualLoad = 60.0
 
     /// The model with a write load: an idle server hardly touches its files, and loses nothing.

@@ -18,7 +18,7 @@ package struct Trial: Sendable {
     /// The placement and roles before the fault, and once all servers are back; see `ClusterSimulation.lastSituation`.
     package let situations: (first: Situation, last: Situation?)
 
-    /// The time in which some slot had no master that takes writes, ns; infinite if that did not end.
+    /// The time in which some slot had no master that accepts writes, ns; infinite if that did not end.
     package var downtime: Double { outcome.anySlotOutage }
 
     package var isRecovered: Bool { outcome.recovered && isDone }
@@ -32,7 +32,8 @@ package struct Trial: Sendable {
 }
 
 extension Outcome {
-    /// The time in which some slot had no master that takes writes, ns; infinite if that had not ended at the horizon.
+    /// The time in which some slot had no master that accepts writes, ns; infinite if that had not ended at the
+    /// horizon.
     package var anySlotOutage: Double { unservedAtHorizon ? .infinity : Double(anySlotUnserved) }
 
     package var worstSlotOutage: Double { unservedAtHorizon ? .infinity : Double(worstSlotUnserved) }

@@ -9,7 +9,7 @@ package struct WorkWatch: WorldObserver {
     private var pods: [Int] = []
     private var before: [PodView] = []
     private var latest: [PodView] = []
-    /// ns after the work began; nil while it is not done.
+    /// In ns after the maintenance began; nil until it is done.
     package private(set) var doneAt: Int64?
     /// When a pod or its server was last seen to change, ns.
     package private(set) var changedAt: Int64 = 0
@@ -56,8 +56,8 @@ package struct WorkWatch: WorldObserver {
         return time + SettleWatch.interval
     }
 
-    /// kubectl drain returns when the evicted pods are gone with their objects (kubectl/pkg/drain, waitForDelete); a
-    /// restart is over when every replaced pod is Ready again.
+    /// kubectl drain returns when the evicted pods' objects are gone (kubectl/pkg/drain, waitForDelete). A restart is
+    /// over when every replaced pod is Ready again.
     private func isReplaced(_ pod: Int) -> Bool {
         goal.isDrain
             ? latest[pod].removals != before[pod].removals : latest[pod].life != before[pod].life && latest[pod].isReady

@@ -7,7 +7,7 @@ package struct EventCost: Sendable {
     package var downtimes: [Double]
     /// The probability that a stopped master is replaced by a replica on another worker.
     package var promotion: Double
-    /// The same if its replicas are stopped with it.
+    /// The probability of that promotion if the master's replicas are stopped with it.
     package var promotionAlongside = 0.0
     /// The probability that a shard loses its keys, or that a server does not rejoin.
     package var damage = 0.0
@@ -21,9 +21,9 @@ package struct EventCost: Sendable {
 
 /// The events whose costs a year needs.
 package enum CostedEvent: Sendable, Hashable {
-    /// Masters fall silent, and replicas are elected.
+    /// Masters stop responding, and replicas are elected.
     case failover
-    /// The same for all masters of a zone.
+    /// A failover of all masters in a zone.
     case zoneFailover
     case masterCrash
     /// One pod of a master is replaced.

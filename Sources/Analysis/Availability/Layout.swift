@@ -9,7 +9,8 @@ struct Layout {
     var masters: [Int]
     /// By worker: it has no power, or reboots.
     var isAway: [Bool]
-    /// By server: it is a bare process that has crashed, or a replica that has lost its master's address.
+    /// By server: it crashed and has no Kubernetes to restart it, or it is a replica that has lost its master's
+    /// address.
     var isStopped: [Bool]
 
     func isRunning(_ server: Int, _ site: borrowing Site) -> Bool {
@@ -53,7 +54,7 @@ struct Layout {
         return false
     }
 
-    /// Servers that can't take over have no machine, as in every situation.
+    /// Servers that can't take over have no worker, as in every situation.
     func situation(_ site: borrowing Site) -> Situation {
         let machines = workerOfServer.indices.map { server -> String? in
             let counts = site.state.servers[server].health.value == .ready || isMaster(server, site)

@@ -4,7 +4,8 @@ import Randomness
 import Survival
 import SystemModel
 
-/// Gives each year its first layout, and asks the scheduler whenever a pod is recreated. Bare servers never move.
+/// Gives each year its first layout, and asks the scheduler whenever a pod is recreated. Servers without Kubernetes
+/// never move.
 final class PodPlacer {
     private struct Start {
         let layout: Layout

@@ -97,7 +97,7 @@ package final class SimulatedCosts: EventCosts {
         trials.filter { assessment.state.harm(of: $0.fault, in: $0.situations.first) == nil }
     }
 
-    /// Each server is away for three seconds.
+    /// Each server is down for three seconds.
     private func restartOfProcesses() throws(Interrupted) -> EventCost {
         let handsOver = model.environment.operations.failoverFirst && model.shape.isReplicated
         let action = Action.restartServers(atOnce: 1, downtime: 3_000_000_000, handsOver: handsOver)

@@ -17,7 +17,7 @@ struct Site {
     let zones: [[Int]]
     /// By worker: its index in `zones`; -1 for a node that can't get servers.
     let zoneOfWorker: [Int]
-    /// The same, but -1 for the workers without a known zone, as the failback job sees them.
+    /// Like `zoneOfWorker`, but -1 for workers without a known zone, as the failback job sees them.
     let labelledZoneOfWorker: [Int]
     /// The servers of each shard.
     let shards: [[Int]]

@@ -49,7 +49,7 @@ extension YearSimulation {
         if hasElected, !isDown { charge(try cost(of: event), to: .brief(cause)) }
     }
 
-    /// The kubelet restarts a container within seconds. A bare process waits for an operator.
+    /// The kubelet restarts a container within seconds. A server without Kubernetes waits for an operator.
     func crash(_ server: Int) throws(Interrupted) {
         guard layout.isRunning(server, site) else { return }
         guard site.isKubernetes else {

@@ -18,7 +18,7 @@ package struct YearForecast: Sendable {
     /// The fraction of the year in which the loss of some worker would stop writes until an operator acts or it
     /// returns.
     package let workerExposure: Estimate
-    /// The same for zones; nil if they are unknown.
+    /// The exposure to the loss of a zone; nil if the zones are unknown.
     package let zoneExposure: Estimate?
     package let downtime: Estimate
     /// The causes that occurred, the costliest first.
@@ -84,7 +84,7 @@ package final class YearForecaster {
     /// How many years to simulate. Large clusters get fewer: the limit counts work, so it is the same on every machine.
     package struct Extent: Sendable {
         package var years: Int
-        /// About one per microsecond of CPU time.
+        /// The work limit. One unit is about a microsecond of CPU time.
         package var work: Int
 
         package init(years: Int, work: Int = .max) { (self.years, self.work) = (years, work) }

@@ -26,7 +26,8 @@ extension YearSimulation {
                 try restartAll()
             } else {
                 maintenance.upgrades -= 1
-                // Each drain is costed from a settled cluster, which misses what one does to the next.
+                // Each drain's cost is measured from a settled cluster, which misses the effect of one drain on the
+                // next.
                 if site.hasOverlappingDrains { charge(try cost(of: .upgrade), to: .brief(.workerUpgrade)) }
                 maintenance.waitingWorkers = random.shuffled(site.workers)[...]
             }
@@ -84,7 +85,7 @@ extension YearSimulation {
             before.workerOfServer[server] != worker && before.isRunning(server, site) && site.isInSync[server]
         }
         let stopped = layout.masters.indices.filter { before.workerOfServer[layout.masters[$0]] == worker }
-        // Replicas alone can go without any downtime, unless masters need them to take writes.
+        // Replicas alone can go without any downtime, unless masters need them to accept writes.
         guard !stopped.isEmpty || !site.hasPlainRules else { return changed(blaming: .lasting(cause)) }
         let evacuation = CostedEvent.Evacuation(
             isSpot: cause == .spotInterruption, masters: min(stopped.count, 3),
@@ -110,7 +111,7 @@ extension YearSimulation {
         charge(cost, to: .brief(cause), waiting: cause == .workerUpgrade ? upgradeTime : nil)
     }
 
-    /// Pods restart from the highest ordinal down, and bare servers replicas first.
+    /// Pods restart from the highest ordinal down. Without Kubernetes, replicas restart first.
     private func restartAll() throws(Interrupted) {
         let total = try cost(of: .rollingRestart)
         let promotion = site.isKubernetes ? try cost(of: .podDeletion).promotion : total.promotion

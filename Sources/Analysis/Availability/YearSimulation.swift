@@ -172,9 +172,8 @@ final class YearSimulation {
 
     /// Adds the downtime of an event that the cluster gets through by the protocol's rules.
     ///
-    /// - Parameter waiting: the seconds of the cost that an outage under way counts already. Nil skips the cost during
-    ///   an
-    ///   outage.
+    /// - Parameter waiting: the seconds of the cost that ongoing downtime already counts. Nil skips the cost during
+    ///   downtime.
     func charge(_ cost: EventCost, to cause: DowntimeCause, waiting: Double? = nil) {
         guard let counted = isDown ? waiting : 0 else { return }
         noteDamage(cost.damage)
@@ -188,7 +187,7 @@ final class YearSimulation {
     func noteDamage(_ probability: Double) { record.damage += probability }
 
     /// - Parameters:
-    ///   - worker: the one that the event hits.
+    ///   - worker: the worker that the event hits.
     ///   - before: the layout in which the event began.
     func cost(of event: CostedEvent, on worker: Int? = nil, in before: Layout? = nil) throws(Interrupted) -> EventCost {
         if let cost = usedCosts[event] { return cost }

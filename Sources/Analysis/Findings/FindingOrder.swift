@@ -10,7 +10,7 @@ extension [Finding] {
         }
     }
 
-    /// Merges identical findings about several objects of one kind, such as StatefulSets. Fatal machines stay separate,
+    /// Merges identical findings about several objects of one kind, such as StatefulSets. Fatal workers stay separate,
     /// so that fixing one does not make the finding about the others look new.
     private var merged: [Finding] {
         var merged: [Finding] = []

@@ -28,7 +28,7 @@ extension LoadedModel {
 
     /// If the placement is known, other possible placements get at most one note.
     private static func ofPlacement(_ odds: PlacementOdds) -> [[Finding]] {
-        // No server is known to run in any particular pod, and none of them serves.
+        // It is unknown which server runs in which pod, and none of them serves.
         if odds.model.evidence.hasStaleAddresses { return FindingList.ofPlacementRules(odds) }
         let (possible, rules) = (FindingList.ofPossiblePlacement(odds), FindingList.ofPlacementRules(odds))
         guard let present = odds.present else { return possible + rules }
@@ -48,7 +48,7 @@ extension LoadedModel {
             .filter { $0.severity == .problem }
     }
 
-    /// Everything that `check` says, with every scenario file read.
+    /// The full report of `check`, after reading every scenario file.
     package func checkReport() -> CheckReport {
         let scenarios = scenarioListing()
         return CheckReport(

@@ -2,8 +2,8 @@ package import Statistics
 
 /// How far recordings and their predictions agree, over all of them.
 ///
-/// The unit of evidence is a recording: its observations of one fault are correlated. Stages have one value a recording
-/// and are tested as they are; shares over transitions get intervals that account for the grouping.
+/// The unit of evidence is a recording, because its observations of one fault are correlated. Stages have one value per
+/// recording and are tested directly. Proportions over transitions get intervals that account for the grouping.
 package struct Agreement: Sendable {
     package let recordings: Int
     package let bands: [Band]
@@ -28,14 +28,15 @@ package struct Agreement: Sendable {
         /// transitions.
         package let distance: Double
         package let limit: Double
-        /// Median over the recordings of the mean error of each, ns.
+        /// The median over the recordings of each one's mean error, ns.
         package let error: Estimate?
     }
 
     /// One stage over all recordings.
     package struct StageAgreement: Sendable {
         package let stage: Stage
-        /// Recordings that reached it, how many were expected to, and the probability of a number as far from that.
+        /// The number of recordings that reached the stage, the expected number, and the probability of such a
+        /// deviation.
         package let reached: Int
         package let expected: Double
         package let occurrence: Double
@@ -109,7 +110,7 @@ package struct Agreement: Sendable {
             predictedMedian: Summary(predicted)?.quantile(0.5))
     }
 
-    /// Two-sided: how likely a count as far out is where each recording has its own probability (Poisson binomial).
+    /// The two-sided probability of a count this extreme, if each recording has its own probability (Poisson binomial).
     private static func occurrenceProbability(_ count: Int, _ shares: [Double]) -> Double {
         var chances = [1.0]
         for share in shares {

@@ -3,7 +3,7 @@ import RedisCluster
 import Wording
 
 /// Periods in which the recorder could not see running nodes: it had lost its connection, was rejected, or never
-/// reached them. Replications are not observed in these periods either.
+/// reached them. Runs are not observed in these periods either.
 package struct BlindSpots: Sendable {
     /// By node.
     private let times: [[Range<Int64>]]

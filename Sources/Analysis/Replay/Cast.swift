@@ -88,8 +88,8 @@ struct Cast {
         return standing
     }
 
-    /// Bare processes on the hosts that the recording tells apart: by the pods' workers, by the lab's cut, else by
-    /// address. All of loopback is one host.
+    /// Assigns servers to the hosts that the recording distinguishes: by the pods' workers, by the lab's partition, or
+    /// else by address. All loopback addresses are one host.
     func deployment(_ first: FirstViews, base: Deployment) -> ProcessDeployment {
         var hosts: [String] = []
         let placement = names.map { name -> Int in

@@ -8,7 +8,7 @@ package import Statistics
 package struct ClusteredShare: Sendable, Equatable {
     package let successes: Int
     package let trials: Int
-    /// How many independent trials this is worth, between 1 and `trials`.
+    /// The equivalent number of independent trials, between 1 and `trials`.
     package let effectiveTrials: Double
 
     /// `groups` gives the successes and trials of each group. Nil without any trial.

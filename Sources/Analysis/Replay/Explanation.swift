@@ -2,7 +2,7 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// Another model that would have fitted the recordings better: what a disagreement points to.
+/// An alternative model that fits the recordings better, and so may explain a disagreement.
 package struct Explanation: Sendable {
     /// A clause that follows "it would fit better if".
     package let clause: String
@@ -19,7 +19,7 @@ package struct Explanation: Sendable {
     /// The change that fits best; nil if none fits much better. All are tried on the first recording, and those that
     /// fit it best on some more.
     ///
-    /// - Parameter shouldStop: checked before each replication; the result is nil if it stops the search.
+    /// - Parameter shouldStop: checked before each run; the result is nil if it stops the search.
     package static func best(
         for replays: [RecordingReplay], jobs: Int, shouldStop: @escaping @Sendable () -> Bool = { false }
     ) -> Explanation? {
@@ -40,7 +40,7 @@ package struct Explanation: Sendable {
             let gain = 1 - after / before
             if gain >= leastGain, gain > best?.gain ?? 0 { best = Explanation(clause: change.clause, gain: gain) }
         }
-        // After a stop, a fit from few or no replications would be chance.
+        // After a stop, a fit from few or no runs would be chance.
         return shouldStop() ? nil : best
     }
 
@@ -71,7 +71,7 @@ package struct Explanation: Sendable {
             ]
     }
 
-    /// Candidate timeouts: half, double, and the one that the first suspicion implies.
+    /// Candidate timeouts: half, double, and the one that the first PFAIL implies.
     private static func timeouts(_ first: RecordingReplay, _ replays: [RecordingReplay]) -> [Change] {
         let timeout = first.reconstruction.model.conf.nodeTimeout
         var candidates = [timeout / 2, timeout * 2]
@@ -167,7 +167,7 @@ extension Distribution {
 }
 
 extension RecordingReplay {
-    /// Infinite if it was stopped before the first replication.
+    /// Infinite if it was stopped before the first run.
     fileprivate func misfit(
         with change: Explanation.Change, replications: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool
     ) -> Double {

@@ -15,11 +15,11 @@ package struct ImpliedScenario: Sendable {
     package let gaps: [String]
 
     package struct Step: Sendable, Equatable {
-        /// When it was done, µs after the recording's start; both ends are the same if a note gives the time.
+        /// When the action was performed, µs after the recording's start; both ends are equal if a note gives the time.
         package var interval: ObservedInterval
         /// The action, with the recording's exact targets rather than random ones.
         package var action: Action
-        /// The nodes that the step is reported for, by number. Excludes the other side of a cut.
+        /// The nodes that the step is reported for, by number. Excludes the other side of a partition.
         package var targets: [Int]
 
         package var middle: Int64 { interval.middle }
@@ -65,7 +65,7 @@ package struct ImpliedScenario: Sendable {
     /// Sightings already allow for the uncertainty of the first step.
     func allowingForUnseenCommands(_ seen: Seen) -> Seen {
         guard isInferred, let origin = steps.first?.middle else { return seen }
-        // Gossip tells every node of the promotion within this time, ns.
+        // Gossip spreads the promotion to every node within this time, ns.
         let spreading: Int64 = 1_000_000_000
         var margin: Int64 = 0
         for step in steps.dropFirst() {

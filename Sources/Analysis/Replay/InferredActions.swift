@@ -3,8 +3,8 @@ import Recording
 import RedisCluster
 import SystemModel
 
-/// Infers actions that have no note. A closed port or a new run id is a death. Silence is a freeze or a cut, which the
-/// recorder can't tell apart. A role change without either is a manual failover.
+/// Infers actions that have no note. A closed port or a new run id is a death. Silence is a freeze or a partition,
+/// which the recorder can't distinguish. A role change without either is a manual failover.
 struct InferredActions {
     private(set) var steps: [ImpliedScenario.Step] = []
 

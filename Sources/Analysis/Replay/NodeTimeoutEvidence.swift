@@ -7,19 +7,19 @@ package enum NodeTimeoutSource: String, Sendable {
     case told
     /// `--set`.
     case set
-    /// Not reported; estimated from the times at which servers were suspected.
+    /// Not reported; estimated from the times at which servers were flagged PFAIL.
     case reckoned
-    /// Not reported, and no server was suspected: the model's value is used.
+    /// Not reported, and no server was flagged PFAIL: the model's value is used.
     case assumed
 }
 
 /// Estimates cluster-node-timeout from a recording if CONFIG GET is refused, as on managed services.
 ///
-/// A node is suspected in the first tick, one each 100 ms, in which its ping has waited for longer (clusterCron). The
-/// line that first shows `fail?` says when that ping was sent, on the observer's clock, which is within a few ms of the
-/// recorder's.
+/// A node is flagged PFAIL in the first 100 ms tick in which its ping has waited longer than the timeout (clusterCron).
+/// The line that first shows `fail?` says when that ping was sent. It uses the observer's clock, which is within a few
+/// ms of the recorder's.
 struct NodeTimeoutEvidence {
-    /// ms; nil if no node was suspected.
+    /// In ms; nil if no node was flagged PFAIL.
     let timeout: Milliseconds?
 
     private struct Case: Hashable {

@@ -86,7 +86,7 @@ struct NotedActions {
         return max(note.at, silence.begins.middle)
     }
 
-    /// How long a process that ended stayed away, ns.
+    /// How long a process stayed down after it exited, ns.
     private func absence(of target: Int, from gone: Int64, _ note: Note, _ later: ArraySlice<Note>) -> Int64? {
         let started = later.first { $0.recordedAction == .start && $0.targets.contains { numbers[$0] == target } }?.at
         // If the restart has no note, it is placed one start-up time before the first answer.

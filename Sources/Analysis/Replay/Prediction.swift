@@ -1,8 +1,8 @@
-/// When something happened in the replications, ns after the fault.
+/// When something happened in the runs, ns after the fault.
 package struct Prediction: Sendable, Equatable {
-    /// The times from the replications in which it happened, ascending.
+    /// The times from the runs in which it happened, ascending.
     package let times: [Int64]
-    /// The total number of replications.
+    /// The total number of runs.
     package let replications: Int
 
     package init(times: [Int64], replications: Int) {
@@ -10,15 +10,15 @@ package struct Prediction: Sendable, Equatable {
         self.replications = replications
     }
 
-    /// The share of replications in which it happened.
+    /// The fraction of runs in which it happened.
     package var share: Double { replications > 0 ? Double(times.count) / Double(replications) : 0 }
 
-    /// The share of replications in which it had happened by a time, ns after the fault.
+    /// The fraction of runs in which it had happened by a time, ns after the fault.
     package func share(by time: Int64) -> Double {
         replications > 0 ? Double(count(atMost: time)) / Double(replications) : 0
     }
 
-    /// The time by which it had happened in a share `p` of the replications in which it did; nil if there is none.
+    /// The quantile `p` of the time, over the runs in which it happened; nil if there is none.
     package func quantile(_ p: Double) -> Int64? {
         guard let last = times.last else { return nil }
         let position = min(max(p, 0), 1) * Double(times.count - 1)
@@ -37,8 +37,8 @@ package struct Prediction: Sendable, Equatable {
         return low
     }
 
-    /// Which part of the distribution an observed interval covers: its ends' ranks among the replications, as shares.
-    /// A uniform number from between them is uniform on 0...1 if the observation comes from the same distribution.
+    /// The part of the distribution that an observed interval covers: the ranks of its ends among the runs, as
+    /// fractions. A uniform draw between them is uniform on 0...1 if the observation comes from the same distribution.
     package func place(after: Int64, before: Int64) -> RankRange {
         let all = Double(times.count + 1)
         return RankRange(low: Double(count(atMost: after)) / all, high: Double(count(atMost: before) + 1) / all)
@@ -50,14 +50,14 @@ package struct Prediction: Sendable, Equatable {
         return min(max(imputed, after), max(after, before)) - median
     }
 
-    /// Earlier or later than every replication.
+    /// Earlier or later than every run.
     package func isBeyond(after: Int64, before: Int64) -> Bool {
         count(atMost: before) == 0 || count(atMost: after) == times.count
     }
 
-    /// The continuous ranked probability score of an observation, ns: the mean distance of the replications from it
-    /// less half their mean distance from each other (Gneiting and Raftery 2007). If it did not happen, in a
-    /// replication or in reality, `horizon` is used as its time.
+    /// The continuous ranked probability score of an observation, ns: the mean distance of the runs from it less half
+    /// their mean distance from each other (Gneiting and Raftery 2007). If it did not happen, in a run or in reality,
+    /// `horizon` is used as its time.
     func score(of observed: Int64?, horizon: Int64) -> Double {
         guard replications > 0 else { return 0 }
         let y = Double(min(observed ?? horizon, horizon))
@@ -85,9 +85,9 @@ package struct RankRange: Sendable, Equatable {
     package var middle: Double { (low + high) / 2 }
 }
 
-/// All that the replications predict of a recording.
+/// All predictions of the runs for one recording.
 package struct Predictions: Sendable {
-    /// Every sighting of any replication, in order.
+    /// Every sighting of any run, in order.
     package let sightings: [Sighting]
     package let replications: Int
     private let bySighting: [Sighting: Prediction]

@@ -1,7 +1,7 @@
 import Recording
 import RedisCluster
 
-/// A transition that no order of events of the protocol leads to, or that no replication produced.
+/// A transition that the protocol can't produce in any order of events, or that no run produced.
 package struct Violation: Sendable, Equatable {
     /// By when it was seen, ns after the fault.
     package let time: Int64
@@ -22,7 +22,7 @@ struct ProtocolOrder {
     private let fault: ObservedInterval
     /// The master that each node was last shown to follow.
     private var followed: [Int: Int] = [:]
-    /// When each observer, by node, first showed it as fail? or fail (µs, the earliest it can have been).
+    /// By node and observer: the earliest time at which the observer can have first shown `fail?` or `fail`, µs.
     private var suspicions: [Int: [Int: Int64]] = [:]
     /// The earliest time at which any observer can have marked each node as FAIL.
     private var failures: [Int: Int64] = [:]
@@ -44,7 +44,7 @@ struct ProtocolOrder {
     init(_ recording: Recording, names: [NodeName], masters: Int, fault: ObservedInterval, isOrdered: Bool) {
         self.names = names
         self.masters = Set(0..<masters)
-        // An election waits for half a second at least: a recorder that asks less often may miss every fail before it.
+        // An election waits at least half a second, so a recorder that polls less often may miss every FAIL before it.
         seesEveryFailure = recording.header.interval <= 500_000
         self.isOrdered = isOrdered
         self.fault = fault
@@ -118,8 +118,8 @@ struct ProtocolOrder {
             expected: "a master's config epoch only grows")
     }
 
-    /// FAIL needs suspicion by a majority of the masters that own slots. A master that was not polled may have
-    /// suspected.
+    /// FAIL needs PFAIL from a majority of the masters that own slots. A master that was not polled may have flagged
+    /// it.
     private mutating func checkMajority(_ s: Int, _ o: Int, _ interval: ObservedInterval) {
         let possible = masters.filter { master in
             if master == s { return false }

@@ -29,9 +29,9 @@ package struct Reconstruction: Sendable {
     private let tickTimes: [Int64?]
 
     /// - Parameters:
-    ///   - base: whose environment, storage and hosts' latencies apply, and whose configuration if the recording says
-    ///     nothing.
-    ///   - held: directives that stay as the base has them whatever the recording says (`--set`); `engine` likewise.
+    ///   - base: the model that supplies the environment, storage and host latencies, and the configuration if the
+    ///     recording has none.
+    ///   - held: the directives, or `engine`, that keep the base's value regardless of the recording (`--set`).
     package init(_ recording: Recording, base: SystemModel, held: Set<String> = []) throws(ReplayError) {
         var first = FirstViews(recording)
         let cast = try Cast(&first)
@@ -59,8 +59,8 @@ package struct Reconstruction: Sendable {
         self.caveats = caveats
     }
 
-    /// The initial state for a replication whose first step comes `fault` µs after the recording's start. Nil if the
-    /// ping times in the first views no longer matter by then, because the ping phases have had time to fall in step.
+    /// The initial state for a run whose first step comes `fault` µs after the recording's start. Nil if the ping times
+    /// in the first views no longer matter by then, because the ping phases have had time to fall in step.
     package func beginning(fault: Int64) -> Beginning? {
         let lead = fault.microsecondsLater(than: begins) * 1000
         let timeout = model.conf.nodeTimeout * 1_000_000
@@ -87,7 +87,7 @@ struct FirstViews {
     private(set) var currentEpoch: UInt64?
     private(set) var latest: Int64 = 0
     private(set) var caveats: [String] = []
-    /// Replicas that said at first that they have no link to their masters, and no copy under way.
+    /// Replicas that first reported no link to their masters and no full resync in progress.
     private(set) var withoutMaster: Set<NodeName> = []
     /// Replicas that had a link. If they lose it later, the fault is the cause.
     private var linked: Set<NodeName> = []

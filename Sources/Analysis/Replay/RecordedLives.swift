@@ -8,10 +8,10 @@ struct RecordedLives {
     /// A time in which a node did not answer, µs after the recording's start.
     struct Silence {
         var node: Int
-        /// Between the last answer and the first question without one.
+        /// Between the last answer and the first unanswered poll.
         var begins: ObservedInterval
-        /// Between the last question without an answer and the first with one, or when it and the others heard of each
-        /// other again; nil if it lasts to the end.
+        /// Between the last unanswered poll and the first answered one, or when the node and its peers heard from each
+        /// other again; nil if the silence lasts to the end.
         var ends: ObservedInterval?
         /// Its port was closed, or it came back as another process.
         var died: Bool
@@ -26,10 +26,10 @@ struct RecordedLives {
     /// In the order in which they began.
     private(set) var silences: [Silence] = []
     private var addresses: [[NodeAddress]]
-    /// Run ids and since when, by node.
+    /// For each node, its run IDs and when each was first seen.
     private var runs: [[(at: Int64, id: String)]]
 
-    /// - Parameter nodeTimeout: a node that is silent for much longer without being suspected is running; nil if
+    /// - Parameter nodeTimeout: a node that is silent for much longer without being flagged PFAIL is running; nil if
     ///   unknown.
     init(_ recording: Recording, names: [NodeName], nodeTimeout: Milliseconds? = nil) {
         addresses = Array(repeating: [], count: names.count)

@@ -1,12 +1,12 @@
 import Recording
 import RedisCluster
 
-/// A recording's sightings, in the same terms as a replication's.
+/// A recording's sightings, in the same terms as a run's.
 struct RecordedSightings {
     private(set) var collector: SightingCollector
     /// Since when an observer that does not answer has been silent, µs after the recording's start.
     private var silentSince: [Int64?]
-    /// When an observer that was silent last did not answer, µs after the recording's start.
+    /// The last time that a silent observer did not answer, µs after the recording's start.
     private var silentUntil: [Int64]
     private var stateIsOk: [Bool?]
     private let fault: ObservedInterval
@@ -15,7 +15,7 @@ struct RecordedSightings {
     private let views: PunctualRecorder
     private let states: PunctualRecorder
     private let elsewhere: AddressSightings
-    /// When an observer that has just answered again came back elsewhere.
+    /// For an observer that has just answered again, when it came back at a new address.
     private var returned: [ObservedInterval?]
 
     static func of(_ recording: Recording, names: [NodeName], fault: ObservedInterval) -> [Seen] {
@@ -73,14 +73,14 @@ struct RecordedSightings {
                 // The recorder polled the old address in vain, then polled the new one as soon as it learned it, ahead
                 // of schedule.
                 if let back { return views.answer(from: back).since(fault) }
-                // Only a pong clears a suspicion (clusterProcessPacket), and the line says when the last one came.
+                // Only a pong clears PFAIL (clusterProcessPacket), and the line says when the last one came.
                 let pong = kind == .cleared ? line.pongTime(startedAt: startedAt) : nil
                 return views.answer(to: change, by: pong).since(fault)
             }
         }
     }
 
-    /// Between the last question that was answered with the old state, or not at all, and the answer with the new one.
+    /// The interval from the last poll that got the old state or no answer to the answer with the new state.
     private func asked(_ observer: Int, _ interval: ObservedInterval) -> ObservedInterval {
         ObservedInterval(after: max(interval.after, silentUntil[observer]), before: interval.before)
     }

@@ -4,7 +4,7 @@ package import Recording
 import RedisCluster
 package import SystemModel
 
-/// One recording compared with replications of what it shows.
+/// One recording, compared with simulated runs of the same faults.
 package struct RecordingReplay: Sendable {
     package let reconstruction: Reconstruction
     package let scenario: ImpliedScenario
@@ -12,9 +12,9 @@ package struct RecordingReplay: Sendable {
     package let typedNotes: [Note]
     /// By number.
     package let victims: [Int]
-    /// How long it is compared, ns after the fault: what had not happened by then is censored.
+    /// The length of the comparison, ns after the fault. Later events are censored.
     package let horizon: Int64
-    /// Replications began with the pings that the recording's first views show.
+    /// Runs began with the pings that the recording's first views show.
     package let isConditionedOnPings: Bool
     package let predictions: Predictions
     /// Every sighting of the recording, in the order of its time.
@@ -33,15 +33,15 @@ package struct RecordingReplay: Sendable {
     package let farthest: Outlier?
     /// Mean of the sightings' continuous ranked probability scores, ns: lower fits better.
     package let misfit: Double
-    /// How to repeat it, with other rules or other latencies.
+    /// The setup for repeating it with other rules or latencies.
     let rehearsal: Rehearsal
     let seen: [Seen]
 
-    /// A sighting of the recording beside its prediction.
+    /// A sighting of the recording, with its prediction.
     package struct ComparedSighting: Sendable {
         package let seen: Seen
         package let prediction: Prediction
-        /// Nil if fewer than 20 replications had it.
+        /// Nil if fewer than 20 runs had it.
         package let place: RankRange?
         /// A random number within `place`; nil if that is nil.
         package let rank: Double?
@@ -66,7 +66,7 @@ package struct RecordingReplay: Sendable {
 
     /// - Parameters:
     ///   - base: the model whose environment applies; see `Reconstruction`.
-    ///   - number: the recording's among several: it gets random numbers of its own.
+    ///   - number: the recording's index among several, which gives it its own random numbers.
     package init(
         _ recording: Recording, base: SystemModel, held: Set<String> = [], options: ReplayOptions, number: Int = 0
     ) throws(ReplayError) {
@@ -92,7 +92,7 @@ package struct RecordingReplay: Sendable {
             replications: options.replications, jobs: options.jobs, shouldStop: options.shouldStop)
         guard runs.count >= Surprise.enough else { throw ReplayError("it was interrupted") }
         let predictions = Predictions(runs, victims: victims)
-        // To judge one recording, compare it with replications that are cut off at the same time.
+        // To judge one recording, compare it with runs that are cut off at the same time.
         let alike = outlook == horizon ? runs : runs.map { $0.filter { $0.shownBefore <= horizon } }
         let surprise = Surprise(
             of: seen, against: alike, outlook == horizon ? predictions : Predictions(alike, victims: victims),
@@ -150,12 +150,11 @@ package struct RecordingReplay: Sendable {
         return min(end, last + 120_000_000_000, 21_600_000_000_000)
     }
 
-    /// How long replications run, ns after the fault.
+    /// How long runs run, ns after the fault.
     ///
     /// Users stop recording once the cluster has recovered, so a quick recovery gives a short recording. Comparing it
-    /// only with equally quick replications would make everything look late. So if a recording ends healthy,
-    /// replications get enough time for any suspected node to be failed and replaced. Otherwise they end when the
-    /// recording does.
+    /// only with equally quick runs would make everything look late. So if a recording ends healthy, runs get enough
+    /// time for any suspected node to be failed and replaced. Otherwise they end when the recording does.
     private static func outlook(
         _ horizon: Int64, _ implied: ImpliedScenario, _ seen: [Seen], nodeTimeout: Milliseconds
     ) -> Int64 {
@@ -189,12 +188,12 @@ package struct RecordingReplay: Sendable {
     /// Whether the simulation can repeat all recorded actions.
     package var isRepeatable: Bool { scenario.obstacles.isEmpty }
 
-    /// The first sighting that no replication had.
+    /// The first sighting that no run had.
     package var firstUnpredicted: ComparedSighting? {
         isRepeatable ? findings.first { $0.prediction.times.isEmpty } : nil
     }
 
-    /// Sightings that 99.9 % of the replications had by the horizon but the recording lacks, in order.
+    /// Sightings that 99.9 % of the runs had by the horizon but the recording lacks, in order.
     package var missing: [Sighting] {
         let present = Set(seen.map(\.sighting))
         return predictions.sightings.filter { !present.contains($0) && predictions[$0].share(by: horizon) >= 0.999 }
@@ -257,7 +256,7 @@ extension RecordingReplay.ComparedStage {
 }
 
 extension Predictions {
-    /// The mean score over what happened in the recording or in a twentieth of the replications, ns.
+    /// The mean score over the sightings that occurred in the recording or in at least 5 % of the runs, ns.
     func misfit(of seen: [Seen], horizon: Int64) -> Double {
         var observed: [Sighting: Int64] = [:]
         for one in seen {

@@ -4,13 +4,13 @@ import Randomness
 package import RedisCluster
 package import SystemModel
 
-/// A recorded fault, repeated many times, and what a recorder would have seen each time.
+/// Repeats a recorded fault many times, and derives what a recorder would have seen in each run.
 package struct Rehearsal: Sendable {
     package var model: SystemModel
     package var scenario: Scenario
     /// Ids by process.
     package var names: [NodeName]
-    /// Nil begins each replication at a random moment of the cluster's life.
+    /// Nil begins each run at a random moment of the cluster's life.
     package var beginning: Beginning?
     package var polling: Polling
     /// ns after the fault.
@@ -30,8 +30,8 @@ package struct Rehearsal: Sendable {
         self.seed = seed
     }
 
-    /// Runs replications 0..<count on at most `jobs` threads: the sightings of each, the same for any number of jobs.
-    /// Fewer, the first ones, where `shouldStop` turned true.
+    /// Returns the sightings of runs 0..<count, simulated on at most `jobs` threads. The result does not depend on
+    /// `jobs`. If `shouldStop` becomes true, only the first runs are returned.
     package func run(
         replications count: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool = { false }
     ) -> [[Seen]] {

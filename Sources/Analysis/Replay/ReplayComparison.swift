@@ -11,7 +11,7 @@ package struct ReplayComparison: Sendable {
     /// False if it was stopped: not every recording, or not every explanation, was tried.
     package let isComplete: Bool
 
-    /// Judges replays, and simulates what a disagreement may point to.
+    /// Judges replays, and simulates possible explanations of a disagreement.
     package init(_ replays: [RecordingReplay], _ options: ReplayOptions) {
         self.replays = replays
         agreement = Agreement(replays)
@@ -39,6 +39,6 @@ extension RecordingReplay {
         }
     }
 
-    /// The stages that were reached, or that half of the replications reach.
+    /// The stages that were reached, or that half of the runs reach.
     package var likelyStages: [ComparedStage] { stages.filter { $0.wasReached || $0.prediction.share >= 0.5 } }
 }

@@ -17,14 +17,14 @@ package struct Judgement: Sendable {
     /// recording.
     static let level = 0.01
     static let levelOfOne = 0.0021
-    /// Fewer recordings are judged one by one only.
+    /// With fewer recordings, each is only judged by itself.
     static let several = 5
-    /// Fewer transitions with a known prediction say nothing.
+    /// With fewer predicted transitions, no conclusion is possible.
     static let fewestTransitions = 5
-    /// With fewer a single recording can't lie outside the 99.9 % band of anything.
+    /// With fewer runs, a single recording can't lie outside any 99.9 % band.
     static let fewestReplications = 1000
 
-    /// With several recordings, each counts as one observation, so fewer replications are enough.
+    /// With several recordings, each counts as one observation, so fewer runs are enough.
     package static func sufficientReplications(recordings: Int) -> Int {
         recordings < several ? fewestReplications : 200
     }
@@ -53,7 +53,7 @@ package struct Judgement: Sendable {
         return ["\(first.seen) at \(seconds(first.time)); expected: \(first.expected)\(others)"]
     }
 
-    /// Recordings that lie farther out than all replications but two at most, more of them than chance explains.
+    /// Recordings that are more extreme than all but at most two runs, if there are more of them than chance explains.
     private static func outliers(_ replays: [RecordingReplay]) -> [String] {
         guard let replications = replays.map(\.predictions.replications).min() else { return [] }
         let level = 2.0 / Double(replications + 1)
@@ -92,8 +92,8 @@ package struct Judgement: Sendable {
         return reasons
     }
 
-    /// With few recordings: those that have more transitions outside all replications than any replication has outside
-    /// the others. With several recordings the stages show this instead.
+    /// With few recordings: those that have more transitions outside all runs than any run has outside the other runs.
+    /// With several recordings the stages show this instead.
     private static func loners(_ replays: [RecordingReplay]) -> [String] {
         guard let replications = replays.map(\.predictions.replications).min() else { return [] }
         let level = 2.0 / Double(replications + 1)
@@ -181,7 +181,7 @@ package struct Judgement: Sendable {
             + exempt
     }
 
-    /// The probability of at least `count` of `trials` where each has this chance.
+    /// The probability of at least `count` successes in `trials`, each with this probability.
     private static func tail(_ count: Int, of trials: Int, _ chance: Double) -> Double {
         guard count > 0 else { return 1 }
         var term = 1.0
@@ -212,7 +212,7 @@ extension RecordingReplay {
     }
 }
 
-/// Seconds with milliseconds; ns in.
+/// Formats ns as seconds with three decimals.
 func seconds(_ nanoseconds: Int64) -> String { Digits.fixed(Double(nanoseconds) / 1e9, 3) + " s" }
 
 func percent(_ share: Double) -> String { Digits.fixed(share * 100, 1) + " %" }

@@ -1,13 +1,13 @@
 import RedisCluster
 
-/// Something that an observer's CLUSTER NODES (or CLUSTER INFO) began to show of a node: what is looked for both in a
-/// recording and in a replication. Nodes are numbered as the simulation's processes are.
+/// A change in what an observer's CLUSTER NODES or CLUSTER INFO shows about a node. It is detected the same way in
+/// recordings and runs. Nodes are numbered like the simulation's processes.
 package struct Sighting: Sendable, Hashable, Comparable {
     package var kind: Kind
     package var observer: Int
     /// The observer itself for `stateDown` and `stateUp`.
     package var subject: Int
-    /// How often this observer had shown the same of this subject before; from 0.
+    /// How often this observer had already shown the same change for this subject; from 0.
     package var occurrence: Int
 
     package enum Kind: Int, Sendable, CaseIterable {
@@ -51,15 +51,14 @@ package struct Sighting: Sendable, Hashable, Comparable {
     }
 }
 
-/// A sighting and when it happened: after `after` and no later than `before`, both ns after the fault. A replication
-/// knows the instant, so that both are the same.
+/// A sighting and its time: after `after` and no later than `before`, both ns after the fault. A simulated run knows
+/// the exact time, so both are equal.
 package struct Seen: Sendable, Equatable {
     package var sighting: Sighting
     package var after: Int64
     package var before: Int64
-    /// When a recorder that is never late gets the first answer that shows it, ns after the fault: between these, as
-    /// the real one may have been late, and the fault's own moment may be known as an interval only. Always later than
-    /// `after`.
+    /// Bounds on when an ideal recorder would get the first answer that shows it, ns after the fault. It is a range
+    /// because the real recorder may have been late, and the fault's time may be uncertain. Always later than `after`.
     package var shownAfter: Int64
     package var shownBefore: Int64
 
@@ -172,9 +171,9 @@ extension ClusterView.Node {
     /// Whether a replica is shown as a master because of a delayed packet from when it still was one.
     ///
     /// clusterProcessPacket treats a node that claims to be a master as one until its next packet, which may come half
-    /// a node timeout later. A packet sent first may also be read last, on another connection or because a cut delayed
-    /// it. But the slots that it claims belong to others in a later epoch, and its own epoch is unchanged, whereas a
-    /// promoted node has new slots and a new epoch.
+    /// a node timeout later. A packet sent first may also be read last, on another connection or because a partition
+    /// delayed it. But the slots that it claims belong to others in a later epoch, and its own epoch is unchanged,
+    /// whereas a promoted node has new slots and a new epoch.
     func isLateWord(after earlier: ClusterView.Node) -> Bool {
         earlier.flags.has(.replica) && flags.has(.master) && slots.isEmpty && configEpoch <= earlier.configEpoch
     }

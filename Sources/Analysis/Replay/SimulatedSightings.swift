@@ -34,7 +34,7 @@ private struct Questions {
     /// The answer time of a poll that is never answered.
     static let never = Int64.max
 
-    /// When the first question after `time` is asked, and answered.
+    /// When the first poll after `time` is sent and answered.
     func next(after time: Int64) -> Int64 {
         var answer = due(after: time)
         for spot in blindSpots where spot.contains(answer) {

@@ -11,10 +11,10 @@ package struct Span: Sendable, Equatable {
 
     package var words: String { "from \"\(from.words)\" to \"\(to.words)\"" }
 
-    /// ns, between these; nil if one of them was not reached.
+    /// Bounds on the span, ns; nil if one of its stages was not reached.
     ///
-    /// - Parameter faultWidth: of the interval in which the fault took place. Its moment does not matter to what lies
-    ///   between two stages.
+    /// - Parameter faultWidth: the width of the interval in which the fault occurred. The fault's exact time does not
+    ///   affect the span between two stages.
     func length(in seen: [Seen], victims: Set<Int>, faultWidth: Int64 = 0) -> SightingTime? {
         guard let start = from.time(in: seen, victims: victims), let end = to.time(in: seen, victims: victims) else {
             return nil

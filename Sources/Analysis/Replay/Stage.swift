@@ -1,7 +1,7 @@
-/// The stages of a failover, detected the same way in a recording and in a replication. Unless noted otherwise, the
-/// observers are the nodes that were not hit, and the subjects are those that were.
+/// The stages of a failover, detected the same way in a recording and in a run. Unless noted otherwise, the observers
+/// are the nodes that were not hit, and the subjects are those that were.
 package enum Stage: Int, CaseIterable, Sendable {
-    /// The first and the last observer that suspects (`fail?`).
+    /// The first and the last observer that shows PFAIL (`fail?`).
     case firstSuspected, lastSuspected
     /// The first observer that shows `fail`, and the last one.
     case failed, failedEverywhere
@@ -13,7 +13,7 @@ package enum Stage: Int, CaseIterable, Sendable {
     case healed
     /// The first observer, hit or not, that shows a master as a replica.
     case demoted
-    /// The first observer that clears its suspicion.
+    /// The first observer that clears its failure flag.
     case cleared
 
     package var name: String { String(describing: self) }
@@ -63,12 +63,11 @@ package enum Stage: Int, CaseIterable, Sendable {
         }
     }
 
-    /// When a recorder that is never late shows it, ns after the fault: in the first or last answer of several. Nil if
-    /// it was not reached.
+    /// When an ideal recorder shows the stage, ns after the fault: in the first or last of several answers. Nil if it
+    /// was not reached.
     ///
-    /// The first answer of several observers that are asked at different times tends to be earlier than that of any
-    /// single one. So the answers are compared, not what they say of the moment before: replications are polled as
-    /// well.
+    /// The first answer of several observers that are polled at different times tends to be earlier than that of any
+    /// single one. So the runs are polled too, and answer times are compared rather than inferred event times.
     func time(in seen: [Seen], victims: Set<Int>) -> SightingTime? {
         let those = seen.filter { counts($0.sighting, victims: victims) }
         guard let first = those.first else { return nil }

@@ -1,23 +1,23 @@
 import Foundation
 
-/// How unlikely one recording is, compared with replications that are each treated as a recording.
+/// How unlikely one recording is, compared with runs that are each treated as a recording.
 ///
-/// One fault causes many correlated transitions, so the most extreme one is compared with each replication's most
-/// extreme one. That needs no assumption about their number or correlation. Many small deviations, as from a wrong node
-/// timeout, are detected the same way, by counting the transitions that lie outside all replications.
+/// One fault causes many correlated transitions, so the most extreme one is compared with each run's most extreme one.
+/// That needs no assumption about their number or correlation. Many small deviations, as from a wrong node timeout, are
+/// detected the same way, by counting the transitions that lie outside all runs.
 struct Surprise {
-    /// The share of replications at least as far out as the recording, in time, in how many transitions came earlier or
-    /// later than in all others, and in what happened at all; none is below 1 / (replications + 1).
+    /// The fraction of runs at least as extreme as the recording: in timing, in the number of transitions outside all
+    /// others, and in which events occurred. None is below 1 / (runs + 1).
     let timing: Double
     let loneliness: Double
     let occurrence: Double
     /// The largest outlier of the recording; nil if nothing can be compared.
     let farthest: Outlier?
 
-    /// The minimum number of replications needed to call a time an outlier.
+    /// The minimum number of runs needed to call a time an outlier.
     static let enough = 20
 
-    /// `faultWidth`: of the interval in which the recorded fault took place, ns.
+    /// `faultWidth` is the width of the interval in which the recorded fault occurred, ns.
     init(
         of seen: [Seen], against runs: [[Seen]], _ predictions: Predictions, victims: Set<Int>, resolution: Int64,
         faultWidth: Int64
@@ -35,8 +35,8 @@ struct Surprise {
         occurrence = share(rarest, runs.map { Surprise.rarest($0, predictions, isReplication: true) })
     }
 
-    /// The least likely thing that happened, or did not, as minus the logarithm of its share. A replication is excluded
-    /// from its own share.
+    /// The negative logarithm of the frequency of the least likely occurrence or absence. A run is excluded from its
+    /// own frequencies.
     private static func rarest(_ seen: [Seen], _ predictions: Predictions, isReplication: Bool) -> Double {
         let present = Set(seen.map(\.sighting))
         let own = isReplication ? 1 : 0
@@ -54,26 +54,26 @@ struct Surprise {
 }
 
 extension Prediction {
-    /// Whether a sighting of the recording is earlier or later than all of enough replications.
+    /// Whether a sighting of the recording is earlier or later than all of enough runs.
     func isBeyond(_ seen: Seen) -> Bool {
         times.count >= Surprise.enough && isBeyond(after: seen.after, before: seen.before)
     }
 
-    /// The same test for one replication against all the others.
+    /// The same test for one run against all the others.
     fileprivate func isAlone(_ seen: Seen) -> Bool {
         times.count > Surprise.enough
             && (count(atMost: seen.before) == 1 || count(atMost: seen.before - 1) == times.count - 1)
     }
 }
 
-/// A time or a length beside what was predicted of it.
+/// A time or a duration, with its prediction.
 package struct Outlier: Sendable {
     package let what: What
     /// ns; after the fault for a sighting.
     package let after: Int64
     package let before: Int64
     package let prediction: Prediction
-    /// From the median, in half-widths of the 90 % band.
+    /// The distance from the median, in half-widths of the 90 % band.
     package let distance: Double
 
     package enum What: Sendable {
@@ -83,11 +83,11 @@ package struct Outlier: Sendable {
 
     package var middle: Int64 { after + (before - after) / 2 }
 
-    /// Earlier (shorter) or later (longer) than every replication.
+    /// Earlier (shorter) or later (longer) than every run.
     var isBeyondAll: Bool { prediction.isBeyond(after: after, before: before) }
 }
 
-/// Measures how far out things lie, alike for a recording and for a replication.
+/// Measures how extreme observations are, in the same way for a recording and for a run.
 private struct Yardstick {
     private struct Scale {
         let median: Int64

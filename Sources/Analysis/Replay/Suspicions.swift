@@ -1,8 +1,8 @@
 import Recording
 import RedisCluster
 
-/// When each node was suspected by others. Distinguishes a server that was down from one that only the recorder could
-/// not reach.
+/// When each node was flagged as failing by others. Distinguishes a server that was down from one that only the
+/// recorder could not reach.
 struct Suspicions {
     /// When another node showed a node as failing, by node, µs after the recording's start.
     private var times: [[Int64]]
@@ -10,7 +10,7 @@ struct Suspicions {
     private var witnesses: [ClosedRange<Int64>?]
     private let end: Int64
 
-    /// A suspicion is shown up to this time after its reason is gone, µs.
+    /// A failure flag may still be shown this long after its cause is gone, µs.
     private static let echo: Int64 = 1_000_000
 
     init(_ recording: Recording, numbers: [NodeName: Int]) {

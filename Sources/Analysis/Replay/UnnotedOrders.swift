@@ -19,12 +19,12 @@ struct UnnotedOrders {
         }
     }
 
-    /// The first node that others came to suspect while neither it nor they had been silent.
+    /// The first node that others flagged as failing although neither it nor they had been silent.
     private static func cutOff(
         _ recording: Recording, _ names: [NodeName], _ lives: RecordedLives, _ nodeTimeout: Milliseconds
     ) -> NodeName? {
         let numbers = Dictionary(names.enumerated().map { ($1, $0) }) { first, _ in first }
-        // From the last pong to a suspicion that is shown.
+        // The time from the last pong until PFAIL is shown.
         let patience = min(nodeTimeout, 1 << 30) * 1000 + 2_000_000
         var wasWell = Set<[Int]>()
         var answering = Set<Int>()

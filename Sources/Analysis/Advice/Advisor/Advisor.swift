@@ -16,7 +16,7 @@ package final class Advisor {
     let homes: [ServerHome]
     private let processor: MoreProcessor?
     let reader: ChangeReader?
-    /// The model has earlier steps in it. The reader knows only the original files, so it only checks changes.
+    /// The model includes earlier steps. The reader knows only the original files, so it only validates changes.
     var followsOtherSteps = false
     /// Runs per fault in a comparison, and in one whose result is promising but not yet proven.
     private let runs: (usual: Int, most: Int)
@@ -129,7 +129,7 @@ package final class Advisor {
     /// safe, and only moves the fatal zone.
     private func noteNewlyFatal(_ judged: inout JudgedProposal, _ now: ClusterState) {
         let then = judged.after.state
-        // A repair does not cause what the missing server was hiding.
+        // A repair is not blamed for problems that the missing server was hiding.
         guard judged.proposal.kind != .connection, now.situations.isKnown, then.situations.isKnown else { return }
         let (old, new) = (now.fatalLosses, then.fatalLosses)
         let existing = Set(now.losses.map(\.placeName)).subtracting(old.map(\.placeName))
@@ -148,7 +148,7 @@ package final class Advisor {
         }
     }
 
-    /// The best of some changes that harms nothing else; nil if there is none.
+    /// The best of the given changes that harms nothing else; nil if there is none.
     ///
     /// - Parameters:
     ///   - tried: each proposal with its effect on the caller's own question.
@@ -208,7 +208,7 @@ extension Proposal.Kind {
         }
     }
 
-    /// The kinds that remain of it if earlier steps have made a part of the change.
+    /// The kinds of change that are still needed if earlier steps have made part of this one.
     var remainders: [Proposal.Kind] { self == .safeDrain ? [.disruptionBudget, .dataBeforeNext] : [] }
 
     /// These come first: no other fix lasts while servers can't connect or lose their identity.

@@ -30,8 +30,8 @@ struct Comparison {
         return measures
     }
 
-    /// A zone with one worker is that worker, and a bare process that crashes stays away like one that hangs. An
-    /// upgrade of a large cluster takes too long to simulate, and is much like its drains.
+    /// A zone with one worker is the same as that worker, and a crashed server without Kubernetes stays down like a
+    /// frozen one. An upgrade of a large cluster takes too long to simulate, and is much like its drains.
     private func isDistinct(_ kind: FaultKind) -> Bool {
         switch kind {
         case .loseZone: hasDomains
@@ -112,7 +112,7 @@ struct Comparison {
             !MaintenanceGoal(work: .rollingRestart, deployment: deployment).isNobodyReplaced
         else { return [] }
         let served = recovery("a rolling restart is done, every slot served", now, then, mustNotRegress: true)
-        // A restart that hangs before it reaches a master has no downtime, but finishing it is no cost.
+        // A restart that hangs before it reaches a master has no downtime, but making it finish is not a regression.
         return now.hangs == then.hangs ? [served] + downtimes("a rolling restart", now, then) : [served]
     }
 
@@ -121,7 +121,7 @@ struct Comparison {
         return now.hangs == then.hangs ? [served] + downtimes("an upgrade of all workers", now, then) : [served]
     }
 
-    /// Downtime is compared for the worst drain, because masters that move take theirs along.
+    /// Compares the worst drain, because moving masters also moves their downtime to another drain.
     private func ofDrains(_ now: [FaultResult], _ then: [FaultResult]) -> [Measure] {
         var (blocked, changed, isComparable): ([Measure], [Measure], Bool) = ([], [], true)
         for result in then {
@@ -190,7 +190,7 @@ struct Comparison {
         return measure
     }
 
-    /// Maintenance may be free in most runs and cost seconds in the others, which only the 99th percentile shows.
+    /// Maintenance may cause no downtime in most runs and seconds in the others, which only the 99th percentile shows.
     private func downtimes(
         _ subject: String, _ now: FaultResult, _ then: FaultResult, tails: (FaultResult, FaultResult)? = nil
     ) -> [Measure] {

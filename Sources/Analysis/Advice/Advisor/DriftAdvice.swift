@@ -4,7 +4,7 @@ import Statistics
 import Survival
 import SystemModel
 
-/// Advice whose benefit only shows over a year, above all that which keeps a cluster safe while roles and pods drift.
+/// Advice whose benefit only shows over a year, mainly changes that keep a cluster safe while roles and pods drift.
 extension Advisor {
     /// Exposure below this is not worth a change, and neither is a smaller gain.
     private static let tolerableExposure = 0.1
@@ -34,15 +34,15 @@ extension Advisor {
         return judged
     }
 
-    /// The least downtime in a year with a cure, in seconds; nil if there is none.
+    /// The lowest yearly downtime with a fix for drift, in seconds; nil if there is no such fix.
     func downtimeWithCure() throws(Interrupted) -> Double? {
         try bestCure()?.year?.forecast().downtime.value
     }
 
     /// The cheapest change that removes most of the exposure and harms nothing else.
     ///
-    /// - Parameter mayWait: other steps follow, so a change that would add downtime now is not replaced by a dearer
-    ///   one. Pods that wait for their worker do that until a hook hands their roles over.
+    /// - Parameter mayWait: other steps follow, so a change that would add downtime now is not replaced by a costlier
+    ///   one. Pods that wait for their worker add downtime until a hook fails their masters over.
     func cure(mayWait: Bool = false) throws(Interrupted) -> JudgedProposal? {
         guard let now = try year?.forecast() else { return nil }
         var rejected = Set<String>()
@@ -100,8 +100,8 @@ extension ClusterState {
 }
 
 extension Comparison {
-    /// A change must not make maintenance undo the safety that the cluster has now. A hook that hands over would, if
-    /// nothing moves the masters back.
+    /// A change must not let maintenance undo the cluster's current safety. A failover hook would do so, if nothing
+    /// moves the masters back.
     func driftMeasures(_ kind: FaultKind, _ now: [FaultResult], _ then: [FaultResult]) -> [Measure] {
         let events: [FaultKind: String] = [
             .rollingRestart: "a rolling restart", .deletePod: "a master's pod is deleted",

@@ -58,12 +58,12 @@ struct ExtraMeasures {
         ]
     }
 
-    /// Until a master whose pod is deleted is of use again: its slots are written to, and it has their data, whichever
-    /// server is master then.
+    /// The time until a master whose pod is deleted is useful again: its slots accept writes and it has their data,
+    /// whichever server is master by then.
     private func returns(_ proposal: Proposal) -> [Measure]? {
         func time(_ model: SystemModel) -> Durations? {
             var deletion = StandardFaults(model).lose(.masters(count: 1), named: "a master")
-            // The restarted server loads its own data, and then a full copy from the new master.
+            // The restarted server loads its own data, and then a full resync from the new master.
             let process = model.environment.process
             deletion.horizon += Int64(2 * (process.loading.quantile(0.99) + process.fullCopy.quantile(0.99)))
             return effort.outcomes(model, deletion).flatMap { outcomes in

@@ -21,12 +21,12 @@ package struct JudgedProposal {
     /// Seconds of downtime that it saves in a year, by which it is ranked.
     var saving = 0.0
 
-    /// It is advised because it keeps the cluster safe over time.
+    /// Whether it is advised because it keeps the cluster safe over time.
     var isCure: Bool { measures.contains { $0.restsOn == "rates" } }
 
     package enum Verdict: String, Sendable {
         case helps
-        /// Something is better and something worse.
+        /// Some measures improve and others get worse.
         case costs = "helps at a price"
         case useless = "makes no difference shown"
         case harms
@@ -97,7 +97,7 @@ extension [JudgedProposal] {
 }
 
 extension Measure {
-    /// The improvement beyond chance: fractions as they are, durations in seconds and no longer than an hour.
+    /// The improvement beyond sampling noise. Fractions count as they are; durations count in seconds, up to an hour.
     fileprivate var gain: Double {
         guard effect != .none else { return 0 }
         func value(_ value: Double) -> Double { unit == .duration ? Swift.min(value, 3600e9) / 1e9 : value }

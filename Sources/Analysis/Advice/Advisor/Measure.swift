@@ -6,9 +6,9 @@ package struct Measure: Sendable {
     package enum Unit: String, Sendable {
         /// 0 ... 1.
         case share
-        /// ns; infinite is never.
+        /// In ns; infinite means never.
         case duration
-        /// A number of things.
+        /// A count.
         case amount
     }
 
@@ -18,7 +18,7 @@ package struct Measure: Sendable {
     package let name: String
     package let unit: Unit
     package let isBetterWhenSmaller: Bool
-    /// It says whether the cluster survives a fault at all, so nothing else makes up for it.
+    /// Whether it measures survival of a fault, which no other gain can make up for.
     package let affectsSurvival: Bool
     /// It must not get worse, whatever else improves.
     package let mustNotRegress: Bool
@@ -28,9 +28,9 @@ package struct Measure: Sendable {
     package let after: Estimate
     /// The 95 % interval of after minus before, from runs that share their random numbers; nil if they don't.
     var pairedDifference: Interval?
-    /// It is the probability that maintenance leaves a fatal worker or zone behind.
+    /// Whether it is the probability that maintenance leaves a fatal worker or zone behind.
     var isOfDrift = false
-    /// It is the probability that a drain leaves a pod Pending.
+    /// Whether it is the probability that a drain leaves a pod Pending.
     package internal(set) var isOfPendingPod = false
     /// The workers whose drain it is about, if it is the probability that the drain finishes.
     package private(set) var drainedWorkers: [String] = []
@@ -51,7 +51,8 @@ package struct Measure: Sendable {
 
     /// A negligible difference, ns.
     static let negligible = 100e6
-    /// Pairs can prove a difference that is too small to act on: this fraction of the larger value.
+    /// Paired runs can prove a difference that is too small to act on. This is the threshold, as a fraction of the
+    /// larger value.
     private static let negligibleFraction = 0.05
 
     /// A change counts if the paired difference excludes zero or, without pairs, if the 95 % intervals don't overlap.

@@ -34,7 +34,7 @@ extension Advisor {
             guard counted < SampleSize(model).steps || kind.isForTheYear, steps.first?.proposal.insteadOf == nil else {
                 continue
             }
-            // A cure follows the steps that move servers, because it keeps them from being undone.
+            // A fix for drift follows the steps that move servers, because it keeps them from being undone.
             let followsMove = steps.last?.proposal.kind.changesLayout ?? false
             if !kind.changesLayout, !kind.isFundamental, followsMove || savingOfCure > candidates[index].saving {
                 try addCure(isLastTry: false)
@@ -82,8 +82,8 @@ extension Advisor {
 
     // MARK: Downtime in a year
 
-    /// Seconds that a change saves in a year; with nil, those that the cure alone saves. A change of the layout would
-    /// soon be undone, so it is credited together with its cure.
+    /// The seconds per year that a change saves; for nil, those that the fix for drift saves alone. A layout change
+    /// would soon be undone, so it is credited together with its fix for drift.
     private func saving(of judged: JudgedProposal?) throws(Interrupted) -> Double {
         guard let now = try year?.forecast().downtime.value else { return 0 }
         guard let judged else { return now - (try downtimeWithCure() ?? now) }
@@ -92,7 +92,7 @@ extension Advisor {
         return now - min(then, cured ?? then)
     }
 
-    /// A change passes another only if it clearly saves more, so that sampling noise does not decide the order.
+    /// A change outranks another only if it clearly saves more, so that sampling noise does not decide the order.
     private func rankedBySaving(_ candidates: [JudgedProposal]) throws(Interrupted) -> [JudgedProposal] {
         var ranked: [JudgedProposal] = []
         for var candidate in candidates {
@@ -109,7 +109,7 @@ extension Advisor {
         return ranked
     }
 
-    /// A cure and the changes of the layout before it save their downtime together.
+    /// A fix for drift and the layout changes before it are credited together.
     private func savings(of steps: [JudgedProposal]) throws(Interrupted) -> [AdvicePlan.Saving] {
         guard var reached = try year?.forecast().downtime.value else { return [] }
         var savings: [AdvicePlan.Saving] = []
@@ -136,7 +136,7 @@ package struct AdvicePlan {
 
     /// Each step, judged with the earlier steps applied.
     package private(set) var steps: [JudgedProposal] = []
-    /// Every proposal, judged alone: the steps in order, then the alternatives, then those that don't help. A cure for
+    /// Every proposal, judged alone: the steps in order, then the alternatives, then those that don't help. A fix for
     /// drift is only judged as a step.
     package private(set) var proposals: [JudgedProposal] = []
     /// Empty if the year was not forecast.

@@ -14,7 +14,7 @@ struct TimeoutAdvice {
         self.reader = reader
     }
 
-    /// Nil if the timeout had better stay.
+    /// Nil if the timeout should stay as it is.
     func judged() throws(Interrupted) -> JudgedProposal? {
         let model = before.model
         guard SampleSize(model).triesTimeouts, model.shape.isReplicated, model.defect == nil else { return nil }

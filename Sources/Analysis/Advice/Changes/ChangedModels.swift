@@ -5,14 +5,14 @@ package import SystemModel
 
 /// Modified copies of a model, on which proposals are simulated.
 extension SystemModel {
-    /// With a change in every set of the servers; the pods stay where they are.
+    /// A copy with the change applied to every set of servers; the pods stay where they are.
     func changingSets(_ change: (inout StatefulSet) -> Void) -> SystemModel {
         guard case .kubernetes(var kubernetes) = deployment else { return self }
         kubernetes.changeRoster { $0.changeSets(change) }
         return configured { $0.deployment = .kubernetes(kubernetes) }
     }
 
-    /// With different scheduler rules; all pods are scheduled again.
+    /// A copy with different scheduler rules; all pods are scheduled again.
     package func scheduled(_ change: (inout KubernetesDeployment) -> Void) -> SystemModel {
         guard case .kubernetes(var kubernetes) = deployment else { return self }
         var model = self
@@ -22,9 +22,10 @@ extension SystemModel {
         return model
     }
 
-    /// With a worker more, like one that pods of the set can run on, in the zone that has the fewest.
+    /// A copy with one more worker, modelled on one that the set's pods can run on, in the zone with the fewest
+    /// workers.
     ///
-    /// - Parameter label: the topology in which it is in a place of its own; nil leaves it beside the others.
+    /// - Parameter label: the topology key for which the worker gets a new domain; nil keeps it with the others.
     package func withAnotherWorker(named name: String, alone label: String? = nil) -> SystemModel {
         scheduled { kubernetes in
             let usable = kubernetes.usableWorkers
@@ -42,11 +43,11 @@ extension SystemModel {
         }
     }
 
-    /// With one replica more for each master: more pods, and more volumes like those there are.
+    /// A copy with one more replica per master, with the additional pods and volumes like the existing ones.
     package func withAnotherReplica() -> SystemModel {
         var model = self
         model.shape = shape.withAnotherReplica
-        // Its masters keep their slots; ids and addresses are by server, and there are more.
+        // Masters keep their slots. IDs and addresses are per server, and there are more servers now.
         model.standing = StandingCluster()
         model.standing.slots = standing.slots
         model.standing.unownedSlots = standing.unownedSlots
@@ -58,7 +59,7 @@ extension SystemModel {
             processes.placement += (0..<shape.masters).map { (processes.placement[$0] + step) % hosts }
             model.deployment = .processes(processes)
         case .kubernetes(var kubernetes):
-            // Each in the StatefulSet that has its master's replicas.
+            // Each new pod joins the StatefulSet that has its master's replicas.
             kubernetes.changeRoster { roster in
                 for master in 0..<shape.masters { roster.grow(like: shape.replicas(of: master).first ?? master) }
             }

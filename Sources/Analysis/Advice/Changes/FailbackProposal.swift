@@ -47,7 +47,7 @@ struct FailbackProposal {
         return proposal
     }
 
-    /// Another change together with the job.
+    /// Combines another change with the job.
     func added(to other: Proposal) -> Proposal {
         var proposal = Proposal(
             kind: other.kind, title: "\(other.title), and a \(Self.words)", model: Self.withJob(other.model),

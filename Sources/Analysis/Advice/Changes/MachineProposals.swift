@@ -5,7 +5,7 @@ import Survival
 import SystemModel
 import Wording
 
-/// More machines.
+/// More workers.
 extension Proposals {
     var anotherWorker: [Proposal] {
         // With two zones, one always holds the majority.
@@ -18,11 +18,11 @@ extension Proposals {
         let grown = model.withAnotherWorker(named: name, alone: zone?.key)
         let place = zone.map { ", in a third \($0.kind)" } ?? ""
         let join = join(name, place)
-        // Pods that run stay where they are: only those that are deleted get there.
+        // Running pods stay where they are; only deleted ones can move to the new worker.
         if situations.isKnown {
             let one = relocation(to: name, "One more worker, \(name)\(place),", in: grown, [join])
             guard let one, let zone, one.model.strandsPods else { return [one].compactMap(\.self) }
-            // Where pods are to be spread evenly a place of its own needs room for its share of them.
+            // If pods must be spread evenly, a new domain needs room for its share of them.
             let second = newWorker(besides: [name])
             let larger = grown.withAnotherWorker(named: second, alone: zone.key)
             let two = relocation(
@@ -50,8 +50,8 @@ extension Proposals {
         return proposals
     }
 
-    /// One of the zones, if there are two workers in a zone each. Such zones are no fault domains yet, but a third
-    /// worker in one of them would make it one.
+    /// One of the zones, if there are two workers in separate zones. Such zones are not fault domains yet, but a third
+    /// worker in one would make it one.
     private var zoneOfTwoWorkers: FaultDomain? {
         let workers = faults.deployment?.objects.nodes.filter { faults.machines.contains($0.name) } ?? []
         guard workers.count == 2 else { return nil }
@@ -67,7 +67,7 @@ extension Proposals {
         return (1...(taken.count + 1)).map { "node\($0)" }.first { !taken.contains($0) } ?? "another-node"
     }
 
-    /// How a worker joins, in the zone that it has in a model.
+    /// The step that adds a worker, in the zone that it has in the model.
     func join(_ worker: String, in grown: SystemModel) -> Step {
         let nodes = StandardFaults(grown).deployment?.objects.nodes ?? []
         return join(worker, nodes.first { $0.name == worker }?.zone.map { ", in \($0)" } ?? "")
@@ -189,7 +189,7 @@ extension SystemModel {
         return configured { $0.deployment = .kubernetes(kubernetes) }
     }
 
-    /// Whether some pod, were it deleted alone, would find no node again.
+    /// Whether some pod would be unschedulable if it alone were deleted.
     fileprivate var strandsPods: Bool {
         guard case .kubernetes(let deployment) = deployment, let placement = deployment.placement else { return false }
         let study = deployment.placementStudy

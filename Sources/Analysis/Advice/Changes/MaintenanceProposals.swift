@@ -6,7 +6,7 @@ import Wording
 
 /// Changes that reduce the downtime of a rolling restart, a drain or a pod deletion.
 extension Proposals {
-    /// Nil if the pods do so already.
+    /// Nil if the pods already fail over before they stop.
     var handOver: Proposal? {
         guard let deployment = faults.deployment, !deployment.handsOver, model.shape.isReplicated else { return nil }
         let files = HandOverHook.change(for: model)
@@ -15,7 +15,7 @@ extension Proposals {
             files: files)
     }
 
-    /// The same for bare servers, whose operator has to hand over; nil if the operator does so already.
+    /// The equivalent without Kubernetes, where the operator runs the failover; nil if the operator already does.
     var failoverFirst: Proposal? {
         guard !faults.isKubernetes, model.shape.isReplicated, !model.environment.operations.failoverFirst else {
             return nil
@@ -32,7 +32,7 @@ extension Proposals {
         return proposal
     }
 
-    /// The next pod stops only when the last one has its data again; nil if that is so already.
+    /// Stops the next pod only once the previous one has its data again; nil if that is already so.
     var dataBeforeNext: Proposal? {
         guard let deployment = faults.deployment, !deployment.waitsForSync, model.shape.isReplicated else { return nil }
         // Simulating this restart of a huge cluster takes minutes, so the hook alone is tried first.
@@ -89,7 +89,7 @@ extension Proposals {
 }
 
 extension KubernetesDeployment {
-    /// API servers know `policy/v1` from 1.21 on, and `policy/v1beta1` before 1.25.
+    /// API servers support `policy/v1` since 1.21, and `policy/v1beta1` before 1.25.
     var budgetVersion: String {
         let release = release ?? KubernetesVersion.release(of: objects.nodes)
         let isOld = release.map { $0 < KubernetesRelease(major: 1, minor: 21) } ?? (version == .v117)

@@ -5,10 +5,10 @@ import Quantities
 import Runbook
 package import SystemModel
 
-/// Requests and limits that let servers load their dataset faster. The gain depends on the demand, so the caller
+/// Requests and limits that let servers load their dataset faster. The gain depends on the workload, so the caller
 /// supplies the changed model.
 package struct MoreProcessor: Sendable {
-    /// cpu of the servers' containers, in thousandths of a core.
+    /// The CPU of the servers' containers, in millicores.
     package typealias Change = (now: Int, then: Int)
 
     let model: SystemModel
@@ -45,7 +45,7 @@ package struct MoreProcessor: Sendable {
         return FileChange(zip(deployment.roster.sets, edits).map { .only($0.name, $1) })
     }
 
-    /// Files often show one namespace's pods alone.
+    /// The files often show only one namespace's pods.
     private var room: [Step] {
         request == nil ? [] : [.note("a pod stays Pending if no worker has that much left: see kubectl describe nodes")]
     }

@@ -4,12 +4,12 @@ import Randomness
 import SystemModel
 
 /// Assigns masters to a cluster's first replicas before their pods are scheduled: each gets the master with which it is
-/// least likely to share a machine.
+/// least likely to share a worker.
 struct NewReplicas {
-    /// The cluster with them, each on the emptiest worker that its affinity prefers.
+    /// The cluster with the new replicas, each on the emptiest worker that its affinity prefers.
     let model: SystemModel
     let situation: Situation
-    /// The scheduler may put one beside its master, or in its zone where that can be avoided, all the same.
+    /// The scheduler may still put a replica on its master's worker, or needlessly in its master's zone.
     let mayMeetTheirMasters: Bool
     /// Empty unless each shard has its own StatefulSet, and its new pod could land beside its master.
     let cordons: [Cordon]
@@ -36,7 +36,7 @@ struct NewReplicas {
             guard let one = places[masters + new].node, let other = places[master].node else { return (false, false) }
             return (one == other, !(zones[one] ?? []).isDisjoint(with: zones[other] ?? []))
         }
-        // A shared zone costs less than a shared machine, whatever the chances.
+        // A shared zone costs less than a shared worker, whatever the probabilities.
         let costs = (0..<masters).map { new in
             (0..<masters).map { master in
                 places.reduce(0) { sum, draw in
@@ -45,7 +45,7 @@ struct NewReplicas {
                 }
             }
         }
-        // Where each shard has its own StatefulSet, a new pod follows the master of its set unless that is worse.
+        // If each shard has its own StatefulSet, a new pod follows the master of its set unless that is worse.
         let step = deployment.roster.sets.count == masters ? 0 : 1
         let inTurn = (0..<masters).map { ($0 + step) % masters }
         let pairs = cordons.isEmpty ? NewReplicas.cheapest(costs, from: inTurn) : inTurn
@@ -72,8 +72,8 @@ struct NewReplicas {
             })
     }
 
-    /// The new pods' possible places, with cordons where these help. The scheduler only prefers to spread a set, and a
-    /// new disk can tie a pod to its place for good.
+    /// The new pods' possible places, with cordons if these help. The scheduler only prefers to spread a set, and a new
+    /// disk can tie a pod to its place permanently.
     private static func steered(
         _ grown: SystemModel, _ deployment: KubernetesDeployment, beside before: SystemModel, on homes: [String?]
     ) -> (places: [(places: [Placement], weight: Int)], cordons: [Cordon]) {
@@ -88,7 +88,8 @@ struct NewReplicas {
         let residents = occupied.map { worker in masters.filter { homes[$0] == worker } }
         // A worker that is cordoned already must stay so.
         let ofOwn = zip(occupied, residents).map { Cordon(workers: [$0].filter(usable.contains), masters: $1) }
-        // Where room is short, the first pods could fill the others' only places: then each group gets one open worker.
+        // If room is short, the first pods could fill the others' only places. Each group then gets one uncordoned
+        // worker.
         let inTurn = residents.indices.map { index in
             Cordon(workers: usable.filter { $0 != occupied[(index + 1) % occupied.count] }, masters: residents[index])
         }
@@ -130,7 +131,7 @@ struct NewReplicas {
             }
     }
 
-    /// A master for each: pairs change places until that gains nothing.
+    /// Assigns a master to each replica, by swapping pairs until no swap helps.
     private static func cheapest(_ costs: [[Int]], from start: [Int]) -> [Int] {
         var pairs = start
         var isBetter = true
@@ -151,8 +152,7 @@ struct NewReplicas {
 }
 
 extension SystemModel {
-    /// More pods of a cluster that runs: the old ones stay where they are, the new ones go where the scheduler puts
-    /// them beside these.
+    /// Adds pods to a running cluster. The old pods stay where they are, and the scheduler places the new ones.
     func settledBeside(_ before: SystemModel) -> SystemModel {
         guard case .kubernetes(let old) = before.deployment, let placement = old.placement else { return self }
         return settled(at: places(beside: before) { _, decision, _ in decision.tied.first }, beside: placement.count)
@@ -165,7 +165,7 @@ extension SystemModel {
     }
 
     /// - Parameters:
-    ///   - order: the new pods as they are created; nil is by number.
+    ///   - order: the new pods in creation order; nil orders them by number.
     ///   - choose: picks one of the nodes that the scheduler's decision allows a pod, given the other pods' places.
     fileprivate func places(
         beside before: SystemModel, in order: [Int]? = nil, _ choose: (Int, Decision, [Placement]) -> String?

@@ -5,7 +5,7 @@ import SystemModel
 
 /// Where the servers of a set keep nodes.conf.
 package struct ServerHome: Sendable, Equatable {
-    /// As the container names it.
+    /// The path inside the container.
     package let directory: String
     /// The volume that is mounted there; nil for the container's own layer.
     package let volume: String?
@@ -21,7 +21,7 @@ package struct ServerHome: Sendable, Equatable {
 struct OwnClaims {
     private let model: SystemModel
     private let deployment: KubernetesDeployment
-    /// The sets whose pods need claims, by index, with the volume that shall be theirs and the directory under it.
+    /// The sets whose pods need claims, by index, with the volume to give them and the directory under it.
     private let needs: [(set: Int, home: ServerHome, volume: String)]
 
     /// Nil if all files are already persistent.
@@ -104,7 +104,7 @@ struct OwnClaims {
         return model
     }
 
-    /// The default class, else one whose volumes are disks, else what a cluster has that doesn't say.
+    /// The default class, else one whose volumes are disks, else an assumed class.
     private var storageClass: StorageClass {
         let known = deployment.objects.storageClasses.filter(\.provisions)
         return known.first(where: \.isDefault) ?? known.first { StorageKind(driver: $0.provisioner) == .disk }

@@ -27,7 +27,7 @@ extension Proposals {
         return ["podAntiAffinity": ["requiredDuringSchedulingIgnoredDuringExecution": [rule]]]
     }
 
-    /// One StatefulSet for each shard: only so can a rule of Kubernetes tell a master's replica from another's.
+    /// One StatefulSet per shard. Only then can Kubernetes rules distinguish one master's replica from another's.
     var setPerShard: Proposal? {
         let workers = faults.machines
         // A running cluster is not recreated: its replicas can follow other masters instead.
@@ -78,8 +78,8 @@ extension Proposals {
 }
 
 extension SystemModel {
-    /// After the rollout that a change of the pods' template brings: each set's pods, the last first, are where the
-    /// scheduler puts them beside the others. Unchanged if the placement is unknown.
+    /// The model after the rollout that a template change causes. The scheduler places each set's pods again, from the
+    /// last to the first. Unchanged if the placement is unknown.
     var rolledOut: SystemModel {
         guard case .kubernetes(var kubernetes) = deployment, let placement = kubernetes.placement else { return self }
         let (study, roster) = (kubernetes.placementStudy, kubernetes.roster)

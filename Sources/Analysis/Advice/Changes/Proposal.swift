@@ -3,7 +3,7 @@ package import Kubernetes
 package import Runbook
 package import SystemModel
 
-/// Something to change, with the model as it would be then and how to bring it about.
+/// A proposed change, with the resulting model and the steps to apply it.
 package struct Proposal: Sendable {
     package enum Kind: String, Sendable, CaseIterable {
         case replicasElsewhere, mastersElsewhere, anotherWorker, anotherWorkerThenReplicas, requiredAntiAffinity
@@ -22,7 +22,7 @@ package struct Proposal: Sendable {
     package var filesAfterSteps = FileChange()
     /// The commands and manual steps, in order.
     package let steps: [Step]
-    /// `--set` options that tell Rehearse of a change which no file or server shows.
+    /// `--set` options that describe a change which no file or server shows.
     package var settings: [String] = []
     /// The baseline for the comparison, if it is not the unchanged model.
     package internal(set) var insteadOf: SystemModel?
@@ -32,7 +32,7 @@ package struct Proposal: Sendable {
     package let condition: String?
     /// How to change the files, in the form that the user edits.
     var fileLines: [String]
-    /// The same for `filesAfterSteps`.
+    /// How to make the changes in `filesAfterSteps`.
     var linesAfterSteps: [String] = []
     /// The median downtime of the rolling restart that installs the change, ns; nil if it was not simulated.
     var rolloutDowntime: Double?
@@ -89,7 +89,7 @@ extension StatefulSet {
     }
 }
 
-/// A model as it is read from its files with a change in them.
+/// The model read from files that have a change applied.
 package struct ChangedReading: Sendable {
     /// Nil if the change can't be written into the files.
     package let model: SystemModel?

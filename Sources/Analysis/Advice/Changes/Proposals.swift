@@ -5,7 +5,7 @@ import Runbook
 import Survival
 import SystemModel
 
-/// All changes that apply to a model. Whether it helps is not said here.
+/// All changes that apply to a model, whether or not they help.
 struct Proposals {
     let model: SystemModel
     let state: ClusterState
@@ -59,7 +59,7 @@ struct Proposals {
 
     var roster: PodRoster? { faults.deployment?.roster }
 
-    /// The model as its files have it with a change, or else the one that the change makes.
+    /// The model read from the changed files, or else the one that the change constructs.
     func model(with files: FileChange, or changed: @autoclosure () -> SystemModel) -> SystemModel {
         reader?(files).model ?? changed()
     }

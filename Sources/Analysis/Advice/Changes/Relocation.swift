@@ -1,26 +1,26 @@
 import SystemModel
 
-/// The best use of one more worker: which replicas move there, whom they follow and which are promoted, so that as few
-/// losses of a worker as possible are fatal.
+/// The best use of one more worker: which replicas move there, which masters they follow and which are promoted, so
+/// that as few worker losses as possible are fatal.
 ///
-/// Only replicas move: deleting one takes no slot away, while a master that goes is replaced by a replica, and every
-/// later step would find other roles.
+/// Only replicas move, because deleting one takes no slot down. A deleted master would be replaced by a replica, which
+/// would change the roles for every later step.
 struct Relocation: Sendable, Equatable {
-    /// Replicas that go to the new machine.
+    /// Replicas that go to the new worker.
     let moved: [Int]
-    /// Then `CLUSTER REPLICATE`, where the pairs are to change.
+    /// The `CLUSTER REPLICATE` commands that follow, if pairs must change.
     let pairs: [Rearrangement.Move]
-    /// Then `CLUSTER FAILOVER`, sent to these.
+    /// The replicas that then get `CLUSTER FAILOVER`.
     let promoted: [Int]
     let result: Situation
 
-    /// Every choice of replicas that fills the new machine as much as the others is looked at, up to `limit`; nil if
-    /// nothing is gained.
+    /// Tries every choice of replicas that fills the new worker as much as the others, up to `limit`; nil if nothing
+    /// improves.
     ///
     /// - Parameters:
-    ///   - movable: the replicas that can run on the new machine; by default all.
-    ///   - machines: all that can take servers, the new one among them.
-    ///   - domains: the zones that they are in; a new one is worth a server even where machines have but one each.
+    ///   - movable: the replicas that can run on the new worker; by default all.
+    ///   - machines: all workers that can take servers, including the new one.
+    ///   - domains: the workers' zones. A new zone is worth a server even if each worker has only one.
     init?(
         of situation: Situation, moving movable: [Int]? = nil, to machine: String, among machines: [String],
         domains: [FaultDomain] = [],

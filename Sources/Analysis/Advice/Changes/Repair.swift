@@ -5,7 +5,7 @@ import SystemModel
 struct Repair {
     let proposal: Proposal
 
-    /// Nil if nothing does.
+    /// Nil if the configuration has no such defect.
     init?(_ model: SystemModel) {
         guard let defect = model.defect else { return nil }
         var repaired = model

@@ -19,7 +19,7 @@ extension Proposals {
         let settled = first?.model ?? larger.settledBeside(model)
         let count = model.shape.masters
         let news = (0..<count).map { model.shape.nodes + $0 }
-        // Each new server follows a master of another machine, as far as that can be had.
+        // Each new server follows a master on another worker, as far as possible.
         let situation = first?.situation ?? Situations(settled).likeliest
         let apart =
             first == nil && situations.isKnown
@@ -67,7 +67,7 @@ extension Proposals {
         return proposal
     }
 
-    /// With workers for the new pods that find none, if workers are all that is missing.
+    /// Adds workers for new pods that are unschedulable, if only workers are missing.
     private func withRoom(_ larger: SystemModel) -> (model: SystemModel, workers: [String]) {
         let waiting = larger.podsWithoutNode(beside: model)
         guard waiting > 0 else { return (larger, []) }
@@ -80,7 +80,7 @@ extension Proposals {
         }
         add(1)
         let left = roomier.podsWithoutNode(beside: model)
-        // Each takes as many as the first one.
+        // Each new worker takes as many pods as the first one.
         let share = waiting - left
         guard share > 0 else { return (larger, []) }
         add((left + share - 1) / share)
@@ -94,7 +94,7 @@ extension Proposals {
 
     private typealias Pair = (server: Int, master: Int)
 
-    /// For bare servers.
+    /// The steps for servers without Kubernetes.
     private func starting(_ pairs: [Pair], _ situation: Situation, in grown: SystemModel) -> [Step] {
         let starts = pairs.map { server, master in
             Step.manual(

@@ -2,7 +2,7 @@ import Assessment
 import Runbook
 import SystemModel
 
-/// The servers where they are, in other roles.
+/// Proposals that change roles without moving servers.
 extension Proposals {
     var ofRoles: [Proposal] {
         guard situations.isKnown else { return [pairsOncePlaced].compactMap(\.self) }
@@ -30,7 +30,7 @@ extension Proposals {
         "Run CLUSTER FAILOVER on \(spoken(replicas)), to spread the masters"
     }
 
-    /// Where there are zones both may be needed: a shard in one, and the majority in another.
+    /// With zones, both changes may be needed: a whole shard may be in one zone, and the majority in another.
     private func thenMasters(_ apart: Rearrangement) -> Proposal? {
         guard !faults.domains.isEmpty,
             let moved = Promotions(spreading: apart.result, machines: faults.occupied, domains: faults.domains)
@@ -51,8 +51,8 @@ extension Proposals {
         return isOnOne ? "machine" : faults.domains.first?.kind ?? "machine"
     }
 
-    /// The scheduler knows no shards, but once it has placed the pods replicas can follow other masters. Shown for the
-    /// likeliest placement that needs it.
+    /// The scheduler is unaware of shards, but replicas can follow other masters once the pods are placed. Shown for
+    /// the likeliest placement that needs it.
     private var pairsOncePlaced: Proposal? {
         for situation in situations.all.map(\.situation) where !situation.machines.contains(nil) {
             guard let apart = Rearrangement(separating: situation, domains: faults.domains) else { continue }

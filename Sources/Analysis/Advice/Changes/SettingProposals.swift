@@ -23,7 +23,8 @@ extension Proposals {
         return setting(.connection, "cluster-replica-no-failover", "no", title: "cluster-replica-no-failover no")
     }
 
-    /// A replica with many keys is silent while it frees them before a copy, unless another thread does it.
+    /// A replica with many keys is unresponsive while it frees them before a full resync, unless another thread does
+    /// it.
     var lazyFlush: Proposal? {
         let time = model.environment.process.emptying.quantile(0.5)
         guard model.shape.isReplicated, time > 1e9, !model.conf.emptiesInBackground,

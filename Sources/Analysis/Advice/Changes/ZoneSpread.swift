@@ -4,7 +4,8 @@ import SystemModel
 
 /// Proposals that spread pods over zones. Kubernetes' rules know nothing of shards.
 extension Proposals {
-    /// Pods evenly over the zones, and then pairs that lie in two: where pairs and promotions alone can't do it.
+    /// Spreads pods evenly over the zones, then pairs servers across zones. Used if pairs and promotions alone are not
+    /// enough.
     var zoneSpread: Proposal? {
         guard let roster, let deployment = faults.deployment, deployment.version == .current,
             let first = faults.domains.first, !isSpread(roster, over: first.key), needsSpread
@@ -44,13 +45,13 @@ extension Proposals {
         return faults.domains.contains { !best.losing($0).recovers }
     }
 
-    /// The zones, where there are enough for each server of a shard to be in one of its own.
+    /// The zones, if there are enough to put each server of a shard in a different one.
     var zonesForShards: [FaultDomain] {
         let zones = faults.domains.filter { $0.key == faults.domains.first?.key }
         return zones.count > model.shape.replicasPerMaster ? zones : []
     }
 
-    /// Each shard's servers in different zones, the masters and all servers as evenly as they go.
+    /// Puts each shard's servers in different zones, and spreads masters and all servers as evenly as possible.
     func spread(over zones: [FaultDomain]) -> Situation {
         var machines = [String?](repeating: nil, count: model.shape.nodes)
         let shards = (0..<model.shape.masters).map { [$0] + model.shape.replicas(of: $0) }

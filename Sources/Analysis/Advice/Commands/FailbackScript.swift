@@ -16,7 +16,7 @@ enum FailbackScript {
     /// The init container's script, which asks the API server for each pod's worker and zone.
     static var places: [String] { split(PackageResources.places_sh) }
 
-    /// The file that FAILBACK_PLACES names, for bare servers.
+    /// The file that FAILBACK_PLACES names, for servers without Kubernetes.
     static func places(ofHosts state: ClusterState) -> [String] {
         let shell = ServerShell(state.model)
         return ["# ADDRESS HOST ZONE"]

@@ -4,12 +4,12 @@ import RedisCluster
 import Runbook
 package import SystemModel
 
-/// A preStop hook that does what rehearsals call "CLUSTER FAILOVER first": a master hands its slots to a replica in
-/// sync before it gets the signal to stop.
+/// A preStop hook that implements "CLUSTER FAILOVER first": a master fails over to a replica in sync before it gets
+/// SIGTERM.
 package enum HandOverHook {
     static let inWords = "preStop hook that hands over to a replica first (CLUSTER FAILOVER)"
 
-    /// YAML, for the container in the StatefulSet's template, and what it needs.
+    /// The YAML for the container in the StatefulSet's template, with its prerequisites.
     package static func lines(for model: SystemModel) -> [String] {
         let yaml = change(for: model).lines(template: model.podTemplate)
         return ServerShell(model).passwordHint(for: yaml) + yaml
@@ -28,7 +28,7 @@ package enum HandOverHook {
         let deployment = StandardFaults(model).deployment
         let grace = deployment?.roster.sets.map(\.template.spec.terminationGraceSeconds).min() ?? 30
         let sleep = Int((deployment?.stops.map(\.longestSleep).max() ?? 0) / 1_000_000_000)
-        // A turn takes 0.1 s and the time that redis-cli needs.
+        // One iteration takes 0.1 s plus the time that redis-cli needs.
         let turns = min(100, max(5, (Int(grace) - sleep - 5) * 7))
         let body = [
             "role=$(role)",
@@ -58,7 +58,7 @@ extension SystemModel {
         return "\(sets.count == 1 ? "the" : "each") \(sets[0].controller.rawValue)'s spec.template"
     }
 
-    /// With a hook that hands over in every pod.
+    /// A copy with a failover hook in every pod.
     var handingOver: SystemModel {
         configured { model in
             guard case .kubernetes(var deployment) = model.deployment else { return }

@@ -40,7 +40,7 @@ extension KubernetesDeployment {
 }
 
 extension SystemModel {
-    /// With the probe in every pod.
+    /// A copy with the probe in every pod.
     var waitingForSync: SystemModel {
         configured { model in
             guard case .kubernetes(var deployment) = model.deployment else { return }

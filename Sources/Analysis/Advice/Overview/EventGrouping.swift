@@ -15,7 +15,7 @@ struct EventGrouping {
         switch kind {
         // A zone with one worker adds nothing to that worker's line, and the loss of the only zone takes everything.
         case .loseZone: !state.domains.isEmpty
-        // Bare processes on a single host are a test setup.
+        // Servers on a single host without Kubernetes are a test setup.
         case .loseWorker: isKubernetes || state.workers.count > 1
         // An upgrade of a huge cluster takes minutes to simulate.
         case .upgradeWorkers: !SampleSize(state.model).isHuge
@@ -51,7 +51,7 @@ struct EventGrouping {
     }
 
     private func subjects(_ faults: [Fault], _ worst: FaultResult) -> [String] {
-        // If the scheduler places the pods, the worker that was simulated leads.
+        // If the scheduler places the pods, the simulated worker comes first.
         let simulated = faults.filter { $0 == worst.trials[0].fault }
         return (simulated + faults.filter { !simulated.contains($0) }).compactMap(state.subject)
     }

@@ -32,7 +32,7 @@ package struct OverviewEvent: Sendable {
     package let total: Int
     /// The usual downtime limit, ns.
     package let limit: Double
-    /// The worker or zone that the event makes fatal to lose.
+    /// The worker or zone whose loss becomes fatal after the event.
     package let drift: Drift?
     /// The operator's action that ends the downtime, if it does not end by itself.
     package internal(set) var rescue: Intervention?

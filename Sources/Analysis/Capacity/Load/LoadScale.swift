@@ -1,6 +1,6 @@
 import Foundation
 
-/// Loads that are tried: shares of the highest one on a logarithmic scale, each less than 1 % above the one before.
+/// The loads to try, as fractions of the highest on a logarithmic scale. Each is less than 1 % above the previous one.
 struct LoadScale {
     let highest: Double
 

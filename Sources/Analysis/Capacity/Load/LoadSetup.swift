@@ -21,7 +21,7 @@ package struct LoadSetup: Sendable {
     /// Client latency is reported for the first server.
     package var servers: [Server]
     package var pipelining: Double
-    /// CPU time of a round trip, with its share for many connections, and of each command with its bytes.
+    /// The CPU time of a round trip, including the overhead of many connections, and of each command with its bytes.
     package var requestTime: Double
     package var readTime: Double
     package var writeTime: Double
@@ -90,7 +90,7 @@ package struct LoadOutcome: Sendable, Equatable {
     package var commits = 0
     /// The longest time during which the busiest master answered no request, ns.
     package var longestFreeze: Int64 = 0
-    /// The share of time that the storage spent on commits, 0 ... 1.
+    /// The fraction of time that the storage spent on commits, 0 ... 1.
     package var storageBusy = 0.0
 
     package var failedShare: Double { latency.count == 0 ? 0 : Double(failed) / Double(latency.count) }

@@ -3,13 +3,12 @@ import Randomness
 import RedisCluster
 import SystemModel
 
-/// Requests at the busiest master while all servers share the storage: an event loop each, queues, and the AOF.
+/// Simulates requests at the busiest master while all servers share the storage, with event loops, queues and the AOF.
 ///
-/// Requests arrive at random (Poisson), in pipelined groups; a loop takes all pending ones, executes them, syncs the
-/// AOF as `appendfsync` says, and answers. Under `everysec` the fsync runs beside the loop at each second of the wall
-/// clock, which all hosts share, or of the server's own (Redis 7.4, Valkey 8.0), and a write that finds one running for
-/// two seconds waits for its end (aof.c, flushAppendOnlyFile). Under `always` every loop with a write waits for its
-/// own.
+/// Requests arrive in pipelined groups (Poisson). A loop iteration executes all pending ones, syncs the AOF according
+/// to `appendfsync`, and replies. With `everysec` the fsync runs in the background once a second, by the shared wall
+/// clock or the server's own count (Redis 7.4, Valkey 8.0). A write blocks if an fsync has been running for two seconds
+/// (aof.c, flushAppendOnlyFile). With `always`, every iteration with a write waits for its own fsync.
 ///
 /// The random draws for an arrival do not depend on the load: two loads see the same arrivals, only closer together.
 struct LoadSimulation {
@@ -33,7 +32,7 @@ struct LoadSimulation {
         var fsyncSecond: Int64 = 0
         /// The offset of this server's seconds at time 0; zero if all servers use wall-clock seconds.
         var phase: Int64 = 0
-        /// The second in which a write was first postponed; -1 where none is.
+        /// The second in which a write was first postponed; -1 if there is none.
         var postponedSince: Int64 = -1
         var processor: ProcessorQuota
         var arrivals: RandomStream
@@ -59,8 +58,8 @@ struct LoadSimulation {
 
     /// - Parameters:
     ///   - factor: multiplies reads and writes.
-    ///   - seconds: how long, more than 0.
-    ///   - timeout: of clients, seconds.
+    ///   - seconds: the simulated time, more than 0.
+    ///   - timeout: the clients' timeout, seconds.
     init(
         _ setup: LoadSetup, factor: Double, seconds: Double, timeout: Double, seed: UInt64, replication: Int
     ) {

@@ -27,12 +27,12 @@ package struct LoadStudy {
         package let quantiles: [(name: String, estimate: Estimate)]
         /// At the quantile that the expectations bound.
         package let expected: Estimate
-        /// Share of requests that exceed the client timeout.
+        /// The fraction of requests that exceed the client timeout.
         package let failed: Estimate
         package let commitsPerSecond: Double
         package let storageBusy: Double
         package let longestFreeze: Double
-        /// Simulated requests; groups of them where they are pipelined.
+        /// The number of simulated requests, or of groups if they are pipelined.
         package let requests: Int
         /// Simulated seconds of each run.
         package let seconds: Double
@@ -64,14 +64,13 @@ package struct LoadStudy {
             seconds: outcomes[0].seconds)
     }
 
-    /// The largest multiple of today's reads and writes that meets the expectations: for each replication by a search
-    /// over loads that share their random numbers; the mean of the replications, with Student's interval. Nil without
-    /// load.
+    /// The largest multiple of today's reads and writes that meets the expectations. Each run searches over loads with
+    /// common random numbers, and the result is the mean of the runs with Student's interval. Nil without load.
     package func largestFactor() -> Estimate? {
         let one = setup.utilisation(factor: 1) - setup.housekeeping
         guard one > 0 else { return nil }
         let loads = LoadScale(highest: 1.2 * (1 - min(setup.housekeeping, 0.99)) / one)
-        // Replications differ little, so each search starts from the previous result.
+        // Runs differ little, so each search starts from the previous result.
         var found: Int?
         return replicate { replication in
             found = loads.last(near: found) { meets(outcome(factor: $0, replication: replication)) }

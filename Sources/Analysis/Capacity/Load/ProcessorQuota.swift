@@ -7,7 +7,7 @@ struct ProcessorQuota {
     /// The smallest quota that the kubelet sets, ns per period.
     private static let least = 1e6
 
-    /// CPU time a period, ns; nil if the threads can't use it up.
+    /// The CPU time per period, ns; nil if the threads can't use it up.
     private let quota: Int64?
     /// Whether a child process runs continuously next to the server.
     private let hasChild: Bool

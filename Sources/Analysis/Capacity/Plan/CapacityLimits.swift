@@ -2,7 +2,7 @@ import DiscreteEvent
 import RedisCluster
 package import SystemModel
 
-/// All limits that formulas can compute for a given demand. Each name reports the worst case of its kind.
+/// All limits that formulas can compute for a given workload. Each name reports the worst case of its kind.
 extension CapacityModel {
     package func limits(_ amounts: Demand) -> [LimitUse] { LimitGroup.allCases.flatMap { limits(amounts, $0) } }
 
@@ -72,7 +72,7 @@ extension CapacityModel {
         return limits + resyncLimit(uses)
     }
 
-    /// The stream that piles up during a full copy, against `client-output-buffer-limit replica`.
+    /// Compares the stream that accumulates during a full resync with `client-output-buffer-limit replica`.
     private func resyncLimit(_ uses: [ServerUse]) -> [LimitUse] {
         guard model.shape.isReplicated else { return [] }
         return worst(
@@ -80,8 +80,8 @@ extension CapacityModel {
                 let hard = directives.replicaBufferHard > 0 ? directives.replicaBufferHard : .infinity
                 let lasting = use.memory.streamPerSecond * directives.replicaBufferSoftSeconds
                 let soft = directives.replicaBufferSoft > 0 ? directives.replicaBufferSoft + lasting : .infinity
-                // Since Redis 8 the replica takes the stream beside the copy, and keeps as much of it itself
-                // (replica-full-sync-buffer-limit, by default its own hard limit).
+                // Since Redis 8 the replica receives the stream in parallel with the dataset, and buffers as much again
+                // itself (replica-full-sync-buffer-limit, by default its own hard limit).
                 let isShared = model.conf.disklessSync && model.conf.copiesOnOwnConnection
                 let capacity = min(hard, soft) + (isShared ? hard : 0)
                 guard capacity.isFinite else { return nil }
@@ -154,7 +154,7 @@ extension CapacityModel {
 
     // MARK: Files
 
-    /// Processes share their host's disk, where files are on it.
+    /// Servers share their host's disk if their files are on it.
     private func diskLimits(_ uses: [ServerUse]) -> [LimitUse] {
         guard !site.onNFS else { return [] }
         return worst(
@@ -202,7 +202,7 @@ extension CapacityModel {
                 consequence: "every server's files wait", kind: .hard, unit: .bytesPerSecond, use: written,
                 capacity: min(demand.hardware.storageBandwidth, 1e9 / SharedStorage.nanosecondsPerByte))
         ]
-        // Under `always` writes that wait share a commit: answers take longer then, which is found by simulation.
+        // With `always`, waiting writes share a commit. That raises latency instead, which the simulation finds.
         if environment.export == .sync, model.conf.appendOnly, model.conf.appendFsync == .everysec {
             limits.append(
                 LimitUse(

@@ -46,10 +46,11 @@ package struct CapacityModel: Sendable {
         return changed
     }
 
-    /// Each shard's share of the keys: proportional to its slots, with the busiest shard scaled up as the demand says.
+    /// Each shard's fraction of the keys: proportional to its slots, with the busiest shard scaled up as the workload
+    /// says.
     package var shardShares: [Double] { shares(busiestBy: demand.hottestShard) }
 
-    /// Each shard's share of the load. A shard with more requests does not necessarily have more keys.
+    /// Each shard's fraction of the load. A shard with more requests does not necessarily have more keys.
     private var loadShares: [Double] { shares(busiestBy: demand.hottestLoad ?? demand.hottestShard) }
 
     private func shares(busiestBy factor: Double) -> [Double] {
@@ -63,7 +64,7 @@ package struct CapacityModel: Sendable {
         return shares.indices.map { $0 == busiest ? largest : shares[$0] * scale }
     }
 
-    /// Every server's resource use at the given demand, without the workers that are lost.
+    /// Every server's resource use at the given workload, without the workers that are lost.
     package func uses(_ amounts: Demand, without lost: Set<Int> = []) -> [ServerUse] {
         let (shares, loads) = (shardShares, loadShares)
         let servers = site.servers(without: lost)
@@ -86,9 +87,9 @@ package struct CapacityModel: Sendable {
         }
     }
 
-    /// All that the use of a server depends on besides the demand.
+    /// Everything besides the workload that a server's resource use depends on.
     private struct ServerKind: Hashable {
-        /// The server's share of the keys, and of reads and writes.
+        /// The server's fraction of the keys, and of reads and writes.
         var share: Double
         var load: Double
         var slots: Double
@@ -136,7 +137,7 @@ package struct CapacityModel: Sendable {
         return server.isMaster ? all * (1 - share) : all * share / Double(max(1, replicas))
     }
 
-    /// Keys that expire in a second: no more than are written with a time to live.
+    /// Keys that expire per second, limited by the rate of writes with a TTL.
     private func expiriesPerSecond(keys: Double, writes: Double) -> Double {
         guard let lifetime = demand.lifetime, lifetime > 0 else { return 0 }
         return min(keys * demand.expiring / lifetime, writes * demand.expiring)

@@ -10,7 +10,7 @@ package struct CapacityPlan: Sendable {
     package let limits: [LimitForecast]
     /// Latencies today, while one child writes a snapshot, and while all do; nil without load.
     package let answers: [(situation: String, answers: LoadStudy.Answers)]
-    /// Empty for bare processes.
+    /// Empty without Kubernetes.
     package let fits: [PodFit]
     /// Commits and bytes per second that all servers together send to the storage.
     package let commitsPerSecond: Double
@@ -18,7 +18,7 @@ package struct CapacityPlan: Sendable {
     package let seed: UInt64
     package let replications: Int
 
-    /// Machine properties that the model does not state.
+    /// Worker properties that the model does not state.
     package let unknown: [Unknown]
 
     package enum Unknown: String, Sendable { case memory, cores, disk }
@@ -89,7 +89,7 @@ package struct CapacityPlan: Sendable {
 }
 
 extension CapacityModel {
-    /// The properties of the machines that matter for this workload, and that the model does not state.
+    /// The properties of the workers that matter for this workload, and that the model does not state.
     package func unknown(at amounts: Demand) -> [CapacityPlan.Unknown] {
         let uses = uses(amounts)
         let machines = usedWorkers(uses).map { site.workers[$0] }

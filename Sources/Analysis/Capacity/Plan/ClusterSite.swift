@@ -2,7 +2,7 @@ import Kubernetes
 import RedisCluster
 package import SystemModel
 
-/// The placement and roles of the servers, and the resources of machines and pods.
+/// The placement and roles of the servers, and the resources of workers and pods.
 package struct ClusterSite: Sendable {
     package struct Worker: Sendable, Equatable {
         package var name: String
@@ -21,9 +21,9 @@ package struct ClusterSite: Sendable {
         package var name: String
         package var shard: Int
         package var isMaster: Bool
-        /// Index into `workers`; nil for a pod that no worker takes.
+        /// Index into `workers`; nil for an unschedulable pod.
         package var worker: Int?
-        /// The other workers on which the pod can be recreated; empty for a bare process.
+        /// The other workers on which the pod can be recreated; empty without Kubernetes.
         package var refuges: Set<Int> = []
         /// Pods of this kind never share a worker, so each worker takes at most one displaced pod.
         package var isApart = false
@@ -37,12 +37,12 @@ package struct ClusterSite: Sendable {
     package let memoryLimit: Double?
     package let coreRequest: Double?
     package let coreLimit: Double?
-    /// The share of a core that a busy server thread gets, given that limit and busy neighbours.
+    /// The fraction of a core that a busy server thread gets, given that limit and busy neighbours.
     package let coreShare: Double
     package let onNFS: Bool
-    /// The servers are bare processes, which are never recreated elsewhere.
+    /// The servers run without Kubernetes, so they are never recreated elsewhere.
     package let isBare: Bool
-    /// The share of the slots of each shard.
+    /// The fraction of the slots of each shard.
     package let shardShares: [Double]
 
     package init(_ model: SystemModel) {

@@ -1,7 +1,7 @@
 package import Statistics
 import SystemModel
 
-/// A limit with how far away it is.
+/// A limit, and how far away it is.
 package struct LimitForecast: Sendable {
     package let limit: LimitUse
     /// The multiple of today's keys, reads and writes that reaches it; infinite beyond a million.
@@ -19,7 +19,7 @@ package struct LimitForecast: Sendable {
     private static let longest = 600.0
     private static let largestFactor = 1e6
 
-    /// Every limit that formulas know of.
+    /// Every limit that formulas can compute.
     package static func all(of model: CapacityModel) -> [LimitForecast] {
         CapacityModel.LimitGroup.allCases.flatMap { group in
             model.limits(model.demand, group).map { LimitForecast($0, of: model, in: group) }
@@ -54,8 +54,8 @@ package struct LimitForecast: Sendable {
 
     private enum Scale { case linear, logarithmic }
 
-    /// The point at which a condition becomes true. Returns `low` if it already holds there, even if a shrinking demand
-    /// ends it later, and nil if it does not hold at `high`.
+    /// The point at which a condition becomes true. Returns `low` if it already holds there, even if a shrinking
+    /// workload ends it later, and nil if it does not hold at `high`.
     private static func crossing(
         from low: Double, to high: Double, onScale scale: Scale, _ holds: (Double) -> Bool
     ) -> Double? {

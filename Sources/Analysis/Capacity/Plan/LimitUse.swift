@@ -1,4 +1,4 @@
-/// Something that can run out, and how much of it is used at some demand.
+/// A limited resource, and its use under some workload.
 package struct LimitUse: Sendable, Equatable {
     package enum Unit: String, Sendable { case bytes, bytesPerSecond, share, seconds }
 
@@ -21,6 +21,6 @@ package struct LimitUse: Sendable, Equatable {
     package let use: Double
     package let capacity: Double
 
-    /// Used share: 1 is all of it.
+    /// The fraction used; 1 is full.
     package var ratio: Double { capacity > 0 ? use / capacity : .infinity }
 }

@@ -17,7 +17,7 @@ package struct UsageTrend: Sendable {
     package static let growthRange = 0.5...1.5
     private static let steps = 12
 
-    /// From today until a quarter beyond the time that was asked, or for a year. Empty if nothing grows.
+    /// From today until 25 % beyond the requested time, or for a year. Empty if nothing grows.
     package static func all(of model: CapacityModel, sizing: Sizing) -> [UsageTrend] {
         guard model.demand.grows else { return [] }
         let span = sizing.months > 0 ? sizing.months * 1.25 : 12

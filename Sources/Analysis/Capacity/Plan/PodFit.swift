@@ -1,7 +1,7 @@
 import Kubernetes
 package import SystemModel
 
-/// How many pods of the StatefulSets' shapes the workers take, by the scheduler itself, one pod after another.
+/// How many pods like the StatefulSets' fit on the workers, found by scheduling them one after another.
 package struct PodFit: Sendable, Equatable {
     package struct Count: Sendable, Equatable {
         /// Minimum and maximum over the deployments tried: the scheduler breaks ties at random.
@@ -11,10 +11,10 @@ package struct PodFit: Sendable, Equatable {
         package let reason: String?
     }
 
-    /// Nil with all workers, else the one that is lost.
+    /// The lost worker; nil if all are present.
     package let lost: String?
     package let pods: Count
-    /// The same if there were as many volumes as pods.
+    /// The count if there were as many volumes as pods.
     package let podsWithVolumes: Count
 
     /// The maximum number of pods to try.
@@ -23,7 +23,7 @@ package struct PodFit: Sendable, Equatable {
     static let mostWorkers = 12
     private static let trials = 5
 
-    /// With all workers, and with each one that runs a pod lost.
+    /// The fit with all workers, and after the loss of each worker that runs a pod.
     package static func all(_ deployment: KubernetesDeployment, workers: [String], seed: UInt64) -> [PodFit] {
         [fit(deployment, without: nil, seed: seed)] + workers.map { fit(deployment, without: $0, seed: seed) }
     }
@@ -58,7 +58,7 @@ package struct PodFit: Sendable, Equatable {
             seats.sorted { ($0.ordinal, $0.set) < ($1.ordinal, $1.set) }
         }
         var serial = PodRoster(roster.sets, order: order)
-        // One by one, so that the first that fits nowhere ends its set.
+        // Create pods one by one, so that the first unschedulable pod ends its set.
         serial.changeSets { $0.podManagementPolicy = .orderedReady }
         let study = PlacementStudy(objects: objects, roster: serial, version: version)
         var counts: [Int] = []

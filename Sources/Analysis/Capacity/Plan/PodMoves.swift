@@ -18,7 +18,7 @@ struct PodMoves {
 
     /// - Parameters:
     ///   - places: the node of each pod, by number.
-    ///   - nodes: what the answers are indices of.
+    ///   - nodes: the nodes that the results index.
     init(_ deployment: KubernetesDeployment, places: [String?], nodes: [KubernetesNode]) {
         self.deployment = deployment
         self.places = places
@@ -37,7 +37,7 @@ struct PodMoves {
         return targets
     }
 
-    /// Whether a worker that has one pod of a kind, and nothing else, takes no second one.
+    /// Whether a worker that has only one pod of this kind rejects a second one.
     mutating func keepsApart(_ pod: Int) -> Bool {
         let set = deployment.roster.seats[pod].set
         if let known = apart[set] { return known }

@@ -13,7 +13,7 @@ package struct ServerUse: Sendable {
     /// Utilisation of its single thread; can exceed 1.
     package let thread: Double
     package let network: Network
-    /// Seconds: the pause of a fork, and what a replica may miss before it needs a full copy.
+    /// In seconds: the pause of a fork, and how long a replica may be disconnected before it needs a full resync.
     package let forkPause: Double
     package let backlogSeconds: Double
 

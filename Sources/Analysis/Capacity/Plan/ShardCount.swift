@@ -4,7 +4,7 @@ import SystemModel
 struct ShardCount {
     let today: Int
     let needed: Int
-    /// The workload under which today's shards carry what each of the needed ones will.
+    /// The workload at which each of today's shards carries the load that each of the needed shards will.
     let amounts: Demand
     /// The names of the limits that more shards lift.
     let limitNames: [String]
@@ -21,7 +21,7 @@ struct ShardCount {
         guard today > 0 else { return nil }
         var uses = model.uses(demand)
         let thread = uses.largest(\.thread)
-        // Slow answers of a thread that is mostly idle come from the storage, and more shards don't help.
+        // High latency on a mostly idle thread comes from the storage, and more shards don't help.
         let isQueueing = thread > Self.busiestThread && reached.contains { $0.limit.name == "expectation.latency" }
         limitNames = (model.site.coreShare >= 1 ? ["cpu.thread"] : []) + (isQueueing ? ["expectation.latency"] : [])
         // Servers may stay as large as the user has already made them.

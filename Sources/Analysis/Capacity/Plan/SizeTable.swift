@@ -29,9 +29,9 @@ struct SizeTable {
     /// Today's size is enough if it holds the use, even without a margin.
     ///
     /// - Parameters:
-    ///   - use: in the resized cluster.
+    ///   - use: the use in the resized cluster.
     ///   - wanted: the use with a margin.
-    ///   - names: of the limits that today's size sets.
+    ///   - names: the names of the limits that today's size sets.
     private mutating func add(
         _ resource: Sizing.Resource, today: Double?, use: Double, wanted: Double, limits names: [String] = []
     ) {

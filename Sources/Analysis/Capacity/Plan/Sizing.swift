@@ -18,7 +18,7 @@ package struct Sizing: Sendable {
         case workerDisk = "worker.disk"
     }
 
-    /// What decides a size, if it is not the date on which the resource fills.
+    /// The reason for a size, if it is not the date on which the resource fills.
     package enum Cause: Sendable, Equatable {
         /// It never fills, but the cluster is safer with more.
         case advice

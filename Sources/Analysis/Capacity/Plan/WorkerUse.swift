@@ -11,7 +11,7 @@ extension CapacityPlan {
 
         /// The load of a worker, in bytes, bytes per second and threads.
         package struct Situation: Sendable {
-            /// Nil with all workers there.
+            /// The lost worker; nil if all are present.
             package let lost: String?
             /// The number of this worker's own pods.
             package let pods: Int
@@ -37,7 +37,7 @@ extension CapacityModel {
     /// The load of each worker for a workload, by worker.
     ///
     /// - Parameters:
-    ///   - now: every server's use with all workers there.
+    ///   - now: every server's use with all workers present.
     ///   - lost: the workers that are gone. Their own entries mean nothing.
     func situations(_ amounts: Demand, _ now: [ServerUse], without lost: Set<Int>) -> [CapacityPlan.WorkerUse.Situation]
     {
@@ -87,7 +87,7 @@ extension CapacityModel {
         return isUsed.indices.filter { isUsed[$0] }
     }
 
-    /// Every worker, with all there and with each other one lost.
+    /// The use of every worker, with all present and after the loss of each other one.
     func workers(_ now: [ServerUse]) -> [CapacityPlan.WorkerUse] {
         let lost: [Int?] = [nil] + usedWorkers(now)
         let all = lost.map { (lost: $0, workers: situations(demand, now, without: $0.map { [$0] } ?? [])) }

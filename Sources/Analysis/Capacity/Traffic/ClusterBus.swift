@@ -27,7 +27,7 @@ package struct ClusterBus: Sendable, Equatable {
         Double(ClusterMessage.headerBytes + GossipEntry.bytes * told + extensionBytes)
     }
 
-    /// Pings that a node sends in a second.
+    /// Pings that a node sends per second.
     package var pingsPerSecond: Double {
         guard nodes > 1 else { return 0 }
         let question = Question(nodes: nodes, pongPatience: pongPatience, told: told)
@@ -50,6 +50,6 @@ package struct ClusterBus: Sendable, Equatable {
     /// Bytes per second that a node sends, and receives: its pings and its answers to those of others.
     package var bytesPerSecond: Double { 2 * pingsPerSecond * messageBytes }
 
-    /// Messages that a node sends in a second, and reads.
+    /// Messages that a node sends per second; it reads as many.
     package var packetsPerSecond: Double { 2 * pingsPerSecond }
 }

@@ -2,18 +2,18 @@ import Randomness
 
 /// How often servers at rest ping each other, found by simulation.
 ///
-/// A server pings a peer whose last pong is half the node timeout old, and once a second the one of five whose pong is
-/// the oldest (clusterCron). Each ping and pong also gossips other nodes' pong times, in whole seconds, and a server
-/// that hears of a later one postpones its own ping (clusterProcessGossipSection). So in a large cluster far fewer are
-/// needed than one for each pair of servers; and they come in waves, because all servers that heard of the same pong
-/// wait until the same moment. There is no formula for the resulting rate.
+/// A server pings a peer whose last pong is half the node timeout old. Once a second it also pings the one of five
+/// random peers with the oldest pong (clusterCron). Pings and pongs gossip other nodes' pong times in whole seconds,
+/// and a server that learns of a later pong postpones its own ping (clusterProcessGossipSection). So a large cluster
+/// needs far fewer pings than one per pair of servers. They come in waves, because all servers that learned of the same
+/// pong wait until the same moment. There is no formula for the resulting rate.
 struct PingRate: ~Copyable {
     private let nodes: Int
-    /// Seconds, as all times here.
+    /// In seconds, like all times here.
     private let patience: Float
     /// The number of gossip entries in a message.
     private let told: Int
-    /// By server and peer: when the latest pong came that the server knows of.
+    /// By server and peer: the time of the latest pong that the server knows of.
     private let pongs: UnsafeMutablePointer<Float>
     /// By server: before this moment no peer is due.
     private var quietUntil: [Float]

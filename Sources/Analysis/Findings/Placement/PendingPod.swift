@@ -2,7 +2,7 @@ import Kubernetes
 import ModelFile
 
 extension PlacementOdds {
-    /// The first pod that no node may take.
+    /// The first unschedulable pod.
     var pendingPod: [Finding] {
         for pod in roster.seats.indices {
             let isPending = distribution.probability { assignment in

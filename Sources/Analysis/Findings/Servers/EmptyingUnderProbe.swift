@@ -5,8 +5,8 @@ import RedisCluster
 import SystemModel
 
 extension ServerSet {
-    /// A replica does not respond while it frees its old data before a full copy, which takes minutes in large shards.
-    /// The liveness probe restarts it, and it starts over.
+    /// A replica does not respond while it frees its old data before a full resync, which takes minutes in large
+    /// shards. The liveness probe restarts it, and it starts over.
     var emptyingUnderProbe: [Finding] {
         guard let probe = container.livenessProbe, ![.nothing, .connection].contains(probe.demand),
             probe.countsSilence(under: deployment.version), model.shape.isReplicated,

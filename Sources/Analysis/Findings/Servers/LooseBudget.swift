@@ -3,14 +3,14 @@ import ModelFile
 import SystemModel
 
 extension ServerSet {
-    /// Budgets that together allow the eviction of a whole shard, or of so many masters that no quorum is left.
+    /// PDBs that together allow the eviction of a whole shard, or of so many masters that no quorum is left.
     var looseBudget: [Finding] {
         let all = objects.podDisruptionBudgets.map { budget in
             (budget: budget, covered: deployment.roster.expected(under: budget, version: deployment.version))
         }
         let covering = all.filter { $0.covered > 0 }
         let pods = deployment.roster.sets.map { $0.pod(ordinal: 0, version: deployment.version) }
-        // The finding is about the whole cluster, so one set reports it. Overlapping budgets allow no eviction.
+        // The finding is about the whole cluster, so one set reports it. Overlapping PDBs allow no eviction.
         guard index == 0, !pods.contains(where: { pod in covering.count { $0.budget.covers(pod) } > 1 }) else {
             return []
         }

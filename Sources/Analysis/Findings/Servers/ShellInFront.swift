@@ -2,7 +2,7 @@ import ModelFile
 import SystemModel
 
 extension ServerSet {
-    /// A shell stays the first process, so SIGTERM does not reach the server.
+    /// A shell remains PID 1, so SIGTERM does not reach the server.
     var shellInFront: [Finding] {
         guard !stop.signalReachesServer else { return [] }
         return [

@@ -3,7 +3,7 @@ import ModelFile
 import SystemModel
 
 extension ServerSet {
-    /// A liveness probe must not check what a restart can't fix.
+    /// A liveness probe must not check a condition that a restart can't fix.
     var stateUnderProbe: [Finding] {
         guard let probe = container.livenessProbe, probe.demand == .state || probe.demand == .link else { return [] }
         let wait = Self.text(Double(probe.failureThreshold - 1) * Double(probe.periodSeconds))

@@ -5,7 +5,7 @@ import SavedText
 import SystemModel
 
 extension ConfiguredCluster {
-    /// One save of nodes.conf with fsync, at the 99.9th percentile, against the node timeout.
+    /// Compares the 99.9th percentile of one nodes.conf save with fsync against the node timeout.
     var slowStorage: [Finding] {
         let (save, timeout) = (rareSave, Double(conf.nodeTimeout) * 1e6)
         guard save > timeout / 2 else { return [] }

@@ -1,7 +1,7 @@
 import RedisCluster
 import SystemModel
 
-/// A cluster by its shape, its servers' configuration and their storage, wherever they run.
+/// A cluster's shape, server configuration and storage, regardless of where it runs.
 struct ConfiguredCluster {
     let model: SystemModel
     /// Names of the directives that are set explicitly; the others have their defaults.

@@ -61,10 +61,10 @@ struct PlacementOdds {
         return "\(roster.name(of: master)) and \(replicas)"
     }
 
-    /// "its only replica"; without a number where shards differ.
+    /// "its only replica", or a phrase without a number if shards differ.
     var replicas: String { model.shape.nodes == 2 * model.shape.masters ? "its only replica" : "all its replicas" }
 
-    /// The first master that has all its replicas in one place, in any placement that can come about.
+    /// The first master that has all its replicas in one place, in any possible placement.
     func exampleOfShard(in place: (String) -> String?) -> Int? {
         (0..<model.shape.masters).first { master in
             distribution.probability { isTogether(master, $0, place) } > 0

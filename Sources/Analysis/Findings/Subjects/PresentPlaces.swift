@@ -4,7 +4,7 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// The placement that the files give, and what the loss of each worker or zone would do.
+/// The placement that the files give, and the effect of losing each worker or zone.
 struct PresentPlaces {
     let model: SystemModel
     let roster: PodRoster
@@ -55,7 +55,7 @@ struct PresentPlaces {
 
     var shape: ClusterShape { model.shape }
 
-    /// Grouped by kind, workers first, so that a zone is reported only for what no single worker causes.
+    /// Grouped by kind, workers first, so that a zone is reported only for problems that no single worker causes.
     var placesByKind: [[FailureDomain]] {
         var kinds: [String] = []
         for kind in places.map(\.kind) where !kinds.contains(kind) { kinds.append(kind) }

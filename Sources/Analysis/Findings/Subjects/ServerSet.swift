@@ -27,7 +27,7 @@ struct ServerSet {
     /// As findings name it: `statefulset/redis`.
     var object: String { self.set.reference }
 
-    /// The budgets that cover its pods.
+    /// The PDBs that cover its pods.
     var budgets: [PodDisruptionBudget] {
         let pod = self.pod
         return objects.podDisruptionBudgets.filter { budget in

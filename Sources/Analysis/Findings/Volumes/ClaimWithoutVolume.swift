@@ -2,7 +2,7 @@ import Kubernetes
 import ModelFile
 
 extension ClusterVolumes {
-    /// Claims that no volume serves, one by one as the controller would bind them.
+    /// Claims without a matching volume, checked one by one as the controller would bind them.
     var claimWithoutVolume: [Finding] {
         var rest = objects
         for (set, template) in sets.flatMap({ set in set.volumeClaimTemplates.map { (set, $0) } }) {

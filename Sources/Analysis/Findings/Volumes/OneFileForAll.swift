@@ -3,7 +3,7 @@ import ModelFile
 import SystemModel
 
 extension ClusterVolumes {
-    /// Templates name one claim: every pod mounts the same directory.
+    /// The templates name a single claim, so every pod mounts the same directory.
     var oneFileForAll: [Finding] {
         DataVolume.shared(by: Array(zip(sets, data))).map { claim, sets, pods in
             let kind = claim.hasPrefix("volume") ? "volume" : "claim"

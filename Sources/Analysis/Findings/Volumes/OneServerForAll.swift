@@ -3,7 +3,7 @@ import ModelFile
 import SystemModel
 
 extension ClusterVolumes {
-    /// All data behind one server, and where that server is.
+    /// Reports that all data is on one storage server, and where that server is.
     var oneServerForAll: [Finding] {
         let servers = data.flatMap(\.servers)
         guard deployment.dataOnNFS, let first = servers.first, servers.allSatisfy({ $0 == first }) else { return [] }
