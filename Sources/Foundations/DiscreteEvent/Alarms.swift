@@ -1,14 +1,14 @@
 /// One alarm for each of a fixed number of owners, beside an `EventList`: for recurring timers that are often
 /// rescheduled.
 ///
-/// Moving an alarm costs some two square roots of the number of owners in comparisons without a branch, where an event
-/// list would take one entry out and file another: less, up to hundreds of owners. The earliest alarm is always
-/// available; ties go to the first owner. Nothing is allocated after `init`.
+/// Moving an alarm costs about 2√n branch-free comparisons for n owners. Up to hundreds of owners, that is cheaper than
+/// removing and inserting an entry in an event list. The earliest alarm is always available; ties go to the first
+/// owner. Nothing is allocated after `init`.
 @frozen
 public struct Alarms: ~Copyable {
     /// By owner, ns; `.max` means unset.
     @usableFromInline let times: UnsafeMutablePointer<Int64>
-    /// The owner of the earliest alarm of each group of 2^groupBits owners in a row.
+    /// The owner of the earliest alarm in each group of 2^groupBits consecutive owners.
     @usableFromInline let firsts: UnsafeMutablePointer<Int>
     @usableFromInline let count: Int
     @usableFromInline let groups: Int
@@ -35,11 +35,11 @@ public struct Alarms: ~Copyable {
         firsts.deallocate()
     }
 
-    /// When an owner's alarm rings; `.max` if it is unset.
+    /// When an owner's alarm fires; `.max` if it is unset.
     @inlinable
     public subscript(_ owner: Int) -> Int64 { @inline(__always) get { times[owner] } }
 
-    /// Sets an owner's alarm, in place of the one it had; `.max` silences it.
+    /// Sets an owner's alarm, replacing the previous one; `.max` clears it.
     public mutating func set(_ owner: Int, at time: Int64) {
         times[owner] = time
         let group = owner &>> groupBits

@@ -1,26 +1,26 @@
 public import Randomness
 
-/// A distribution of durations in nanoseconds, sampled by inversion: one uniform of the stream, one variate.
+/// A distribution of durations in nanoseconds, sampled by inversion: each variate uses one uniform from the stream.
 ///
-/// Inversion keeps common random numbers common: two systems that draw from the same stream stay in step whatever their
+/// Inversion preserves common random numbers: two systems that draw from the same stream stay in step whatever their
 /// distributions are, and the same uniform gives the same quantile of each. A constant draws its uniform too, so
 /// replacing it by a distribution shifts no other draws.
 ///
-/// Quantile functions come from the GNU Scientific Library and are tabulated when a distribution is made; between the
-/// table's points a sample lies on the chord, at most 0.1 % above or below the exact quantile for anything smooth, and
-/// points beyond the last 2^-15 of either tail are exact. Tables are shared and immortal, so a distribution is a few
-/// plain words: copying one counts no references and sampling one allocates nothing.
+/// Quantile functions come from the GNU Scientific Library and are tabulated when a distribution is created. Samples
+/// are interpolated linearly, within 0.1 % of the exact quantile for a smooth function, and the last 2^-15 of each tail
+/// is exact. Tables are shared and never freed, so a distribution is a few plain words: copying one needs no reference
+/// counting, and sampling allocates nothing.
 @frozen
 public struct Distribution: @unchecked Sendable, Equatable, CustomStringConvertible {
-    /// Quantiles at 0, 1/cells, ... 1, where cells is a power of two; NaN next to where chords are not good enough.
+    /// Quantiles at 0, 1/cells, ... 1, where cells is a power of two; NaN next to cells that can't be interpolated.
     @usableFromInline let quantiles: UnsafePointer<Double>
     @usableFromInline let cells: UInt64
     @usableFromInline let table: Unmanaged<QuantileTable>
 
-    /// No sample is longer: 2^60 ns, 36 years.
+    /// The maximum sample: 2^60 ns, 36 years.
     public static var longest: Double { 0x1p60 }
 
-    /// The distribution of a form, later by `offset` ns; throws what is wrong with an argument.
+    /// The distribution of a form, shifted by `offset` ns. Throws if an argument is invalid.
     public init(_ form: Form, offset: Double = 0) throws(DistributionError) {
         self.init(try QuantileTable.shared(form, offset: offset))
     }
@@ -103,12 +103,12 @@ extension Distribution {
         known(.quantiles(points.map { Quantile(p: $0.p, value: $0.value) }))
     }
 
-    /// Every duration later by `nanoseconds`.
+    /// A copy with `nanoseconds` added to every duration.
     public func shifted(by nanoseconds: Double) throws(DistributionError) -> Distribution {
         try Distribution(form, offset: offset + nanoseconds)
     }
 
-    /// Every duration multiplied by `factor`.
+    /// A copy with every duration multiplied by `factor`.
     public func scaled(by factor: Double) throws(DistributionError) -> Distribution {
         guard factor >= 0, factor.isFinite else {
             throw DistributionError(what: "a factor of \(factor)", why: "durations are scaled by numbers from 0 up")

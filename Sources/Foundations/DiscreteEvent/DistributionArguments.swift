@@ -14,7 +14,7 @@ extension Distribution.Form: CustomStringConvertible {
         }
     }
 
-    /// Throws the first thing that is wrong with the parameters.
+    /// Throws an error for the first invalid parameter.
     func validate() throws(DistributionError) {
         switch self {
         case .constant(let value):

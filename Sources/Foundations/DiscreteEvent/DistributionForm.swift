@@ -97,7 +97,7 @@ extension Distribution.Form {
     /// The quantile of a gamma of scale 1, of a probability from the lower or the upper end.
     ///
     /// GSL's inversion fails for some arguments, with NaN or silently with a wrong number (seen in 2.7 for coefficients
-    /// of variation below 0.03 and above 2.7), so its answer is checked and, where wrong, found by bisection.
+    /// of variation below 0.03 and above 2.7), so its answer is checked and, if wrong, found by bisection.
     private static func standardGammaQuantile(_ probability: Double, shape: Double, lower: Bool) -> Double {
         if probability <= 0 { return lower ? 0 : .infinity }
         func isTooLow(_ x: Double) -> Bool {

@@ -1,6 +1,6 @@
 public import CProcessor
 
-/// The future of one simulation: payloads in order of time, ties in order of scheduling.
+/// The future events of one simulation, ordered by time and then by order of scheduling.
 ///
 /// Times are integer nanoseconds. Each pending event has a place (a slot in the list) with a 128-bit key:
 ///
@@ -10,8 +10,8 @@ public import CProcessor
 /// order of events, always. The earliest event is found by a tournament tree (`EventTournament.swift`), by comparisons
 /// that are arithmetic rather than branches, because the branches would be unpredictable.
 ///
-/// Taking an event leaves its key until it is known what comes next: nearly every handler schedules something, and that
-/// first schedule then takes the same place, with one walk through the tournament instead of two.
+/// Taking an event leaves its key in place for now. Nearly every handler schedules something, and that first new event
+/// reuses the place, with one walk through the tournament instead of two.
 ///
 /// Bounds: times in 0 ..< 2^62 ns (146 years), 2^24 events pending, 2^40 - 2 (10^12) schedules between two
 /// `removeAll()`; beyond them it traps. Memory grows with the largest number pending and is reused; steady state
@@ -26,7 +26,7 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     @usableFromInline var freeCount = 0
     /// Places from here on were never used.
     @usableFromInline var usedPlaces = 0
-    /// The next sequence number, in its place above the bits of the place; 0 is never given out.
+    /// The next sequence number, shifted above the place bits; 0 is never used.
     @usableFromInline var sequence = Self.firstSequence
     /// True while the first event is taken and its place is not reused yet.
     @usableFromInline var isFirstTaken = false
@@ -114,7 +114,7 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
         return true
     }
 
-    /// Forgets every event and starts again at time 0 and sequence 1, keeping the storage.
+    /// Removes all events and restarts at time 0 and sequence 1, keeping the storage.
     @inlinable
     public mutating func removeAll() {
         tournament.removeAll()
@@ -152,7 +152,7 @@ extension EventList {
     /// Up to this many places the list stays in the processor's nearer caches.
     @inlinable @inline(__always) static var cachedWidth: Int { 4096 }
 
-    /// Starts to load what the likely next event will need, while this one is handled.
+    /// Prefetches the likely next event's data while this one is handled.
     @inlinable @inline(never)
     static func prefetchUpcoming(_ tournament: EventTournament, _ payloads: UnsafeMutablePointer<Payload>) {
         let place = place(tournament.likelyFirst(without: place(tournament.first))) & (tournament.width &- 1)

@@ -1,10 +1,10 @@
 /// Names one scheduled event, so that it can be cancelled.
 ///
-/// A token stays harmless after its event was taken or cancelled, also when its place serves another event by then. It
-/// dies with `EventList.removeAll()`, which restarts the numbering: keep none across replications.
+/// A token is harmless after its event was taken or cancelled, even if another event has its place by then.
+/// `EventList.removeAll()` restarts the numbering and invalidates all tokens, so don't keep one across runs.
 @frozen
 public struct EventToken: Sendable, Equatable, BitwiseCopyable {
-    /// Sequence number above, place below; 0 is no event. The lower half of the event's key.
+    /// The lower half of the event's key: the sequence number in the upper bits, the place in the lower; 0 is no event.
     @usableFromInline let stamp: UInt64
 
     /// A token of no event: cancelling it returns false.

@@ -3,13 +3,13 @@ public import CProcessor
 /// A tournament tree: keys at numbered leaves, the smaller of each pair above them, and the minimum at the root.
 ///
 /// A changed key is compared with one sibling on each level. Their positions follow from the leaf alone, so the CPU can
-/// load them all before any comparison is resolved. In a heap each step depends on the previous comparison: measured,
-/// that takes twice as long, and time buckets no less, up to 65,536 keys.
+/// load them all before any comparison is resolved. In a heap each step depends on the previous comparison: in
+/// measurements with up to 65,536 keys, a heap took twice as long, and time buckets were no faster.
 @frozen @usableFromInline
 struct EventTournament {
-    /// The top is at 1, the winner of 2i and 2i + 1 at i, the places from `width` on.
+    /// The root is at index 1, the winner of 2i and 2i + 1 is at i, and the places begin at `width`.
     @usableFromInline var nodes: UnsafeMutablePointer<UInt128>
-    /// Places, a power of two.
+    /// The number of places, a power of two.
     @usableFromInline let width: Int
 
     /// The key of an empty place.
@@ -67,7 +67,7 @@ struct EventTournament {
         return best
     }
 
-    /// Starts to load the lowest levels above a place; the higher ones are used often enough to be cached.
+    /// Prefetches the lowest levels above a place; the higher ones are used often enough to be cached.
     @inlinable @inline(__always)
     func prefetchPath(from place: Int) {
         for level in 0..<6 { prefetch(nodes + (width &+ place) &>> level) }

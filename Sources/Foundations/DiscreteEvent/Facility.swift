@@ -1,7 +1,7 @@
 /// A single server with a first-in, first-out queue.
 ///
-/// Offers are made in the order of their arrivals, as a simulation meets them. Where nothing interrupts the work, its
-/// whole future is known on arrival, so that waiting costs no events.
+/// Work is offered in arrival order, as the simulation produces it. If nothing interrupts the work, its end is known on
+/// arrival, so waiting needs no events.
 public struct Facility: Sendable, Equatable {
     /// When the server has done all work offered so far, in ns.
     public private(set) var freeAt: Int64 = 0
@@ -12,7 +12,7 @@ public struct Facility: Sendable, Equatable {
 
     /// Start and end, in ns, of work of `service` ns that arrives at `arrival`.
     ///
-    /// An arrival earlier than one before it waits behind it all the same; negative service counts as none.
+    /// Work that arrives out of order still queues behind earlier offers. A negative service time counts as 0.
     public mutating func offer(arrival: Int64, service: Int64) -> (start: Int64, finish: Int64) {
         lastArrival = max(lastArrival, arrival)
         let service = max(service, 0)

@@ -4,7 +4,7 @@ import Synchronization
 /// The tabulated quantile function of one distribution. Immutable once made, and never freed.
 ///
 /// The body has 512 cells of equal probability. Its outer 16 cells on either side are tabulated again in 512 cells, and
-/// the outer 16 of those once more; what lies beyond (2^-15 of the probability on either side) is evaluated exactly.
+/// the outer 16 of those once more; the rest (2^-15 of the probability on either side) is evaluated exactly.
 @usableFromInline
 final class QuantileTable: @unchecked Sendable {
     let form: Distribution.Form
@@ -28,7 +28,7 @@ final class QuantileTable: @unchecked Sendable {
             for index in 0...cells { (values + index).initialize(to: value(Double(index) / Double(cells))) }
         }
 
-        /// The chord's value at a position in 0 ..< 1; NaN where there is none.
+        /// The interpolated value at a position in 0 ..< 1; NaN if the cell can't be interpolated.
         func interpolated(_ position: Double) -> Double {
             let scaled = position * Double(cells)
             let cell = min(Int(scaled), cells - 1)
@@ -37,7 +37,7 @@ final class QuantileTable: @unchecked Sendable {
     }
 
     private static let cells = 512
-    /// The part of a ladder that belongs to the next one, and how many of them there are.
+    /// The fraction of a ladder that the next one covers, and the number of ladders.
     private static let outer = 0x1p-5
     private static let tails = 2
     private static let tables = Mutex<[Key: QuantileTable]>([:])
@@ -47,7 +47,7 @@ final class QuantileTable: @unchecked Sendable {
         let offset: Double
     }
 
-    /// The one table of these arguments; they are validated when it is first made.
+    /// The shared table for these arguments, which are validated when it is first created.
     static func shared(_ form: Distribution.Form, offset: Double) throws(DistributionError) -> QuantileTable {
         try form.validate()
         try Distribution.Form.checkDuration(offset, "the offset")
@@ -84,7 +84,8 @@ final class QuantileTable: @unchecked Sendable {
         if !straight { blankWhereChordsFail() }
     }
 
-    /// Ladders in storage that is never freed, like what they point to: reading them counts no references.
+    /// Stores ladders in memory that is never freed, like their values, so that reading them needs no reference
+    /// counting.
     private static func immortal(_ ladders: [Ladder]) -> UnsafeBufferPointer<Ladder> {
         let storage = UnsafeMutableBufferPointer<Ladder>.allocate(capacity: ladders.count)
         _ = storage.initialize(from: ladders)
@@ -109,11 +110,12 @@ final class QuantileTable: @unchecked Sendable {
     /// The exact quantile at a probability, for a table already validated.
     func exact(_ p: Double) -> Double { Self.quantile(form, offset, p: p, q: 1 - p) }
 
-    /// The quantile at a probability in (0, 1): the narrowest ladder's chord, or exact where none is good enough.
+    /// The quantile at a probability in (0, 1): interpolated in the narrowest ladder, or exact if none is precise
+    /// enough.
     func interpolated(_ p: Double) -> Double {
         let fromBelow = p < 0.5
         let ladders = fromBelow ? lowerTails : upperTails
-        // The way to the ladder's far end; exact, since a ladder's width is a power of two.
+        // The relative position in the ladder; exact, since a ladder's width is a power of two.
         var position = (fromBelow ? p : 1 - p) * (1 / Self.outer)
         var index = 0
         while index < ladders.count, position < 1 {
@@ -127,7 +129,7 @@ final class QuantileTable: @unchecked Sendable {
 
     /// Marks the outer cells of each ladder, and those with a corner, so that a sample there takes the slow path.
     private func blankWhereChordsFail() {
-        // Where a distribution is made of straight lines, chords fail at its corners alone.
+        // For a piecewise linear distribution, interpolation fails only at the corners.
         let outerCells = form.corners.isEmpty ? Int(Double(Self.cells) * Self.outer) : 0
         for index in 0..<outerCells {
             body.values[index] = .nan

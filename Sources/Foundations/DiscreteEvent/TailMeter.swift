@@ -1,16 +1,16 @@
 import Glibc
 import Randomness
 
-/// Importance sampling: distributions with oversampled tails, and the likelihood ratio of what was drawn from them.
+/// Importance sampling: distributions with oversampled tails, and the likelihood ratio of their draws.
 ///
-/// A tilted draw takes, with a small probability, one tail's quantile at a probability that is log-uniform in
-/// 1e-12 ... 1, so that every decade of the tail is met equally often, and otherwise draws as always. The likelihood
-/// ratio of a draw at tail probability q is 1 / ((1 - s) + s g(q)) with g(q) = 1 / (q ln 1e12), where s is the share of
-/// tail draws: never more than 1 / (1 - s), so that no single draw can weigh much too much.
+/// With a small probability, a tilted draw takes one tail's quantile at a probability that is log-uniform in 1e-12 ...
+/// 1, so that every decade of the tail is sampled equally often. Otherwise it draws normally. The likelihood ratio of a
+/// draw at tail probability q is 1 / ((1 - s) + s g(q)) with g(q) = 1 / (q ln 1e12), where s is the fraction of tail
+/// draws. It never exceeds 1 / (1 - s), so no single draw can dominate.
 ///
 /// A meter and the distributions it made belong to one thread, and the distributions must not outlive it.
 public final class TailMeter {
-    /// One tail of one distribution, in what was drawn since the last `reset`.
+    /// The draws from one distribution and its tails since the last `reset`.
     public struct Tally: Sendable, Equatable {
         /// Draws of the distribution.
         public var draws = 0
@@ -35,11 +35,11 @@ public final class TailMeter {
         for index in tallies.indices { tallies[index] = Tally() }
     }
 
-    /// A distribution with other tails, whose draws this meter weighs.
+    /// A distribution with tilted tails, whose draws this meter weights.
     ///
     /// - Parameters:
-    ///   - lower: the share of draws from the lower tail; 0 or more, and with `upper` below 1.
-    ///   - upper: the share of draws from the upper tail.
+    ///   - lower: the fraction of draws from the lower tail; 0 or more, and with `upper` below 1.
+    ///   - upper: the fraction of draws from the upper tail.
     ///   - extreme: the tail probability below which a draw counts as extreme.
     public func tilted(_ base: Distribution, lower: Double, upper: Double, extreme: Double) -> Distribution {
         precondition(lower >= 0 && upper >= 0 && lower + upper < 1)
@@ -102,7 +102,7 @@ final class TailTilt: @unchecked Sendable {
             above = exp(TailTilt.logFloor * (uniform - body - lower) / upper)
             below = 1 - above
         }
-        // The ends are no probabilities of a continuous distribution.
+        // Exclude 0 and 1, which a continuous distribution never draws.
         below = min(max(below, 0x1p-53), 1 - 0x1p-53)
         above = min(max(above, 0x1p-53), 1 - 0x1p-53)
         let density = body + lower * TailTilt.density(below) + upper * TailTilt.density(above)

@@ -1,10 +1,10 @@
 /// The list of all figures that a run counts or measures besides its downtime and milestones.
 ///
-/// Outcomes, journals, results, samples, statistics and pages follow from it, in this order. Journals have a figure
-/// under its name, as a coding key.
+/// Outcomes, journals, results, samples, statistics and pages are derived from this list, in this order. Journals use a
+/// figure's name as its coding key.
 package enum Figure: Int, CaseIterable, CodingKey {
-    /// Writes that a deposed master had acknowledged, also while it was cut off, and that its successor never got, or
-    /// that were in no file when their master came back.
+    /// Lost writes: those that a deposed master acknowledged, even while partitioned, and that its successor never got,
+    /// and those that were in no file when their master came back.
     case writesLost
     /// Shards whose keys no server has any more, in its memory or in its files.
     case shardsEmptied
@@ -14,20 +14,20 @@ package enum Figure: Int, CaseIterable, CodingKey {
     case falseFailovers
     /// Servers that are not back at the horizon.
     case serversAway
-    /// Machines whose loss alone would be fatal at the horizon.
+    /// Workers whose loss alone would be fatal at the horizon.
     case fatalMachines
     /// Servers whose event loop blocked on storage after the fault, for longer than a write may take.
     case stalledServers
     /// The longest of these waits, up to the horizon.
     case longestStall
-    /// Time up to the horizon in which some slot could not be read from its master, and from no replica either.
+    /// The time up to the horizon in which some slot could not be read from its master, and in which it could not be
+    /// read from a replica either.
     case readOutage
     case readOutageWithReplicas
-    /// Bytes that a server sends on the cluster bus in a second before the fault, on average, and the most that one
-    /// sends in one.
+    /// Bytes per second that a server sends on the cluster bus before the fault: the mean, and the peak of any server.
     case busAtRest
     case busHighestAtRest
-    /// The same after it: on average in the second in which they send most, and the most that one sends in one.
+    /// Bytes per second after the fault: the mean over servers in the busiest second, and the peak of any server.
     case busBusiest
     case busHighest
 

@@ -1,9 +1,9 @@
-/// The moments every failover passes, over the nodes the fault did not hit, about those it hit: their one list.
-/// Results, journals, statistics, tables and charts follow from it.
+/// The stages of every failover, as the unaffected nodes observe them about the nodes that the fault hit. Results,
+/// journals, statistics, tables and charts are derived from this list.
 package enum Milestone: Int, CaseIterable, Sendable {
     /// First and last PFAIL set on a victim.
     case firstSuspected, lastSuspected
-    /// The first majority decision.
+    /// The first FAIL by quorum.
     case failed
     /// The first survivor whose cluster_state is fail.
     case stateDown
@@ -35,7 +35,7 @@ package enum Milestone: Int, CaseIterable, Sendable {
         }
     }
 
-    /// Nil for a name that no version of the tool has given one.
+    /// Nil for a name that no version of the tool has used.
     package init?(named name: String) {
         guard let found = Milestone.allCases.first(where: { $0.name == name }) else { return nil }
         self = found

@@ -1,18 +1,18 @@
 /// A number or a yes-or-no result of a run, with its name in results.
 ///
-/// Statistics, expectations, sweeps and rare events all speak of these, so that a name means the same everywhere.
+/// Statistics, expectations, sweeps and rare events all use these, so that a name means the same everywhere.
 package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
     /// A replica was promoted.
     case promoted
-    /// At the horizon every slot takes writes and every running server's cluster_state is ok.
+    /// At the horizon every slot accepts writes and every running server's cluster_state is ok.
     case recovered
     /// Recovered, but some master that had replicas has none, or some pod is missing.
     case withoutReplica, withoutPod
-    /// Time with at least one slot that takes no writes; endless if it had not ended at the horizon.
+    /// The time in which at least one slot refuses writes; infinite if it had not ended at the horizon.
     case anySlotUnserved
-    /// Time without writes of the slots that fared worst; endless likewise.
+    /// The write downtime of the worst slots; infinite if it had not ended at the horizon.
     case worstSlotUnserved
-    /// When it was reached, after the fault; endless if it never was.
+    /// When the milestone was reached, after the fault; infinite if it never was.
     case milestone(Milestone)
     case figure(Figure)
 
@@ -68,7 +68,7 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
         self = found
     }
 
-    /// Other names for the same: those of a sample's fields.
+    /// Aliases for the quantities: the names of a sample's fields.
     package static let aliases: [(name: String, quantity: Quantity)] = [
         ("promoted", .promoted), ("recovered", .recovered), ("withoutReplica", .withoutReplica),
         ("withoutPod", .withoutPod), ("anySlotUnserved", .anySlotUnserved),
@@ -103,7 +103,7 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
         }
     }
 
-    /// A sentence with a value that is not 0, and of which cases it is: "on average".
+    /// A sentence for a nonzero value. `cases` says which runs it describes: "on average".
     package func sentence(_ value: String, _ cases: String) -> String {
         switch self {
         case .promoted, .withoutReplica, .withoutPod: "\(title) in \(value) of the cases"
@@ -113,7 +113,7 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
         }
     }
 
-    /// The same where it is 0.
+    /// The sentence for a value of 0.
     package var sentenceForNone: String {
         switch self {
         case .promoted: "No replica is promoted"

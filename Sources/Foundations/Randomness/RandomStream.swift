@@ -1,7 +1,7 @@
 /// A stream of uniforms: xoshiro256++ (Blackman & Vigna), 32 bytes of state, a value.
 ///
-/// One stream belongs to one (replication, purpose, entity), so that a change in one component's draws affects no
-/// other's: common random numbers need no bookkeeping. Copying a stream copies its future.
+/// One stream belongs to one (run, purpose, entity), so that a change in one component's draws affects no other's:
+/// common random numbers need no bookkeeping. Copying a stream copies its future.
 @frozen
 public struct RandomStream: Sendable, Equatable {
     @usableFromInline var s0: UInt64
@@ -19,7 +19,7 @@ public struct RandomStream: Sendable, Equatable {
         s3 = splitMix64(&state)
     }
 
-    /// The stream named by (seed, replication, purpose, entity).
+    /// The stream named by (seed, run, purpose, entity).
     @inlinable
     public init(seed: UInt64, replication: UInt64, purpose: StreamPurpose, entity: UInt64) {
         self.init(key: mixed(mixed(mixed(mixed(0x5265_6865_6172_7365, seed), replication), purpose.rawValue), entity))

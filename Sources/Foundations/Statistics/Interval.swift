@@ -23,6 +23,6 @@ package struct Estimate: Sendable, Equatable {
         self.interval = interval
     }
 
-    /// A value that is known.
+    /// An exactly known value.
     package init(exactly value: Double) { self.init(value: value, interval: Interval(low: value, high: value)) }
 }

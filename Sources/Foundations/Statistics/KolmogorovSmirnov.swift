@@ -1,6 +1,6 @@
 import Glibc
 
-/// The largest gap between two distribution functions, and how likely chance alone makes one as large.
+/// The largest gap between two distribution functions, and the probability of such a gap by chance.
 package struct KolmogorovSmirnov: Sendable, Equatable {
     /// In 0 ... 1.
     package let distance: Double

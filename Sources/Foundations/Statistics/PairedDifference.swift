@@ -1,8 +1,9 @@
-/// Two systems under common random numbers: the second minus the first, replication by replication.
+/// Two systems under common random numbers: the second minus the first, run by run.
 package struct PairedDifference: Sendable, Equatable {
     /// A summary of the differences, second minus first.
     package let differences: Summary
-    /// The correlation of the pairs in -1 ... 1: what common random numbers gained. 0 where one side does not vary.
+    /// The correlation of the pairs in -1 ... 1, which shows the gain from common random numbers. 0 if one side does
+    /// not vary.
     package let correlation: Double
 
     /// Nil if there are no pairs, the counts differ, or a value is not a number.

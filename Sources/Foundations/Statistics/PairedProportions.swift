@@ -15,9 +15,9 @@ package struct PairedProportions: Sendable, Equatable {
 
     package var count: Int { both + onlyFirst + onlySecond + neither }
 
-    /// The second share minus the first, with Newcombe's interval for paired data: Wilson's intervals of the two shares
-    /// joined by squaring and adding, less what their correlation takes away (Statistics in Medicine 17, 1998, method
-    /// 10). Unlike Student's it does not shrink to a point where the pairs happen to agree.
+    /// The second proportion minus the first, with Newcombe's interval for paired data: the two Wilson intervals
+    /// combined by squaring and adding, corrected for their correlation (Statistics in Medicine 17, 1998, method 10).
+    /// Unlike Student's interval, it does not shrink to a point if the pairs happen to agree.
     package func difference(confidence: Double = 0.95) -> Estimate {
         let (one, other) = (both + onlyFirst, both + onlySecond)
         guard let first = Proportion(one, of: count), let second = Proportion(other, of: count) else {

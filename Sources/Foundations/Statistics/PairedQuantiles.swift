@@ -2,18 +2,17 @@ import Randomness
 
 /// A quantile of two systems under common random numbers: the second minus the first.
 package enum PairedQuantiles {
-    /// Resamples behind an interval: the ends then lie within about a tenth of a standard error of where infinitely
-    /// many resamples would put them.
+    /// The number of resamples for an interval. The ends are then within about 0.1 standard errors of their limits for
+    /// infinitely many resamples.
     static let resamples = 1000
 
     /// The difference of the two quantiles, second minus first, with a paired bootstrap's percentile interval: pairs
-    /// are resampled with replacement, and both quantiles taken from the same drawn pairs, which keeps what the pairing
-    /// gains (Efron & Tibshirani, An Introduction to the Bootstrap, 1993, chapter 13).
+    /// are resampled with replacement, and both quantiles taken from the same drawn pairs, which preserves the benefit
+    /// of pairing (Efron & Tibshirani, An Introduction to the Bootstrap, 1993, chapter 13).
     ///
-    /// Where the sample does not reach beyond the quantile on one side of either system (`Summary.quantileEstimate`
-    /// has no end there), the bootstrap can't either, and the interval has no end on that side. Nil where there are no
-    /// pairs, the counts differ, a value is not a number, or both quantiles are infinite. The same arguments give the
-    /// same interval.
+    /// If either sample does not reach beyond the quantile on one side (`Summary.quantileEstimate` is unbounded there),
+    /// neither can the bootstrap, and the interval is unbounded on that side. Nil if there are no pairs, the counts
+    /// differ, a value is not a number, or both quantiles are infinite. The same arguments give the same interval.
     package static func difference(
         first: [Double], second: [Double], p: Double, confidence: Double = 0.95, seed: UInt64
     ) -> Estimate? {

@@ -42,7 +42,7 @@ package struct Proportion: Sendable, Equatable {
 }
 
 extension Interval {
-    /// Wilson's score interval of a share of `n` independent trials, where `n` need not be a whole number.
+    /// Wilson's score interval of a proportion of `n` independent trials, where `n` need not be a whole number.
     ///
     /// - Parameter z: standard deviations to each side: 1.96 for 95 %, 3.29 for 99.9 %.
     package static func wilson(share: Double, trials n: Double, deviations z: Double) -> Interval {

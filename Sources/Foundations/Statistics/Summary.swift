@@ -17,7 +17,7 @@ package struct Summary: Sendable, Equatable {
         guard !samples.isEmpty, !samples.contains(where: \.isNaN) else { return nil }
         sorted = samples.sorted()
         let n = Double(samples.count)
-        // In ascending order, so that the order of the observations cannot reach the last digit.
+        // Sum in ascending order, so that the order of the observations can't affect the last digit.
         let mean = sorted.reduce(0, +) / n
         let squares = sorted.reduce(0) { $0 + ($1 - mean) * ($1 - mean) }
         self.mean = mean
@@ -44,8 +44,8 @@ package struct Summary: Sendable, Equatable {
 
     /// The quantile at p with an interval between two observations, whatever the distribution.
     ///
-    /// The number of observations below the true quantile is binomial; the ends are the narrowest observations that
-    /// leave at most half of the error on either side, or infinite where even the outermost leaves more.
+    /// The number of observations below the true quantile is binomial. The ends are the innermost observations that
+    /// leave at most half of the error probability on each side, or infinite if even the outermost leaves more.
     package func quantileEstimate(_ p: Double, confidence: Double = 0.95) -> Estimate {
         let error = (1 - confidence) / 2
         let (n, probability) = (count, min(max(p, 0), 1))
@@ -57,7 +57,8 @@ package struct Summary: Sendable, Equatable {
             default: beta_probability(probability, Double(k), Double(n - k + 1))
             }
         }
-        // The lower end misses when fewer than its rank lie below, the upper when as many as its rank do.
+        // The lower end misses if fewer observations than its rank lie below the quantile, and the upper end if at
+        // least as many as its rank do.
         let low = Self.count(in: n) { chance(atLeast: $0) >= 1 - error }
         let high = Self.count(in: n) { chance(atLeast: $0) > error } + 1
         let value = quantile(probability)
@@ -68,18 +69,18 @@ package struct Summary: Sendable, Equatable {
         return Estimate(value: value, interval: interval)
     }
 
-    /// The quantile at p of durations of which some are endless (infinite): endless itself where it reaches one.
-    /// Between two endless ones interpolation has no value.
+    /// The quantile at p of durations that may be infinite. It is infinite if it reaches one, since interpolation
+    /// between infinite values is undefined.
     package func endlessQuantileEstimate(_ p: Double) -> Estimate {
         let estimate = quantileEstimate(p)
         return estimate.value.isNaN ? Estimate(value: .infinity, interval: estimate.interval) : estimate
     }
 
-    /// Where the median of `trials` new values of the same distribution lies with this probability, and as often below
-    /// as above it otherwise. An end between two endless values is endless.
+    /// The central interval that contains the median of `trials` new values from the same distribution with this
+    /// probability. An end between two infinite values is infinite.
     ///
-    /// The share of the distribution below the k-th of n values has a beta distribution; of an even number the lower of
-    /// the two middle ones bounds the median below, the upper above.
+    /// The fraction of the distribution below the k-th of n values has a beta distribution. For even n, the two middle
+    /// values bound the median from below and above.
     package func medianBand(ofTrials trials: Int, probability: Double) -> Interval {
         let (error, n) = ((1 - probability) / 2, max(trials, 1))
         func end(_ rank: Int, _ p: Double) -> Double {
@@ -89,13 +90,13 @@ package struct Summary: Sendable, Equatable {
         return Interval(low: end((n + 1) / 2, error), high: end(n / 2 + 1, 1 - error))
     }
 
-    /// The share of observations at or below a value.
+    /// The fraction of observations at or below a value.
     package func share(atMost value: Double) -> Double {
         let index = Self.count(in: count) { sorted[$0 - 1] <= value }
         return Double(index) / Double(count)
     }
 
-    /// How many of 1 ... n satisfy a condition that the first ones do and the others do not.
+    /// How many of 1 ... n satisfy a condition that holds for a prefix of them.
     private static func count(in n: Int, where holds: (Int) -> Bool) -> Int {
         var (low, high) = (0, n)
         while low < high {

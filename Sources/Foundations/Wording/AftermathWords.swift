@@ -4,14 +4,14 @@ package enum AftermathWords {
     package static let withoutPod = "some pod is not back"
     package static let withoutKeys = "all keys of some shard are gone"
 
-    /// Which machines the cluster can't lose as it ends; nil if it can lose each.
+    /// Names the workers whose loss would be fatal at the end; nil if there are none.
     package static func nextLoss(_ machines: [String]) -> String? {
         guard !machines.isEmpty else { return nil }
         let names = machines.count > 4 ? "any of \(machines.count) machines" : machines.joined(separator: " or ")
         return "After that, losing \(names) too would leave slots without a server."
     }
 
-    /// The same where it is another machine in each case; nil if that is seldom so.
+    /// The wording if the fatal worker differs between runs; nil if that is rare.
     package static func someLoss(_ share: Double) -> String? {
         guard share >= 0.05 else { return nil }
         return "After that, in \(Phrase.percent(share)) of the cases, losing one more machine can leave "

@@ -1,6 +1,6 @@
-/// Markdown as GitHub has it (GFM 0.29), of texts in which nothing is markup.
+/// Writes literal text as GitHub Flavored Markdown (GFM 0.29).
 package enum MarkdownText {
-    /// A text on one line in which nothing is markup, controls a terminal or turns the direction of what follows.
+    /// The text on one line, without active markup, terminal control characters or bidirectional controls.
     package static func escaped(_ text: String) -> String {
         var escaped = ""
         for scalar in text.unicodeScalars {
@@ -14,7 +14,7 @@ package enum MarkdownText {
             default: escaped.unicodeScalars.append(scalar)
             }
         }
-        // Four blanks in front would make a code block of it, two behind a line break.
+        // Four leading spaces would start a code block, and two trailing ones would make a line break.
         let trimmed = escaped.drop { $0 == " " }
         return String(trimmed[..<(trimmed.lastIndex { $0 != " " }.map(trimmed.index(after:)) ?? trimmed.startIndex)])
     }
@@ -27,13 +27,13 @@ package enum MarkdownText {
         return "\(fence)\(padding)\(line)\(padding)\(fence)"
     }
 
-    /// A fenced block of lines as they are, blanks included: what is to be copied.
+    /// A fenced block that keeps its lines verbatim, including whitespace, so that they can be copied.
     package static func block(_ lines: [String]) -> [String] {
         let fence = String(repeating: "`", count: max(3, (lines.map(longestFence).max() ?? 0) + 1))
         return [fence] + lines.map(harmless) + [fence]
     }
 
-    /// Without what would control a terminal or turn the direction of what follows.
+    /// The line without terminal control characters or bidirectional controls.
     private static func harmless(_ line: String) -> String {
         var text = ""
         for scalar in line.unicodeScalars {
@@ -50,7 +50,7 @@ package enum MarkdownText {
         text.split { $0 != "`" }.map(\.count).max() ?? 0
     }
 
-    /// A table's lines; without a header it has an empty one, as Markdown's tables always have one.
+    /// A table's lines. Markdown requires a header, so an empty one is added if there is none.
     ///
     /// - Parameter left: the left-aligned columns; the others are right-aligned.
     package static func table(header: [String], rows: [[String]], left: Set<Int>) -> [String] {

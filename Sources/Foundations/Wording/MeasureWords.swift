@@ -1,6 +1,6 @@
 /// The display names of a change's measures. Their names in JSON are an interface and stay as they are.
 package enum MeasureWords {
-    /// The beginning of a name and what is printed for it; the first that fits.
+    /// Name prefixes and their display text; the first match is used.
     private static let beginnings = [
         ("all is well again after ", "recovery rate after "), ("all is well again", "recovery rate"),
         ("nothing is missing at the end", "all pods and replicas are back"),

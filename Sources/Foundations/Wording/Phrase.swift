@@ -1,5 +1,4 @@
-/// Quantities as a person reads them: a unit that fits, and no more digits than mean something. The terminal and the
-/// reports say them with the same words.
+/// Formats quantities with a suitable unit and only significant digits. The terminal and the reports both use it.
 package enum Phrase {
     /// `a`, `a and b`, `a, b and c`
     package static func list(_ parts: [String], _ word: String = "and") -> String {
@@ -26,7 +25,7 @@ package enum Phrase {
         }
     }
 
-    /// Two durations in ns, with one unit where they share it; an end that is not finite is open, and said to be so.
+    /// Two durations in ns, with one unit if they share it. An infinite end is described as open.
     package static func interval(low: Double, high: Double) -> String {
         guard low.isFinite else { return high.isFinite ? "up to \(duration(high))" : "unknown" }
         guard high.isFinite else { return "\(duration(low)) or more" }
@@ -35,8 +34,8 @@ package enum Phrase {
         return "\(first.number) to \(last.number) \(last.unit)"
     }
 
-    /// A change in ns with the interval in which it lies, all in the unit of the largest: a change of next to nothing
-    /// is not to look like a thousand of something.
+    /// A change in ns with its interval, all in the unit of the largest value, so that a tiny change does not look like
+    /// a large number.
     package static func change(_ value: Double, low: Double, high: Double) -> String {
         let ends = [low, high].filter(\.isFinite)
         guard value.isFinite else { return duration(value) }
@@ -71,10 +70,10 @@ package enum Phrase {
 
     // MARK: Shares
 
-    /// A share of 1 in percent, with the digits that its sample can carry.
+    /// A fraction as a percentage, with as many digits as its sample supports.
     package static func percent(_ share: Double) -> String { "\(percentDigits(share)) %" }
 
-    /// Two shares of 1 in percent.
+    /// Two fractions as percentages.
     package static func percentInterval(low: Double, high: Double) -> String {
         "\(percentDigits(low)) to \(percent(high))"
     }
@@ -83,7 +82,7 @@ package enum Phrase {
         Digits.fixed(share * 100, share > 0 && share < 0.001 || share > 0.999 && share < 1 ? 3 : 1)
     }
 
-    /// How much of something is used, of 1: whole percents from a tenth on.
+    /// A utilisation as a percentage, in whole numbers from 10 % on.
     package static func use(_ share: Double) -> String {
         share.isFinite ? Digits.fixed(share * 100, share.magnitude < 0.1 ? 1 : 0) + " %" : "no end"
     }
@@ -96,7 +95,7 @@ package enum Phrase {
 
     // MARK: Things
 
-    /// A number of things that may be a mean.
+    /// A count, or a mean of counts.
     package static func amount(_ value: Double) -> String {
         if value.magnitude >= 100 || value == value.rounded() {
             return Digits.grouped(Int(max(-1e15, min(value.rounded(), 1e15))))
@@ -104,7 +103,7 @@ package enum Phrase {
         return Digits.shortest(value, value.magnitude >= 1 ? 1 : 3)
     }
 
-    /// An amount of which small ones matter too: three digits at least; not negative.
+    /// A non-negative amount with at least three digits, for cases in which small values matter.
     package static func small(_ value: Double) -> String {
         guard value.isFinite else { return "unbounded" }
         if value == 0 || value >= 1 { return amount(value) }
@@ -112,7 +111,7 @@ package enum Phrase {
         return Digits.shortest(value, 3)
     }
 
-    /// Things with their noun, whose plural ends with s.
+    /// A number with its noun, whose plural must end in s.
     package static func count(_ number: Int, _ noun: String) -> String {
         "\(Digits.grouped(number)) \(noun)\(number == 1 ? "" : "s")"
     }

@@ -10,7 +10,7 @@ package struct YAMLUnread: Sendable {
     private let items: Set<Int>
 
     /// - Parameters:
-    ///   - inItems: what is left out of those items of a listing that are of a kind, and have none of these words.
+    ///   - inItems: the keys to skip in list items of a given kind that contain none of the given words.
     package init(
         everywhere: [String: Set<String>], inItems: [String: Set<String>], ofKind kind: String, without words: [String],
         _ text: String

@@ -62,7 +62,7 @@ package struct YAMLProblem: Error, Equatable {
     package var place: YAMLValue.Position
 }
 
-/// Bounds that no input can exceed.
+/// Limits on the size of an input.
 package struct YAMLLimits: Sendable {
     package var depth: Int
     /// Each repetition by an alias counts.
