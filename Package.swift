@@ -34,32 +34,32 @@ let settings: [SwiftSetting] = [
     .enableUpcomingFeature("MemberImportVisibility"),
     .enableUpcomingFeature("ExistentialAny"),
     .treatAllWarnings(as: .error),
-    // Run-time exclusivity checks cost a third of an event. Debug builds, and so the tests, have them.
+    // Run-time exclusivity checks cost a third of an event's time. Debug builds, and so the tests, keep them.
     .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
 ]
 
-/// Code that runs once a command, a file or an answer. It is never optimised: that halves the first build, and costs a
-/// second where 5,000 pods are read.
+/// Code that runs once per command, file or result. It is never optimised, which halves the first build's time and adds
+/// a second when 5,000 pods are read.
 func seldom(_ name: String, _ dependencies: [Target.Dependency] = [], resources: [Resource]? = nil) -> Target {
     .target(
         name: name, dependencies: dependencies, path: path(name), resources: resources,
         swiftSettings: settings + unoptimised)
 }
 
-/// One by one, as a debug build compiles them: after a change only what changed.
+/// Compile files one by one, as in a debug build, so that only changed files are rebuilt.
 let unoptimised: [SwiftSetting] = [
     .unsafeFlags(["-Onone", "-no-whole-module-optimization", "-enable-batch-mode"], .when(configuration: .release))
 ]
 
-/// What runs in each replication or for each message of a live cluster, but not in each event.
+/// Code that runs once per simulation run or per message of a live cluster, but not for each event.
 func busy(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
     .target(name: name, dependencies: dependencies, path: path(name), swiftSettings: settings)
 }
 
-/// What every event passes through: optimised in debug builds too, as one module each, where the tests run millions of
-/// events. Assertions stay on.
+/// Code that runs for every event. It gets whole-module optimisation in debug builds too, because the tests run
+/// millions of events. Assertions stay on.
 func hot(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-    // With more than one thread whole-module optimisation writes an object file a source, as a debug build links them.
+    // With more than one thread, whole-module optimisation writes one object file per source, as a debug build expects.
     let whole = ["-O", "-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode"]
     let optimised: [SwiftSetting] = [.unsafeFlags(whole, .when(configuration: .debug))]
     return .target(name: name, dependencies: dependencies, path: path(name), swiftSettings: settings + optimised)
@@ -88,7 +88,7 @@ let package = Package(
     targets: [
         // GNU Scientific Library: distributions, quantiles, special functions.
         system("CGSL", "gsl", from: "libgsl-dev"),
-        // What Swift has no word for: a prefetch, and a minimum without a branch.
+        // Operations that Swift lacks: a prefetch, and a branch-free minimum.
         .systemLibrary(name: "CProcessor", path: path("CProcessor")),
         // OpenSSL: one function, SHA-256.
         system("CCrypto", "libcrypto", from: "libssl-dev"),
@@ -98,25 +98,25 @@ let package = Package(
         system("CYAML", "yaml-0.1", from: "libyaml-dev"),
         // libevent: a small HTTP server.
         system("CEvent", "libevent_openssl", from: "libevent-dev"),
-        // YAML and JSON in, trees with places out, within bounds.
+        // Parses YAML and JSON into trees with source positions, within size limits.
         hot("YAML", ["CYAML"]),
-        // What a replication says, by name, unit and meaning. Imports nothing.
+        // The names, units and meanings of a run's results. Imports nothing.
         busy("Quantities"),
-        // Numbers and Markdown as people read them: the same words on a terminal and in a report. Imports nothing.
+        // Formats numbers and Markdown, the same way for the terminal and for reports. Imports nothing.
         seldom("Wording"),
-        // JSON in, values out. Imports nothing.
+        // Parses JSON. Imports nothing.
         seldom("JSON"),
         // Named streams of uniforms. Imports nothing.
         hot("Randomness"),
-        // The kernel: event list, distributions, tallies. Knows no Redis.
+        // The simulation kernel: event list, distributions and tallies. Independent of Redis.
         hot("DiscreteEvent", ["Randomness", "CGSL", "CProcessor"]),
-        // Numbers in, claims with intervals out. Knows no simulation.
+        // Estimates with confidence intervals. Independent of the simulation.
         busy("Statistics", ["CGSL", "Randomness"]),
         // The protocol of Redis Cluster as a value: no clock, no socket, no file.
         hot("RedisCluster", ["Randomness"]),
         // Kubernetes' rules as functions of objects: scheduler, binder, controllers.
         hot("Kubernetes", ["Randomness"]),
-        // What the user said, validated: topology, environment, scenario.
+        // The user's validated input: topology, environment and scenario.
         hot("SystemModel", ["Quantities", "DiscreteEvent", "Kubernetes", "RedisCluster"]),
         // Whether a cluster survives a fault, given what is known about it.
         busy("Survival", ["SystemModel", "Kubernetes", "RedisCluster"]),
@@ -124,15 +124,15 @@ let package = Package(
         seldom(
             "Runbook", ["SystemModel", "Kubernetes", "RedisCluster", "Wording"],
             resources: [.embedInCode("Scripts/steps.sh")]),
-        // How much a system needs and how much it has: memory, files, traffic, threads, and load by simulation.
+        // Required and available capacity: memory, files, traffic, threads, and simulated load.
         hot(
             "Capacity",
             ["SystemModel", "Statistics", "DiscreteEvent", "RedisCluster", "Kubernetes", "Randomness"]),
-        // Text as people save and paste it in; trees with places, or what is wrong in which line, out.
+        // Parses saved or pasted text into trees with source positions, or reports errors by line.
         seldom("SavedText", ["CCrypto", "YAML", "RedisCluster"]),
-        // What containers run, followed to the servers that it starts and the files that it writes.
+        // Traces a container's commands to the servers that they start and the files that they write.
         seldom("ContainerScripts", ["SavedText", "Kubernetes"]),
-        // Manifests, environment and scenario files in; a SystemModel or diagnostics out.
+        // Reads manifests, environment and scenario files into a SystemModel, or reports diagnostics.
         seldom(
             "ModelFile",
             [
@@ -140,20 +140,20 @@ let package = Package(
                 "ContainerScripts", "SavedText", "YAML", "SystemModel", "Quantities", "Kubernetes", "DiscreteEvent",
                 "RedisCluster",
             ]),
-        // What a careful engineer remarks about a model as it was read: a small file each, and one list.
+        // Static checks of a model: one small file per finding, and one list of them all.
         seldom(
             "Findings",
             [
                 "ModelFile", "SavedText", "Survival", "Wording", "SystemModel", "Kubernetes", "DiscreteEvent",
                 "RedisCluster", "Randomness",
             ]),
-        // What a model's own demand adds to it: how long servers load the dataset, and copy it.
+        // Derives the times to load and copy the dataset from a model's workload.
         seldom("Dataset", ["ModelFile", "Capacity", "SystemModel", "RedisCluster"]),
-        // The world: processes, network, storage and control plane joined in simulated time.
+        // The simulation of processes, network, storage and control plane.
         hot(
             "ClusterModel",
             ["SystemModel", "Quantities", "DiscreteEvent", "RedisCluster", "Kubernetes", "Randomness", "CProcessor"]),
-        // Replications on all cores, summaries, forecasts.
+        // Runs on all cores, with summaries and forecasts.
         busy(
             "Experiments",
             [
@@ -161,7 +161,7 @@ let package = Package(
                 "Kubernetes",
                 "Randomness",
             ]),
-        // What an application's client library makes of a failover, watching the simulated world.
+        // How an application's client library experiences a simulated failover.
         hot("Clients", ["ClusterModel", "SystemModel", "RedisCluster", "Randomness"]),
         // The verdict and the durations of each fault, from runs that are simulated once and on demand.
         busy(
@@ -177,8 +177,8 @@ let package = Package(
                 "Assessment", "ClusterModel", "Survival", "SystemModel", "Statistics", "DiscreteEvent", "RedisCluster",
                 "Kubernetes", "Randomness",
             ]),
-        // Questions with one answer: what to change, which timeout, who is back when.
-        // It looks at each replication, which is a second of `losses`: the whole build would wait half a minute for it.
+        // Advice: what to change, which timeout to use, and when clients recover. It inspects each run, which costs
+        // `losses` a second; optimising it would add half a minute to the build.
         seldom(
             "Advice",
             [
@@ -194,9 +194,9 @@ let package = Package(
         busy("RESP"),
         // One connection to one server: sockets by Dispatch, TLS, AUTH, timeouts.
         busy("RedisClient", ["RESP", "COpenSSL"]),
-        // What was seen of a live cluster, as a value and as a file of JSON lines.
+        // Observations of a live cluster, as a value and as a file of JSON lines.
         busy("Recording", ["RedisCluster", "JSON"]),
-        // What of a cluster's life is kept, and how it stands in numbers: values without I/O.
+        // The retained history of a cluster, and its metrics. No I/O.
         busy("FlightRecorder", ["Recording", "RedisCluster", "Survival", "SystemModel", "Kubernetes", "ModelFile"]),
         // Pages and metrics over HTTP, on one thread.
         seldom("StatusServer", ["CEvent", "COpenSSL"]),
@@ -209,20 +209,20 @@ let package = Package(
                 "LiveCluster", "RedisClient", "RESP", "RedisCluster", "ModelFile", "SystemModel", "DiscreteEvent",
                 "Capacity",
             ]),
-        // A live cluster as the files of a model.
+        // Writes a live cluster as the files of a model.
         seldom(
             "LiveModel",
             [
                 "LiveCluster", "LiveCapacity", "ModelFile", "SavedText", "RedisClient", "RESP", "RedisCluster",
                 "SystemModel", "DiscreteEvent",
             ]),
-        // Starts a program: the part of glibc that Swift does not see.
+        // Starts a program, using the parts of glibc that Swift does not import.
         c("CLaunch"),
-        // Preloaded into a lab's servers: storage that is really slow.
+        // Preloaded into a lab's servers to slow down their storage.
         c("SlowStorage"),
-        // Between an application and a cluster: what becomes of its requests.
+        // A proxy between an application and a cluster that records the outcome of its requests.
         busy("RequestTap", ["RedisClient", "RESP"]),
-        // A real cluster of our own, and a scenario's faults inflicted on it.
+        // Starts a real cluster, and injects a scenario's faults into it.
         seldom(
             "Lab",
             [
@@ -233,18 +233,18 @@ let package = Package(
         seldom(
             "CapacityChecks",
             ["Capacity", "Lab", "RedisClient", "RESP", "SystemModel", "DiscreteEvent", "RedisCluster", "Randomness"]),
-        // A recording held against the simulation.
+        // Compares a recording with the simulation.
         hot(
             "Replay",
             [
                 "Recording", "Experiments", "ClusterModel", "SystemModel", "Statistics", "DiscreteEvent",
                 "RedisCluster", "Randomness", "Wording",
             ]),
-        // The results of commands as typed values, to and from JSON. Knows no simulation.
+        // The results of commands as typed values, to and from JSON. Independent of the simulation.
         seldom("Results", ["Quantities", "Wording", "JSON"]),
-        // Results in, pages for people out; charts by gnuplot. Knows no simulation.
+        // Renders results as pages, with charts by gnuplot. Independent of the simulation.
         seldom("Reports", ["Results", "SystemModel", "CCrypto", "Quantities", "Wording", "JSON"]),
-        // How the program looks names up where glibc is linked into it.
+        // Name resolution for builds that link glibc statically.
         c("CNameLookup"),
         // The command line: options, subcommands and exit statuses.
         seldom(
@@ -263,7 +263,7 @@ let package = Package(
         .executableTarget(
             name: "rehearse", dependencies: ["Commands", "CNameLookup"], path: path("rehearse"),
             swiftSettings: settings + unoptimised),
-        // Stands in front of glibc's malloc in the benchmark, and counts.
+        // Wraps glibc's malloc to count allocations in the benchmark.
         c("AllocationCounter"),
         .executableTarget(
             name: "rehearse-bench",

@@ -15,7 +15,7 @@ package struct FormulaCampaign: Sendable {
         self.onCase = onCase
     }
 
-    /// Measures memory, which is what differs between versions.
+    /// Measures memory, the only quantity that differs between versions.
     package func runMemory() async throws -> [MeasuredCase] {
         try await measurements.withServer { server in
             let cases = try await memory(server)

@@ -5,7 +5,7 @@ import RedisClient
 package import RedisCluster
 package import SystemModel
 
-/// Measures on real servers what the formulas of sizing predict.
+/// Measures on real servers the values that the sizing formulas predict.
 package struct FormulaMeasurements: Sendable {
     /// The path on Debian.
     package static let usualBinary = "/usr/bin/redis-server"

@@ -2,8 +2,8 @@ import Capacity
 import CapacityChecks
 import Foundation
 
-// Measures what the formulas of sizing predict on real servers, and prints the Swift file that keeps it:
-// `measure-capacity [SERVER...]`, or `make capacity-checks`. Of servers after the first, memory alone.
+// Measures the values that the sizing formulas predict on real servers, and prints the Swift file that stores them:
+// `measure-capacity [SERVER...]`, or `make capacity-checks`. For servers after the first, only memory is measured.
 
 func say(_ text: String) { FileHandle.standardError.write(Data((text + "\n").utf8)) }
 

@@ -2,12 +2,12 @@ import ClusterModel
 import ModelFile
 import SystemModel
 
-/// How much processor time a large cluster takes, without waiting for a whole replication.
+/// How much processor time a large cluster takes, without waiting for a whole run.
 struct LargeCluster {
     private let nodes: Int
     private let simulation: ClusterSimulation
 
-    /// - Parameter directory: of the shipped `models/six-processes`.
+    /// - Parameter directory: the path of the shipped `models/six-processes`.
     init(nodes: Int, directory: String) throws {
         let loaded = try ModelReader.read(directory: directory, overrides: ["cluster.masters=\(nodes / 2)"])
         self.nodes = loaded.model.shape.nodes

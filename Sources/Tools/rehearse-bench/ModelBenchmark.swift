@@ -5,14 +5,14 @@ import ClusterModel
 struct ModelBenchmark {
     let name: String
     let simulation: ClusterSimulation
-    /// The fault, if there is one, strikes this long before a replication's end, ns.
+    /// The fault, if there is one, strikes this long before a run's end, ns.
     let faultBeforeEnd: Int64
-    /// Simulated seconds that a CPU second must reach; nil if nothing is asked.
+    /// The target in simulated seconds per CPU second; nil if there is none.
     let targetPace: Double?
 
     /// Prints the rates, median (min-max) of the rounds of `seconds` CPU seconds each, on the calling thread.
     func run(rounds: Int, seconds: Double, pholdRate: Double, targets: inout Targets) {
-        // The first replications pay for storage that the others reuse.
+        // The first runs allocate storage that the others reuse.
         for index in 0..<Self.warmUp { _ = simulation.replicate(index) }
         var replicationRates: [Double] = []
         var eventRates: [Double] = []
@@ -32,10 +32,10 @@ struct ModelBenchmark {
         reportAllocations(&targets)
     }
 
-    /// Replications that are run before anything is measured.
+    /// The number of runs before anything is measured.
     private static let warmUp = 5
 
-    /// As many replications as fit into the CPU time, from index 0 on.
+    /// Simulates as many runs as fit into the CPU time, from index 0 on.
     private func round(_ seconds: Double) -> (count: Int, events: Int, simulated: Int64, used: Double) {
         var (count, simulated) = (0, Int64(0))
         let before = simulation.eventsDispatched
@@ -50,8 +50,8 @@ struct ModelBenchmark {
         return (count, simulation.eventsDispatched - before, simulated, used)
     }
 
-    /// Counts what is allocated while events happen, in replications that were run before: the steady state. Only what
-    /// the scenario itself does to the cluster, at one instant, may allocate.
+    /// Counts allocations during events in the steady state, by repeating earlier runs. Only the scenario's own steps
+    /// may allocate.
     private func reportAllocations(_ targets: inout Targets) {
         var allocations: UInt = 0
         let before = simulation.eventsDispatched

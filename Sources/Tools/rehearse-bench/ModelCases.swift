@@ -10,12 +10,12 @@ struct ModelCases {
         let name: String
         let model: SystemModel
         let scenario: Scenario
-        /// Simulated seconds that a CPU second must reach; nil if nothing is asked.
+        /// The target in simulated seconds per CPU second; nil if there is none.
         var targetPace: Double?
     }
 
     /// - Parameters:
-    ///   - directory: of the shipped `models/six-processes`.
+    ///   - directory: the path of the shipped `models/six-processes`.
     ///   - word: only cases whose names contain it are run; nil is all.
     init(directory: String, named word: String?) throws {
         let six = try ModelReader.read(directory: directory)
@@ -45,7 +45,7 @@ struct ModelCases {
         }
     }
 
-    /// Nothing happens for this long.
+    /// A scenario without faults that lasts this long.
     private static func idle(seconds: Int64) -> Scenario {
         Scenario(name: "idle", question: "", parameters: [], timeline: [], horizon: seconds * 1_000_000_000)
     }

@@ -1,9 +1,8 @@
 import DiscreteEvent
 import Randomness
 
-/// PHOLD, the customary benchmark of event lists (Fujimoto 1990): a fixed number of events is pending; each one that
-/// happens touches the state of its logical process and schedules one more, at a random process after an exponential
-/// time.
+/// PHOLD, the standard benchmark of event lists (Fujimoto 1990). A fixed number of events is pending. Each event
+/// updates the state of its logical process and schedules another at a random process after an exponential time.
 ///
 /// Everything is integer arithmetic on shared numbers, so that every engine executes the same events in the same order,
 /// whatever its language and C library: increments are exponential with mean 1 ms, linear between 1025 tabulated
@@ -17,8 +16,8 @@ struct Phold {
         Int64(Distribution.exponential(mean: 1e6).quantile(min(Double(index) / 1024, 1 - 0x1p-16)))
     }
 
-    /// The result of a run. The checksum sums, over all events, the time since the process's last one times the
-    /// process's count of events so far: it differs as soon as two events change places.
+    /// The result of a run. The checksum sums, over all events, the time since the process's last event times its event
+    /// count so far, so it changes if any two events are swapped.
     struct Timing {
         var checksum: UInt64
         var cpuSeconds: Double

@@ -1,4 +1,4 @@
-/// Events per CPU second of the event list under PHOLD, ours and the rivals', in interleaved rounds of one run.
+/// Compares the events per CPU second of our event list and rival engines under PHOLD, in interleaved rounds.
 struct PholdBenchmark {
     static let allSizes = [64, 1024, 65_536]
     var sizes = allSizes

@@ -1,7 +1,7 @@
 import Foundation
 import Randomness
 
-/// The engines anyone can install from PyPI, run beside ours on the same events: Cimba (C) and SimPy (Python).
+/// Rival engines from PyPI that run the same events as ours: Cimba (C) and SimPy (Python).
 ///
 /// They live in a virtual environment under `.build-bench`, with the numbers both sides share: the table of increments
 /// and SimPy's draws. Each run is a process of its own that times its own loop by thread CPU time.
@@ -19,7 +19,7 @@ struct Rivals {
     private var draws: URL { directory.appending(path: "draws.bin") }
     private var driver: URL { directory.appending(path: "phold_cimba.so") }
 
-    /// Installs what is missing and writes the shared numbers, enough for runs of `simpyEvents` events by SimPy.
+    /// Installs missing packages and writes the shared numbers, enough for runs of `simpyEvents` events by SimPy.
     init(root: URL, largestPending: Int, simpyEvents: Int) throws {
         directory = root.appending(path: ".build-bench")
         scripts = root.appending(path: "Sources/Tools/rehearse-bench/rivals")
@@ -29,7 +29,7 @@ struct Rivals {
         }
         let probe = "import simpy, importlib.util as u; assert u.find_spec('cimba')"
         if (try? Self.output(python.path, ["-c", probe])) == nil {
-            // The engine needs none of what Cimba's Python side depends on.
+            // The engine does not need the dependencies of Cimba's Python package.
             _ = try Self.output(python.path, ["-m", "pip", "install", "--quiet", "--no-deps", "cimba", "simpy"])
         }
         let source = scripts.appending(path: "phold_cimba.c").path

@@ -1,6 +1,6 @@
 import Foundation
 
-/// Measures `rehearse watch` beside 60 real servers to which nothing happens.
+/// Measures `rehearse watch` on 60 idle real servers.
 struct WatchBenchmark {
     let program: String
 
@@ -88,7 +88,7 @@ struct WatchBenchmark {
 
     private static func text(_ path: String) -> String { (try? String(contentsOfFile: path, encoding: .utf8)) ?? "" }
 
-    /// Of the process and of its children that have ended: fields 14 to 17 of its stat file.
+    /// The CPU time of the process and its exited children: fields 14 to 17 of its stat file.
     private static func cpuSeconds(of process: Process) throws -> Double {
         let stat = text("/proc/\(process.processIdentifier)/stat")
         let ticks = (stat.split(separator: ")").last ?? "").split(separator: " ").dropFirst(11).prefix(4)

@@ -1,8 +1,8 @@
 import Experiments
 import SystemModel
 
-/// Compares two workers with one on the same replications: by wall clock, which needs two idle cores, and by CPU time,
-/// which rises if the workers share anything. Two separate processes reach 1.9 at most.
+/// Compares two threads with one on the same runs: by wall clock, which needs two idle cores, and by CPU time, which
+/// rises if the threads share anything. Two separate processes reach a speedup of at most 1.9.
 struct WorkerScaling {
     let name: String
     let model: SystemModel
