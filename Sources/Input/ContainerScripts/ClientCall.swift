@@ -1,6 +1,6 @@
-/// A command line of redis-cli, valkey-cli or redis-trib.rb, as they read it.
+/// A parsed command line of redis-cli, valkey-cli or redis-trib.rb.
 package struct ClientCall {
-    /// Nil for the server on the same machine.
+    /// Nil for the local server.
     package private(set) var host: String?
     private(set) var password: String?
     package private(set) var asksForPassword = false
@@ -13,7 +13,7 @@ package struct ClientCall {
     package private(set) var masterID: String?
     /// The commands for the server.
     package private(set) var orders: [[String]] = []
-    /// There are options that only the pod knows.
+    /// Whether some options are known only inside the pod.
     package private(set) var hasUnknownOptions = false
 
     package static let names = ["redis-cli", "valkey-cli", "redis-trib.rb", "redis-trib"]
@@ -27,8 +27,8 @@ package struct ClientCall {
     ]
 
     /// - Parameters:
-    ///   - words: with the program's name, as `ShellText` has them.
-    ///   - input: what it reads, a command a line, where it is given none.
+    ///   - words: the command line, including the program name, in `ShellText` representation.
+    ///   - input: standard input, with one command per line. Used if the command line has no command.
     package init(_ words: ArraySlice<String>, input: String?) {
         let isOld = ShellRun.name(of: words.first ?? "").hasPrefix("redis-trib")
         var rest = words.dropFirst()
@@ -91,7 +91,7 @@ package struct ClientCall {
         orders.lazy.map { $0.map { $0.lowercased() } }.first { $0.starts(with: ["cluster", "failover"]) }
     }
 
-    /// `AUTH` among the commands.
+    /// Whether the commands include `AUTH`.
     package var logsIn: Bool { orders.contains { $0.first?.lowercased() == "auth" } }
 
     private static let questions: Set<String> = [

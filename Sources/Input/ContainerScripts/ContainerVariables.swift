@@ -15,10 +15,10 @@ package struct ContainerVariables {
     private static let longestGain = 65_536
 
     /// - Parameters:
-    ///   - node: the container as the manifest has it, which tells what variables hold whose values are not known.
-    ///   - secret: whether the values of a Secret are empty, by key; nil if it is not among the manifests. What they
-    ///     are is never asked, so that no output can show it.
-    ///   - configMap: of the pod's namespace, by its name; nil if it is not among the manifests.
+    ///   - node: the container's manifest, which shows the source of variables whose values are unknown.
+    ///   - secret: whether each value of a Secret is empty, by key; nil if the Secret is not among the manifests. The
+    ///     values themselves are never requested, so no output can show them.
+    ///   - configMap: looks up a ConfigMap in the pod's namespace by name; nil if it is not among the manifests.
     package init(
         of container: Container, node: YAMLNode? = nil, secret: (String) -> [String: Bool]? = { _ in nil },
         configMap: (String) -> ConfigMap?
@@ -67,7 +67,7 @@ package struct ContainerVariables {
         values[name] = ""
     }
 
-    /// With the variables that a script sets, whose values may be unknown.
+    /// Returns a copy with the variables that a script sets, whose values may be unknown.
     package func overridden(by assigned: [String: String]) -> ContainerVariables {
         var variables = self
         for (name, value) in assigned {
@@ -79,7 +79,7 @@ package struct ContainerVariables {
 
     package subscript(name: String) -> String? { values[name] }
 
-    /// Whether it has a value, known or not, and not an empty one.
+    /// Whether the variable has a non-empty value, known or not.
     package func isSet(_ name: String) -> Bool { names.contains(name) && values[name] != "" }
 
     func isPodName(_ name: String) -> Bool { fields[name] == "metadata.name" }
@@ -97,7 +97,7 @@ package struct ContainerVariables {
         return ["HOSTNAME", "POD_IP", "POD_NAME", "PODIP", "MY_POD_IP", "MY_POD_NAME"].contains(name)
     }
 
-    /// With `$(NAME)` replaced, as the kubelet does it in commands and arguments; what is unknown stays.
+    /// Expands `$(NAME)` as the kubelet does in commands and arguments. Unknown variables are left as they are.
     package func substituted(_ text: String) -> String {
         guard text.contains("$") else { return text }
         var gained = 0

@@ -8,7 +8,7 @@ package struct LineEdit: Equatable {
         case delete
     }
 
-    /// A part of what a match is replaced by.
+    /// A part of the replacement text.
     fileprivate enum Piece: Equatable {
         case text(String)
         /// The text that the group with this number matched; 0 is the whole match.
@@ -18,10 +18,10 @@ package struct LineEdit: Equatable {
     fileprivate var address: LinePattern?
     fileprivate var action: Command
 
-    /// Bytes that one command may add to a text.
+    /// The most bytes that one command may add to a text.
     private static let longestGain = 1 << 20
 
-    /// Lines that it deletes become nil.
+    /// Deleted lines become nil.
     func apply(to lines: inout [WrittenFile.Line?]) {
         let address = address.map(CompiledPattern.init)
         var gained = 0
@@ -42,7 +42,7 @@ package struct LineEdit: Equatable {
     }
 }
 
-/// A regular expression as sed takes it.
+/// A regular expression in sed's syntax.
 private struct LinePattern: Equatable {
     var text: String
     var isExtended: Bool
@@ -65,7 +65,7 @@ private final class CompiledPattern {
     let isValid: Bool
     private var expression = regex_t()
 
-    /// A redis.conf has no longer lines.
+    /// No line of a redis.conf is longer than this.
     private static let longestLine = 10_000
 
     init(_ pattern: LinePattern) {
@@ -133,7 +133,7 @@ struct LineEditReader {
         return edits
     }
 
-    /// False at the end.
+    /// Returns false at the end of the script.
     private mutating func skip(_ blanks: String) -> Bool {
         rest = rest.drop { blanks.unicodeScalars.contains($0) }
         return !rest.isEmpty

@@ -11,7 +11,7 @@ package struct ServerStart {
     package var unseen: String?
     /// The words of that command.
     package var unseenWords: [String] = []
-    /// The `REDIS_*` and `VALKEY_*` variables that scripts set for it, as `ShellText` has them.
+    /// The `REDIS_*` and `VALKEY_*` variables that scripts set for the server, in `ShellText` representation.
     package var assignedVariables: [String: String] = [:]
     /// The shell that stays the container's first process while the server runs, if one does.
     package var keeper: String?
@@ -23,7 +23,7 @@ package struct ServerStart {
     package var isUnwatched = false
     /// The files that scripts delete before the server starts, in this container or in earlier ones.
     package var deleted = WrittenFiles.Deletions()
-    /// A program on the way that can't be run.
+    /// A program in the start sequence that can't be run.
     package var denied: ShellRun.Denial?
 
     package static func isServer(_ word: String) -> Bool {
@@ -32,7 +32,7 @@ package struct ServerStart {
     }
 }
 
-/// A script that a ConfigMap puts into a container.
+/// A script that is mounted into a container from a ConfigMap.
 package struct MountedScript {
     /// Its name in messages: `start.sh of ConfigMap redis`.
     package var name: String
@@ -57,7 +57,7 @@ package struct ServerStartReader {
     package var identity: (String) -> String = { $0 }
     /// Whether a path is in a volume that is empty when the container starts.
     package var startsEmpty: (String) -> Bool = { _ in false }
-    /// The pod's name, if one pod is followed.
+    /// The pod's name, if a specific pod is traced.
     package var hostname: String?
 
     /// Programs that may take the server's name as an argument without starting it.
@@ -98,7 +98,7 @@ package struct ServerStartReader {
         return start
     }
 
-    /// `tail -f /dev/null`, `sleep infinity`
+    /// Whether a command keeps running, such as `tail -f /dev/null` or `sleep infinity`.
     private static func lasts(_ command: ShellRun.Command) -> Bool {
         switch command.name {
         case "tail": command.words.contains { $0.hasPrefix("-") && $0.lowercased().contains("f") }
@@ -167,7 +167,7 @@ struct ShellCall {
 
 /// The arguments of redis-server: a configuration file, and options.
 package struct ServerCommandLine {
-    /// Nil if none is named: it can only be the first argument.
+    /// Nil if no file is named. The file can only be the first argument.
     package private(set) var file: String?
     package private(set) var options: [String]
 

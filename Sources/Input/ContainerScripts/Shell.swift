@@ -1,7 +1,7 @@
-/// The kind of shell. What matters is whether it execs the last command of `-c`. A shell that doesn't stays the
+/// The kind of shell. Shells differ in whether they exec the last command of `-c`. A shell that doesn't stays the
 /// container's first process, and SIGTERM never reaches the server.
 enum Shell {
-    /// execute_cmd.c, optimize_connection_fork; zsh and ksh are like it.
+    /// See optimize_connection_fork in bash's execute_cmd.c. zsh and ksh behave the same way.
     case bash
     /// busybox's shell, as in Alpine Linux.
     case ash
@@ -38,7 +38,7 @@ enum Shell {
         }
     }
 
-    /// The official images that are made from Alpine Linux have busybox's shell only.
+    /// Official images based on Alpine Linux have only busybox's shell.
     static func lacksBash(_ image: String) -> Bool {
         let path = (image.split(separator: "@").first ?? "").split(separator: "/")
         let parts = (path.last ?? "").split(separator: ":")
@@ -46,7 +46,7 @@ enum Shell {
             && !path.contains("bitnami")
     }
 
-    /// As messages call it.
+    /// The name used in messages.
     var name: String {
         switch self {
         case .bash: "bash"

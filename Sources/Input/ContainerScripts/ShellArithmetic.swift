@@ -3,9 +3,9 @@ struct ShellArithmetic {
     private var rest: [UInt8]
     private var index = 0
     private var depth = 0
-    /// Nil if only the pod knows it.
+    /// Returns a variable's value; nil if it is known only inside the pod.
     private let variable: (String) -> Int?
-    /// Variables that it has set, in order; nil if the value is not known.
+    /// The variables that the expression has assigned, in order. A value is nil if it is unknown.
     private(set) var assigned: [(name: String, value: Int?)] = []
 
     private static let binary: [(marks: [String], level: Int)] = [

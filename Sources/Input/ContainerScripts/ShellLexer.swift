@@ -1,4 +1,4 @@
-/// Words, redirections and what separates commands.
+/// Splits a script into words, redirections and command separators.
 struct ShellLexer {
     enum Token {
         /// An unquoted word may be a reserved word.
@@ -80,7 +80,7 @@ struct ShellLexer {
         return .separator(String(text[index - 1]))
     }
 
-    /// An operator with its file, or with the end of its here-document.
+    /// Reads a redirection operator with its file or its here-document delimiter.
     private mutating func redirection(of descriptor: String = "1") -> Token {
         let start = index
         while let here, "<>&|-".unicodeScalars.contains(here) { index += 1 }
@@ -159,7 +159,7 @@ struct ShellLexer {
                 copySingleQuoted(to: &word, interpretsEscapes: true)
             case "`": copyBackquoted(to: &word)
             case "(":
-                // `list=(a b)`; else a function's name ends here.
+                // `list=(a b)` is an array; otherwise a function's name ends here.
                 guard word.last == "=" else { return (String(word), isBare) }
                 copyGroup(to: &word)
             default:
@@ -250,7 +250,7 @@ struct ShellLexer {
         }
     }
 
-    /// A text as a shell reads it in double quotes: a line of a here-document.
+    /// Reads a line of a here-document as if it were in double quotes.
     static func quoted(_ line: String) -> String {
         guard line.utf8.contains(where: { $0 == 0x24 || $0 == 0x60 || $0 == 0x5C }) else { return line }
         var lexer = ShellLexer(line)
@@ -259,7 +259,7 @@ struct ShellLexer {
         return String(word)
     }
 
-    /// From an opening bracket to the one that closes it, as written.
+    /// Copies the text from an opening bracket to the matching closing bracket, unchanged.
     private mutating func copyGroup(to word: inout String.UnicodeScalarView) {
         let end = Self.endOfGroup(in: text, from: index)
         word += text[index..<end]

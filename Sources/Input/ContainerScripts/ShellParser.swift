@@ -56,7 +56,7 @@ struct ShellParser {
 
     // MARK: Statements
 
-    /// Up to one of the reserved words, or to what closes a group.
+    /// Parses statements up to one of the reserved words, or to the end of a group.
     private mutating func list(until ends: [String]) -> [ShellScript.Statement] {
         var statements: [ShellScript.Statement] = []
         while let token = next {
@@ -226,7 +226,7 @@ struct ShellParser {
             guard next != nil else { break }
             advance()
             arms.append((patterns, list(until: ["esac"])))
-            // A closing bracket that closes nothing.
+            // Skip an unmatched closing bracket.
             take(mark: ")")
             take(mark: ";;")
         }

@@ -23,21 +23,21 @@ enum ShellPrograms {
         "kubectl", "hash", "is_boolean_yes",
     ]
 
-    /// Whether it prints nothing.
+    /// Whether the program prints nothing.
     static func isSilent(_ name: String) -> Bool { silent.contains(name) || movers.contains(name) }
 
-    /// Whether it prints something from the given files without changing them.
+    /// Whether the program prints something from the given files without changing them.
     static func reads(_ name: String) -> Bool { seekers.contains(name) || readers.contains(name) }
 
-    /// Whether it changes something, and seldom fails.
+    /// Whether the program has side effects and seldom fails.
     static func does(_ name: String) -> Bool {
         silent.contains(name) || movers.contains(name) || printers.contains(name)
     }
 
-    /// Whether its exit status is a test result.
+    /// Whether the program's exit status is a test result.
     static func asks(_ name: String) -> Bool { seekers.contains(name) || askers.contains(name) }
 
-    /// The output of a program; nil if it is unknown. Texts are as `ShellText` has them.
+    /// The output of a program; nil if it is unknown. Texts are in `ShellText` representation.
     static func output(
         of words: ArraySlice<String>, input: String?, hostname: String?, file: (String) -> String?, _ shell: Shell
     ) -> String? {

@@ -132,7 +132,7 @@ extension ShellRun {
         let mayLeave = ShellScript.leaves(body)
         for value in values.prefix(Self.mostRounds) {
             assign(name, value)
-            // Something unknown may be any number of words.
+            // An unknown value may expand to any number of words.
             guard round(body, isOpen: mayLeave || value.hasPrefix("$")) else { break }
         }
         return .success

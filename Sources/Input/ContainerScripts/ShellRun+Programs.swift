@@ -10,7 +10,7 @@ extension ShellRun {
         var isLast = false
         /// It replaces the shell.
         var isExec = false
-        /// Variables that are set for it alone.
+        /// Variables that are set for this command only.
         var variables: [(name: String, value: String)] = []
 
         var arguments: ArraySlice<String> { words.dropFirst() }
@@ -82,7 +82,7 @@ extension ShellRun {
         }
     }
 
-    /// Runs a command, whatever it is.
+    /// Runs a command of any kind.
     mutating func call(_ call: Call) -> ExitStatus {
         depth += 1
         defer { depth -= 1 }
@@ -143,7 +143,7 @@ extension ShellRun {
         }
     }
 
-    /// Takes an unconditional exit. A conditional one only marks what follows as doubtful.
+    /// Takes an unconditional exit. A conditional exit only marks the following commands as doubtful.
     mutating func leave(_ way: Exit) {
         let isDoubtful =
             switch way {
@@ -331,9 +331,9 @@ extension ShellRun {
     }
 }
 
-/// Programs that end by running what follows on their command line.
+/// Wrapper programs, which run the rest of their command line.
 enum ShellRunners {
-    /// For each: the number of its own arguments, and its options that take a value.
+    /// For each program: the number of its own arguments, and its options that take a value.
     private static let all: [String: (arguments: Int, valued: [String])] = [
         "exec": (0, ["-a"]), "env": (0, ["-u", "-C"]), "nice": (0, ["-n"]), "ionice": (0, ["-c", "-n"]),
         "nohup": (0, []), "ruby": (0, []), "setsid": (0, []), "stdbuf": (0, []), "command": (0, []), "builtin": (0, []),
@@ -343,7 +343,7 @@ enum ShellRunners {
         "runuser": (0, ["-u"]),
     ]
 
-    /// Nil for another program.
+    /// The wrapped command; nil if the program is not a wrapper.
     static func rest(
         of words: ArraySlice<String>
     ) -> (words: ArraySlice<String>, variables: [(name: String, value: String)])? {

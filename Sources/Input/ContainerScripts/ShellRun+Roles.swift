@@ -1,7 +1,7 @@
-/// Role checks in hooks: only a master has anything to hand over.
+/// Role checks in hooks: only a master has a role to hand over.
 extension ShellRun {
-    /// Whether grep searches the server's role output for a role other than master. What depends on it never runs on a
-    /// master.
+    /// Whether grep searches the server's role output for a role other than master. Commands that depend on such a
+    /// match never run on a master.
     func isNoMasters(_ name: String, _ call: Call) -> Bool {
         guard ["grep", "egrep", "fgrep"].contains(name), let input = context.input, input.text == nil else {
             return false

@@ -1,6 +1,6 @@
 /// Programs that run others, such as `exec`, `env`, `kubectl exec` and `xargs`.
 extension ShellRun {
-    /// Nil for a program that runs no other.
+    /// Nil if the program is not a wrapper.
     mutating func lead(_ first: String, _ call: Call) -> ExitStatus? {
         if !context.isConditional, process.pod == nil, let denial = denial(of: first) {
             self.denial = self.denial ?? denial
@@ -41,7 +41,7 @@ extension ShellRun {
             why: found.isExecutable ? "\(image) has no bash" : "it is \(found.name), whose mode is not executable")
     }
 
-    /// Some scripts install it first.
+    /// Some scripts install bash first.
     private var lacksBash: Bool { Shell.lacksBash(image) && !commands.contains { $0.name == "apk" } }
 
     private func needsMissingBash(_ script: String) -> Bool {

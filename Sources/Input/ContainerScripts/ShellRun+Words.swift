@@ -10,7 +10,7 @@ extension ShellRun {
         case list([String])
     }
 
-    /// The words that a word becomes.
+    /// Expands a word and splits it into fields.
     mutating func fields(of word: ShellScript.Word) -> [String] {
         if word.isBare, word.text.utf8.contains(0x7B), let words = ShellBraces.expanded(word.text) {
             return words.flatMap { expand($0, splits: true, keepsEmpty: false) }
@@ -18,7 +18,7 @@ extension ShellRun {
         return expand(word.text, splits: true, keepsEmpty: !word.isBare)
     }
 
-    /// The one text that a word becomes.
+    /// Expands a word without splitting it.
     mutating func value(of text: String) -> String { expand(text, splits: false, keepsEmpty: true).first ?? "" }
 
     private mutating func expand(_ text: String, splits: Bool, keepsEmpty: Bool) -> [String] {
@@ -60,7 +60,7 @@ extension ShellRun {
         return told
     }
 
-    /// Words that are being put together.
+    /// Accumulates the words of an expansion.
     private struct Words {
         private var words: [String] = []
         private var current = ""
@@ -175,7 +175,8 @@ extension ShellRun {
         return isOpen ? nil : false
     }
 
-    /// Set by the image, the container's runtime, or the kubelet, which has some for each Service.
+    /// Whether the variable is set by the image, the container runtime, or the kubelet, which sets some for each
+    /// Service.
     private static func isOfSystem(_ name: String) -> Bool {
         ["HOSTNAME", "HOME", "PATH", "PWD", "USER", "SHELL", "LANG", "RANDOM"].contains(name)
             || ["_HOST", "_PORT", "_VERSION"].contains(where: name.hasSuffix) || name.contains("_PORT_")
@@ -304,7 +305,7 @@ extension ShellRun {
         }
     }
 
-    /// `${NAME%PATTERN}`; something unknown stays what it is.
+    /// `${NAME%PATTERN}`. An unknown value is left unchanged.
     private static func cut(_ value: String, _ pattern: String, fromEnd: Bool, _ isLongest: Bool) -> String {
         guard ShellText.isKnown(value), value.utf8.count <= 1000 else { return value }
         let characters = Array(value)

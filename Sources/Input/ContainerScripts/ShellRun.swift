@@ -7,7 +7,7 @@ import Kubernetes
 /// If a condition is known only in the pod, all branches run and their commands are marked. Time and memory are bounded
 /// for any script.
 package struct ShellRun {
-    /// A program that is run.
+    /// A program invocation.
     package struct Command {
         enum Redirection: Equatable {
             case output(file: String, appends: Bool)
@@ -18,7 +18,7 @@ package struct ShellRun {
 
         /// Its position in execution order.
         fileprivate(set) var number = 0
-        /// Its name and its arguments, as `ShellText` has them.
+        /// The program name and arguments, in `ShellText` representation.
         package var words: [String]
         var redirections: [Redirection] = []
         /// It depends on a condition that only the pod can evaluate.
@@ -39,9 +39,9 @@ package struct ShellRun {
         var isSubstituted = false
         /// The shell that stays the container's first process while it runs, if one does.
         var keeper: String?
-        /// The directory in which it starts; empty for the container's own.
+        /// The directory in which it starts; empty for the container's working directory.
         var directory = ""
-        /// Where `kubectl exec` runs it; nil in the container itself.
+        /// The pod in which `kubectl exec` runs it; nil if it runs in this container.
         package var pod: String?
         /// The password that redis-cli sends, as far as it is known; nil if it has none.
         package var password: String?
@@ -56,11 +56,11 @@ package struct ShellRun {
     /// How a command ends.
     enum ExitStatus {
         case success, failure
-        /// It does something, and seldom fails.
+        /// The command has side effects and seldom fails.
         case done
         /// An unknown program.
         case other
-        /// It tests something that only the pod knows.
+        /// The command tests something that is known only inside the pod.
         case question
     }
 
@@ -76,7 +76,7 @@ package struct ShellRun {
     /// The state of a shell, or of the container before any shell starts.
     struct Process {
         var shell: Shell?
-        /// The shell that is the container's first process already.
+        /// The shell that already is the container's first process.
         var keeper: String?
         /// The number of its last command, which may replace the shell.
         var last: Int?
@@ -135,7 +135,7 @@ package struct ShellRun {
     package let environment: ContainerVariables
     /// The script that is mounted at a path; nil if that is not known.
     let script: (String) -> MountedScript?
-    /// The pod's own name, where one pod is followed.
+    /// The pod's name, if a specific pod is traced.
     package var hostname: String?
 
     package var commands: [Command] = []
@@ -187,7 +187,7 @@ package struct ShellRun {
         commands[commands.count - 1].number = commands.count
     }
 
-    /// All that ran before one of the commands; all where it is nil.
+    /// The commands that ran before `end`, or all commands if it is nil.
     func commands(before end: Command?) -> ArraySlice<Command> {
         guard let end, let index = commands.lastIndex(where: { $0.number == end.number }) else { return commands[...] }
         return commands[..<index]
@@ -295,7 +295,7 @@ package struct ShellRun {
         return exitStatus
     }
 
-    /// Each command reads what the one before it prints.
+    /// Runs a pipeline: each command reads the output of the previous one.
     mutating func pipe(_ parts: [ShellScript.Statement]) -> ExitStatus {
         let before = context
         defer { context = before }

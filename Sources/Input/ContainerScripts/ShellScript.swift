@@ -1,9 +1,9 @@
 /// A parsed shell script, which `ShellRun` traces.
 struct ShellScript {
-    /// A word without its quotes, as `ShellText` has it.
+    /// A word without its quotes, in `ShellText` representation.
     struct Word: Equatable {
         var text: String
-        /// Without quotes.
+        /// The word was not quoted.
         var isBare = true
     }
 
@@ -34,7 +34,7 @@ struct ShellScript {
         var end: String
         /// Nothing in it is expanded: `<< 'END'`.
         var isLiteral: Bool
-        /// Lines lose the tabs that they begin with: `<<- END`.
+        /// Leading tabs are stripped from each line: `<<- END`.
         var stripsTabs: Bool
         var lines: [String] = []
     }

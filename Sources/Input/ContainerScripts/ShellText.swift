@@ -25,14 +25,14 @@ package enum ShellText {
         return String(plain)
     }
 
-    /// A text that no shell expands any more.
+    /// Protects a text from further shell expansion.
     package static func literal(_ text: String) -> String {
         guard text.utf8.contains(where: { $0 == 0x24 || $0 == 0x60 }) else { return text }
         return String(
             String.UnicodeScalarView(text.unicodeScalars.map { $0 == "$" || $0 == "`" ? inert($0) : $0 }))
     }
 
-    /// Something that only the pod knows, as one word.
+    /// Represents a value that is known only inside the pod, as one word.
     static func unknown(_ text: String) -> String {
         var word = String.UnicodeScalarView()
         for scalar in text.unicodeScalars where scalar != quoted {
@@ -41,7 +41,7 @@ package enum ShellText {
         return String(word)
     }
 
-    /// Nothing in it is expanded in the pod.
+    /// Whether the text has no expansions left to evaluate in the pod.
     package static func isKnown(_ text: some StringProtocol) -> Bool {
         !text.utf8.contains { $0 == 0x24 || $0 == 0x60 }
     }
@@ -52,7 +52,7 @@ package enum ShellText {
         return String(rest.prefix { $0.utf8.allSatisfy(ShellScript.isOfName) })
     }
 
-    /// The parts between spaces.
+    /// Splits a text at the separators.
     package static func split(_ text: String, at separators: String = " \t\n") -> [String] {
         let separators = Array(separators.unicodeScalars)
         return text.unicodeScalars.split { separators.contains($0) }.map { String(String.UnicodeScalarView($0)) }

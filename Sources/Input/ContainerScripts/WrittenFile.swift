@@ -5,11 +5,11 @@ import SavedText
 package struct WrittenFile: Equatable {
     package struct Line: Equatable {
         package var text: String
-        /// Nothing in it is expanded in the pod.
+        /// The line has no expansions left to evaluate in the pod.
         package var isKnown: Bool
     }
 
-    /// A file as it is before any script runs, and what sed does to it then.
+    /// A file as it is before any script runs, and the sed edits that are then applied to it.
     package struct Original: Equatable {
         package var path: String
         /// The container in which the path applies.
@@ -26,7 +26,7 @@ package struct WrittenFile: Equatable {
     package private(set) var unfollowed: [String] = []
     /// Commands that try to change it although it is read-only.
     package private(set) var refused: [String] = []
-    /// Something in it was written in an `if` or a `case`.
+    /// Part of the file was written inside an `if` or a `case`.
     package var isConditional: Bool { hasConditionalEdits || !conditionalLines.isEmpty }
     /// The lines that were appended under a condition.
     package var conditionalLines: [String] = []
@@ -35,12 +35,12 @@ package struct WrittenFile: Equatable {
 
     /// The most commands that are listed.
     private static let longestList = 3
-    /// A hand-written script has no more edits than this.
+    /// The limit on edits. No hand-written script has more.
     private static let mostEdits = 50
 
     init(original path: String, in container: Container) { original = Original(path: path, container: container) }
 
-    /// - Parameter text: as a shell's words have it, with their expansions.
+    /// - Parameter text: in the representation of shell words, including their expansions.
     init(text: String) {
         let parts = SourceFile.lines(of: text).map { Line(String($0)) }
         isOpen = parts.last?.text != ""
@@ -85,7 +85,7 @@ package struct WrittenFile: Equatable {
 }
 
 extension WrittenFile.Line {
-    /// - Parameter text: as a shell's words have it.
+    /// - Parameter text: in the representation of shell words.
     init(_ text: String) { self.init(text: ShellText.plain(text), isKnown: ShellText.isKnown(text)) }
 }
 
@@ -95,7 +95,7 @@ extension [LineEdit] {
         applied(to: texts.map { WrittenFile.Line(text: $0, isKnown: true) })
     }
 
-    /// One for each line; nil if it is deleted.
+    /// Returns one result per line, nil if the line is deleted.
     func applied(to lines: [WrittenFile.Line]) -> [WrittenFile.Line?] {
         var edited = lines.map(Optional.some)
         for edit in self { edit.apply(to: &edited) }

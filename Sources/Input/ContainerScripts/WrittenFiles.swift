@@ -54,7 +54,7 @@ package struct WrittenFiles {
         if !command.isSubstituted { printed = output }
     }
 
-    /// A command with what it works on.
+    /// A command with its operands.
     private struct Call {
         var name: String
         /// In the representation of `ShellText`.
@@ -62,7 +62,7 @@ package struct WrittenFiles {
         var input: WrittenFile?
         var command: ShellRun.Command
 
-        /// Without options.
+        /// The arguments that are not options.
         var files: [String] { arguments.filter { !$0.hasPrefix("-") }.map(ShellText.plain) }
 
         /// The start of the command, for messages.

@@ -4,7 +4,7 @@ import RedisCluster
 package import SystemModel
 
 extension LoadedModel {
-    /// Derives the dataset times that environment.yaml omits from the model's demand and the servers' CPU share.
+    /// Derives the dataset times that environment.yaml omits from the model's workload and the servers' CPU share.
     package var withDataset: LoadedModel {
         let busy = model.environment.process.busyNeighbours
         guard case .kubernetes(let deployment) = model.deployment else { return withTimes(cores: nil) }

@@ -2,12 +2,12 @@
 ///
 /// They hold scripts and configuration files, whose characters are not YAML syntax.
 struct BlockScalars {
-    /// How far the key of the scalar above is indented.
+    /// The indentation of the current block scalar's key.
     private var parent: Int?
 
     /// Whether a line belongs to a block scalar.
     ///
-    /// - Parameter indentation: its leading white space in columns; nil if it holds nothing else.
+    /// - Parameter indentation: its leading white space in columns; nil if the line is blank.
     mutating func holds(_ line: Substring, indentation: Int?) -> Bool {
         if let parent {
             guard let indentation, indentation <= parent else { return true }
@@ -31,7 +31,7 @@ struct BlockScalars {
             || before.first == 33
     }
 
-    /// Columns of the dashes before a key: `- - key: |` is as deep as its key, `- |` as its dash.
+    /// The indentation including list dashes: `- - key: |` is as deep as its key, and `- |` as its dash.
     private static func depthOfKey(_ line: Substring) -> Int {
         let bytes = Array(line.utf8.drop { $0 == 32 || $0 == 9 })
         var depth = 0

@@ -1,7 +1,6 @@
-/// Something in the user's input that is wrong.
-///
-/// It says where, what is there, why that can't be, and what to write instead, in the form compilers use, so that
-/// editors jump to it: `file:line:column: what: why; write instead`.
+/// An error in the user's input.
+/// It gives the location, the input, the reason and the correction. It has the format that compilers use, so that
+/// editors can jump to it: `file:line:column: what: why; write instead`.
 package struct Diagnostic: Error, Sendable, Equatable, CustomStringConvertible {
     package var place: Place
     package var what: String
@@ -24,10 +23,10 @@ package enum Place: Sendable, Equatable, CustomStringConvertible {
     case file(String, line: Int, column: Int)
     /// A `--set` option, as the user wrote it after the flag.
     case option(String)
-    /// A column, from 1, of the text after another option.
+    /// A one-based column in the argument of another option.
     case argument(option: String, text: String, column: Int)
 
-    /// The start of a file or a directory, for what concerns it as a whole.
+    /// The start of a file or a directory, for messages about it as a whole.
     package static func start(of path: String) -> Place { .file(path, line: 1, column: 1) }
 
     package var description: String {
@@ -44,7 +43,7 @@ package enum Place: Sendable, Equatable, CustomStringConvertible {
         return path
     }
 
-    /// The place in the short form of listings: without the column.
+    /// The short form for listings, without the column.
     package var fileAndLine: String {
         switch self {
         case .file(let path, let line, _): "\(path):\(line)"
@@ -71,9 +70,9 @@ package struct ModelError: Error, Sendable, Equatable, CustomStringConvertible {
     }
 }
 
-/// Collects what one reading finds, so that a user sees all mistakes at once.
+/// Collects the diagnostics of one read, so that the user sees all errors at once.
 package final class DiagnosticLog {
-    /// More errors would not be read, and a hostile file must not fill memory.
+    /// Nobody reads more errors than this, and a hostile file must not fill memory.
     static let limit = 200
     package private(set) var errors: [Diagnostic] = []
     /// Errors beyond the limit.

@@ -1,6 +1,6 @@
 /// Durations as people write them: a number and a unit. In the program they are nanoseconds.
 package enum DurationText {
-    /// Ten years, in ns: longer than any rehearsal, and far from the edge of Int64.
+    /// Ten years, in ns: longer than any simulation, and far from overflowing Int64.
     package static let limit: Int64 = 315_576_000_000_000_000
 
     private static let units: [(names: [String], nanoseconds: Double)] = [
@@ -23,8 +23,8 @@ package enum DurationText {
         package var instead: String
     }
 
-    /// Nanoseconds of `4ms`, `1.5s`, `1,5 seconds`, `100us`, `2min`, `1h`, `30d`, or `1m30s` as Go writes it; not
-    /// negative and less than ten years.
+    /// Parses `4ms`, `1.5s`, `1,5 seconds`, `100us`, `2min`, `1h`, `30d`, or Go's `1m30s` as nanoseconds. The value
+    /// must be non-negative and less than ten years.
     package static func parse(_ text: String) throws(Refusal) -> Int64 {
         let trimmed = text.trimmed
         guard let split = trimmed.firstIndex(where: { $0.isLetter }) else {

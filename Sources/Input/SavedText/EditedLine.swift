@@ -33,7 +33,7 @@ struct EditedLine {
     var columns: ColumnMap? { ColumnMap(origins) }
 }
 
-/// The columns of an edited line, as columns of the line that was written. Both count from 1.
+/// Maps the columns of an edited line to those of the original line. Both are one-based.
 struct ColumnMap: Sendable {
     /// From each column on, how far to the right the character was in the original.
     private var steps: [(column: Int, shift: Int)] = []

@@ -12,7 +12,7 @@ struct EditedText {
 
     var lines: [Substring] { SourceFile.lines(of: text) }
 
-    /// Asks for each line's new form, by its number from 1; nil leaves it as it is.
+    /// Calls `change` with each line and its one-based number. A nil result leaves the line unchanged.
     mutating func edit(_ change: (_ line: Substring, _ number: Int) -> EditedLine?) {
         var columns: [Int: ColumnMap] = [:]
         var isChanged = false
@@ -33,7 +33,7 @@ struct EditedText {
         if !columns.isEmpty { edits.append(columns) }
     }
 
-    /// The place in the file of a line and column of the text, both from 1.
+    /// Maps a one-based line and column of the edited text to a location in the file.
     func place(line: Int, column: Int) -> Place {
         if edits.isEmpty { return .file(path, line: line, column: column) }
         return .file(path, line: line, column: edits.reversed().reduce(column) { $1[line]?.written($0) ?? $0 })

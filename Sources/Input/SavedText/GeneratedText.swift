@@ -15,12 +15,12 @@ package struct GeneratedText: Sendable {
         (self.file, self.title, self.editedFile) = (file, title, editedFile)
     }
 
-    /// From now on `word` stands for this text among the paths of a model.
+    /// Registers `word` as the name of this text among the paths of a model.
     package func register(as word: String) { Self.registered.withLock { $0[word] = self } }
 
     package static func named(_ word: String) -> GeneratedText? { registered.withLock { $0[word] } }
 
-    /// The text with a path as places and results have it.
+    /// The text with the given path, as it appears in locations and results.
     package static func at(path: String) -> GeneratedText? {
         registered.withLock { all in all.values.first { $0.file.path == path } }
     }

@@ -1,14 +1,14 @@
 import YAML
 
-/// Handles what JSON files often contain but YAML can't parse: comments with slashes, and concatenated objects.
+/// Handles JSON extensions that YAML can't parse: comments with slashes, and concatenated objects.
 struct JSONLines {
     private var quote: UInt8?
     private var isInComment = false
     private var depth = 0
     private var hasDocument = false
 
-    /// Whether a text is JSON that may need this: it begins with a bracket or a comment, and no line of dashes says
-    /// that it is YAML.
+    /// Whether a text is JSON that may need this handling: it begins with a bracket or a comment, and has no `---` line
+    /// that marks it as YAML.
     static func isJSON(_ text: String) -> Bool {
         var text = text
         let first = text.withUTF8 { bytes in bytes.first { $0 != 32 && $0 != 9 && $0 != 10 } }

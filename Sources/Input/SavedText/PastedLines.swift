@@ -118,7 +118,7 @@ package struct PastedLines {
 
     // MARK: Above and below
 
-    /// Headings, tables and commands above the first line that YAML could begin with, if there is one.
+    /// Removes headings, tables and commands above the first line that could begin YAML, if there is one.
     private mutating func readHead() {
         var head: [Int] = []
         for (index, line) in lines.enumerated() where replacements[index] == nil {

@@ -3,7 +3,7 @@ import Synchronization
 
 /// Pipes that the user names: `<(kubectl get ... -o yaml)` of a shell, or one made by mkfifo.
 enum Pipes {
-    /// A pipe can be read once, and a command may read its model again.
+    /// Pipes are cached: each can be read only once, and a command may read its model again.
     private static let read = Mutex<[String: Result<[UInt8], Diagnostic>]>([:])
 
     static func isOne(_ path: String) -> Bool {

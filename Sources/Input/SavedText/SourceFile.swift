@@ -3,11 +3,11 @@ import YAML
 
 /// The text of one input file, and the mapping from an offset to a line.
 package struct SourceFile: Sendable {
-    /// Largest file read, in bytes: what `kubectl get` prints of a namespace of more than ten thousand pods.
+    /// The largest file that is read, in bytes. It fits the `kubectl get` output for more than 10,000 pods.
     static let sizeLimit = 64 << 20
 
     package let path: String
-    /// Without a byte-order mark, and with line feeds alone between its lines.
+    /// The text without a byte-order mark, and with line feeds as the only line endings.
     package let text: String
     /// The lines without their endings, cached because many values of one file need them.
     package let lines: [Substring]
@@ -31,17 +31,17 @@ package struct SourceFile: Sendable {
     /// Split at line feeds, with or without a carriage return before them.
     package static func lines(of text: String) -> [Substring] { TextBytes.lines(of: text) }
 
-    /// Texts that replace files, by path, while a change is tried out.
+    /// Texts that replace files, by path, while a change is evaluated.
     @TaskLocal package static var edited: [String: String] = [:]
 
-    /// Reads a regular file of text, however it was saved (see `DecodedText`); links are followed.
+    /// Reads a regular text file in any supported encoding (see `DecodedText`). Links are followed.
     package static func read(_ path: String) throws(Diagnostic) -> SourceFile {
         if let text = edited[path] { return SourceFile(path: path, text: text) }
         return try decoded(contents(of: path), path)
     }
 
-    /// Reads a file that the user names for one command: `-` is standard input. It may be a pipe, as `<(...)` of a
-    /// shell is, whose writer is waited for.
+    /// Reads a file that the user names for one command; `-` is standard input. The file may be a pipe, such as a
+    /// shell's `<(...)`, in which case this waits for the writer.
     package static func read(named name: String) throws(Diagnostic) -> SourceFile {
         if let file = GeneratedText.named(name)?.file {
             return edited[file.path].map { SourceFile(path: file.path, text: $0) } ?? file
@@ -77,7 +77,7 @@ package struct SourceFile: Sendable {
             })
     }
 
-    /// Standard input can be read once, and a command may read its model again.
+    /// Standard input is cached: it can be read only once, and a command may read its model again.
     private static let piped: Result<[UInt8], Diagnostic> = {
         do throws(Diagnostic) { return .success(try contents(of: STDIN_FILENO, standardInput)) } catch {
             return .failure(error)

@@ -1,4 +1,4 @@
-/// How names are compared that people write in several ways: `nodeTimeout`, `node_timeout`, `Node timeout`.
+/// Compares names that can be spelled in several ways: `nodeTimeout`, `node_timeout`, `Node timeout`.
 package enum Spelling {
     /// The letters and digits of a name, which alone distinguish it from others.
     package static func plain(_ name: String) -> String {
@@ -31,7 +31,7 @@ package enum Suggestion {
         return best?.name
     }
 
-    /// The known name of which a longer word is a typo: one letter added, missing, changed or swapped.
+    /// The known name that differs from a longer word by one typo: a letter added, missing, changed or swapped.
     package static func slip(_ written: String, of known: [String]) -> String? {
         guard (5...comparableLength).contains(written.count) else { return nil }
         return known.first { name in

@@ -1,6 +1,6 @@
-/// Indentation by tabs, which YAML forbids, as the spaces that an editor shows in their place.
+/// Converts indentation by tabs, which YAML forbids, to the spaces that an editor shows.
 struct TabStops {
-    /// How wide editors show a tab.
+    /// Common tab widths in editors.
     static let widths = [8, 4, 2]
 
     let width: Int

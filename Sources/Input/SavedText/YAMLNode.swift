@@ -1,6 +1,6 @@
 import YAML
 
-/// One value of a YAML or JSON document, with its place. Anchors are expanded and merge keys applied.
+/// One value of a YAML or JSON document, with its source location. Anchors are expanded and merge keys applied.
 package struct YAMLNode: Sendable {
     package enum Content: Sendable {
         case scalar(String, Style)
@@ -60,7 +60,7 @@ package struct YAMLNode: Sendable {
         return nil
     }
 
-    /// This value in a message: "5s", "a list", "a mapping", "nothing".
+    /// The value as messages describe it: "5s", "a list", "a mapping", "nothing".
     package var spoken: String {
         switch content {
         case .scalar(let text, _): isNull ? "nothing" : "\"\(Self.shortened(text))\""
@@ -69,7 +69,7 @@ package struct YAMLNode: Sendable {
         }
     }
 
-    /// One line of at most 60 characters, without what would disturb a terminal.
+    /// One line of at most 60 characters, without terminal control characters.
     package static func shortened(_ text: String) -> String {
         let oneLine = PrintableText.line(of: String(text.prefix(61)))
         return oneLine.count > 60 ? String(oneLine.prefix(57)) + "..." : oneLine
@@ -92,7 +92,7 @@ extension YAMLNode {
 }
 
 extension YAMLNode {
-    /// A value as it was parsed, with places in its file.
+    /// Wraps a parsed value, adding its locations in the file.
     init(_ value: YAMLValue, in file: EditedText) {
         place = file.place(line: value.place.line, column: value.place.column)
         switch value.content {

@@ -1,10 +1,10 @@
 package import YAML
 
-/// Reads the documents of a YAML or JSON file into trees with places, within bounds that no input can exceed.
+/// Reads the documents of a YAML or JSON file into trees with source locations. Resource use is bounded for any input.
 package enum YAMLReader {
-    /// Deeper nesting than any manifest has.
+    /// The nesting limit, which is deeper than any real manifest.
     static let depthLimit = 100
-    /// Values of all documents of a file, or of all files of a model, together, after the expansion of aliases.
+    /// The limit on the total number of values in a file, or in all files of a model, after aliases are expanded.
     package static let nodeLimit = 1_000_000
     static let documentLimit = 20_000
     /// The most warnings about repeated keys in one file.
@@ -19,7 +19,7 @@ package enum YAMLReader {
         return try documents(of: file, counting: &nodes) { _ in nil }
     }
 
-    /// The same for one of several files, whose values are counted together.
+    /// Reads one of several files, whose values count towards a common limit.
     package static func documents(
         of file: SourceFile, counting nodes: inout Int, leavingOut unread: Unread
     ) throws(Diagnostic) -> [YAMLNode] {
@@ -56,7 +56,7 @@ package enum YAMLReader {
         }
     }
 
-    /// Rehearse's own files and compose files are not, and keep the stricter rules.
+    /// Rehearse's own files and compose files are not Kubernetes objects, so the stricter rules apply to them.
     private static func isKubernetesObject(_ document: YAMLValue) -> Bool {
         if case .sequence(let elements) = document.content { return elements.contains(where: isKubernetesObject) }
         guard case .mapping(let entries) = document.content else { return false }

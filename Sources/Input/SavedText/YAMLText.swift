@@ -26,8 +26,7 @@ enum YAMLText {
         return (text, signs.replacements)
     }
 
-    /// The readings of a text that is indented by tabs, for each width that a tab may have in an editor; none if no
-    /// line is.
+    /// One version of a tab-indented text for each common tab width; empty if no line is indented with tabs.
     static func withoutTabs(_ text: EditedText) -> [EditedText] {
         guard DecodedText.has(9, in: text.text) else { return [] }
         return TabStops.widths.map { width in

@@ -4,7 +4,7 @@ package import SystemModel
 /// A change in the form that the user edits: values for a chart, a patch of a custom resource, edited copies of their
 /// own manifests, or patches of live objects.
 package struct ChangedFiles: Sendable {
-    /// A part of the change that no file has.
+    /// A part of the change that is not written to any file.
     package struct Omission: Sendable {
         package let what: String
         package let why: String
@@ -15,7 +15,7 @@ package struct ChangedFiles: Sendable {
     package let owner: ManifestOwner
     /// Edited copies, by the path of the original.
     package private(set) var texts: [String: String] = [:]
-    /// The edited manifests that `kubectl apply` may be given. The changes of the others are among `patches`.
+    /// The edited manifests that are safe for `kubectl apply`. Changes to the other manifests are in `patches`.
     package private(set) var applicable: [String] = []
     /// The texts of new files, by name.
     package private(set) var added: [String: String] = [:]
@@ -23,7 +23,7 @@ package struct ChangedFiles: Sendable {
     package private(set) var values: Fragment?
     /// For `kubectl patch`.
     package private(set) var patches: [Fragment] = []
-    /// New objects that are in no edited copy.
+    /// New objects that are not part of an edited copy.
     package private(set) var objects: [Fragment] = []
     package private(set) var omissions: [Omission] = []
     /// The changes for which the chart has no key.
@@ -188,7 +188,7 @@ package struct ChangedFiles: Sendable {
             && !file.text.contains(FileHeader.apiVersion) && !loaded.isKustomized
     }
 
-    /// The edited redis.conf, if one lies beside the manifests.
+    /// The edited redis.conf, if there is one next to the manifests.
     private var configuration: (path: String, text: String)? {
         guard let path = loaded.editable.configuration, let text = direct.configuration,
             text != loaded.modelFiles.first(where: { $0.path == path })?.text
@@ -223,7 +223,7 @@ package struct ChangedFiles: Sendable {
         return resource.node == nil && patch["kind"]?.text == resource.kind
     }
 
-    /// The whole change, to read the model with.
+    /// The whole change, as a patch to apply when the model is loaded.
     package var patch: ModelPatch {
         let resource = [resourcePatch(resourceSpec)].compactMap(\.self).filter { !lacksTarget($0) }
         var patch = ModelPatch(patches: direct.changed.map(\.patch) + resource, objects: direct.added, at: place)

@@ -4,11 +4,11 @@ import SystemModel
 
 /// Sets a directive in the texts that configure a server: lines of redis.conf, lines that a script writes, and options.
 struct DirectiveText {
-    /// As the servers know it.
+    /// The directive's name as the servers know it.
     let name: String
     let value: String
 
-    /// The place of a directive in one line.
+    /// The position of a directive in one line.
     private struct Occurrence {
         enum Style { case line, option, printed }
 
@@ -35,7 +35,7 @@ struct DirectiveText {
         classes?.contains(rest.drop { "\\\"'".contains($0) }.prefix(while: \.isLetter).lowercased()) ?? true
     }
 
-    /// As many plain words as the value has; empty if there are fewer.
+    /// The leading plain words of the text, as many as the value has; empty if there are fewer.
     private func plainWords(atStartOf text: Substring) -> Substring {
         var end = text.startIndex
         for index in words.indices {
@@ -91,7 +91,7 @@ struct DirectiveText {
         return (styles.count + options, styles.count { $0 == .option } + options)
     }
 
-    /// With every occurrence set to the value; nil if one of them takes its value from a variable.
+    /// Sets every occurrence to the value. Returns nil if one of them takes its value from a variable.
     func replacing(in fragment: Fragment) -> Fragment? {
         if var items = fragment.items {
             for index in items.indices {
@@ -132,7 +132,8 @@ struct DirectiveText {
         return isEnded ? "\(configuration)\(name) \(value)\n" : "\(configuration)\n\(name) \(value)"
     }
 
-    /// A command or a script with the directive after `cluster-enabled`, in the same style; nil if that has no room.
+    /// Inserts the directive after `cluster-enabled` in a command or script, in the same style; nil if it doesn't fit
+    /// there.
     func inserted(in fragment: Fragment) -> Fragment? {
         if var items = fragment.items {
             if let index = items.firstIndex(where: { $0.text == "--\(Self.anchor.name)" }), index + 1 < items.count {

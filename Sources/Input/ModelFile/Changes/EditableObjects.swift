@@ -21,7 +21,7 @@ struct EditableObjects: Sendable {
     let configuration: String?
     /// All objects of the input.
     let listed: [ListedObject]
-    /// A patch has been laid over the files, so they no longer say what the objects say.
+    /// A patch has been applied on top of the files, so the files no longer match the objects.
     let isPatched: Bool
 
     init(_ directory: ModelDirectory) {

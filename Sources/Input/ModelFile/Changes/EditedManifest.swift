@@ -3,8 +3,8 @@ import SystemModel
 
 /// The text of a user's manifest file with patches and new objects written into it.
 enum EditedManifest {
-    /// The new text is read again, and must say exactly what was intended. That rules out an edit through an anchor
-    /// that something else shares, and any other mistake of the editor.
+    /// The new text is parsed again, and must give exactly the intended objects. That rules out an edit through a
+    /// shared anchor, and any other mistake of the editor.
     ///
     /// - Parameter neighbour: the object after which the new ones go, if it is in a List.
     static func text(

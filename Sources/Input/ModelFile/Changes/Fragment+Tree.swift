@@ -32,7 +32,7 @@ extension Fragment {
     var entries: [Entry]? { if case .map(let entries) = self { entries } else { nil } }
     var items: [Fragment]? { if case .list(let items) = self { items } else { nil } }
 
-    /// The value at a path of keys. Setting it creates the mappings on the way, and nil removes it.
+    /// The value at a path of keys. Setting it creates intermediate mappings, and setting nil removes it.
     subscript(at path: [String]) -> Fragment? {
         get { path.reduce(self) { fragment, key in fragment?[key] } }
         set {
@@ -50,7 +50,7 @@ extension Fragment {
         }
     }
 
-    /// With the entries of another mapping set. Mappings are merged, and other values are replaced.
+    /// Returns a copy with the entries of another mapping. Mappings are merged, and other values are replaced.
     func overlaid(with other: Fragment) -> Fragment {
         guard entries != nil, let added = other.entries else { return other }
         var result = self
@@ -58,7 +58,7 @@ extension Fragment {
         return result
     }
 
-    /// Equal but for the order of keys and the style of scalars.
+    /// Whether the fragments are equal, ignoring key order and scalar style.
     func isSame(as other: Fragment) -> Bool {
         if let entries, let others = other.entries {
             return entries.count == others.count && entries.allSatisfy { other[$0.key]?.isSame(as: $0.value) ?? false }
@@ -70,7 +70,7 @@ extension Fragment {
     /// Every scalar, in order.
     var texts: [String] { text.map { [$0] } ?? (entries?.map(\.value) ?? items ?? []).flatMap(\.texts) }
 
-    /// With texts of several lines as block scalars, where such a scalar can hold them.
+    /// Returns a copy that uses block scalars for multi-line texts if possible.
     var readable: Fragment {
         switch self {
         case .map(let entries): return .map(entries.map { Entry($0.key, $0.value.readable) })

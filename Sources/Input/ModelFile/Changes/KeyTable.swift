@@ -15,7 +15,7 @@ struct KeyTable: Sendable {
         case whole
         /// Only the changed part of the field, for a merge patch.
         case difference
-        /// The list that the resource has, with the new items.
+        /// The resource's existing list, plus the new items.
         case extendedList
         case hookCommand
         case podCount
@@ -31,7 +31,7 @@ struct KeyTable: Sendable {
     struct Key: Sendable {
         let path: [String]
         let source: Source
-        /// It belongs to the workload whose name ends with this; nil for the first workload.
+        /// The suffix of the name of the workload that the key belongs to; nil for the first workload.
         let suffix: String?
 
         init(_ path: String, _ source: Source = .whole, of suffix: String? = nil) {
@@ -39,14 +39,14 @@ struct KeyTable: Sendable {
         }
     }
 
-    /// For each setting, the ways to make it, the best first. A way sets one or several keys.
+    /// For each setting, the ways to apply it, best first. Each way sets one or more keys.
     let ways: [Setting: [[Key]]]
 
     private static let on = Source.literal(.plain("true"))
 
     // MARK: Charts
 
-    /// Known by their objects, because anyone may call a chart redis or redis-cluster.
+    /// Charts are recognized by their objects, because anyone may name a chart redis or redis-cluster.
     static func of(chartRendering workload: YAMLNode) -> KeyTable? {
         let pod = workload.value(at: ObjectEditor.podPath)
         let variables = (pod?["containers"]?.elements ?? []).flatMap { $0["env"]?.elements ?? [] }.map {
@@ -59,7 +59,7 @@ struct KeyTable: Sendable {
         return preparesRedis && chart.hasPrefix("redis-0.") ? cloudPirates : nil
     }
 
-    /// Tried with redis-cluster 13.0.5 and valkey-cluster 3.0.25.
+    /// Tested with redis-cluster 13.0.5 and valkey-cluster 3.0.25.
     private static func bitnami(_ product: String) -> KeyTable {
         let lines = Source.configurationLines(
             after: "# ignore-warnings ARM64-COW-BUG", until: nil, isMarkerOptional: false)
@@ -76,7 +76,7 @@ struct KeyTable: Sendable {
         ])
     }
 
-    /// Tried with redis 0.34.18. It has no key for the readiness probe's command.
+    /// Tested with redis 0.34.18. The chart has no key for the readiness probe's command.
     private static let cloudPirates = KeyTable(ways: [
         .hook: [[Key("customScripts.preStop.enabled", on), Key("customScripts.preStop.command", .hookCommand)]],
         .affinity: [[Key("affinity")]], .spread: [[Key("topologySpreadConstraints")]], .resources: [[Key("resources")]],

@@ -5,8 +5,8 @@ extension Fragment {
         "requirepass", "masterauth", "primaryauth", "-a", "cli_auth", "-pass", "-password", "_password",
     ]
 
-    /// Whether a configuration or a command in it spells out a password. A patch must repeat a whole text to change
-    /// one line of it, and so would copy that password into a new file.
+    /// Whether a configuration or command in the fragment contains a literal password. A patch must repeat a whole text
+    /// to change one line of it, and so would copy that password into a new file.
     var hasLiteralPassword: Bool {
         if let entries { return entries.contains { $0.value.hasLiteralPassword } }
         if let items {

@@ -3,7 +3,7 @@ package import SystemModel
 
 /// The files of a model, for writing a patch.
 extension LoadedModel {
-    /// Its files with a change in them.
+    /// The model's files with a change applied.
     package func files(with change: FileChange) -> ChangedFiles { ChangedFiles(change, of: self) }
 
     /// The files that the model was read from, by path: enough to read it again. A rendered chart is left out, because
@@ -35,7 +35,7 @@ extension LoadedModel {
         }
     }
 
-    /// A kustomization lies among the manifests. It may give them a namespace and labels.
+    /// There is a kustomization among the manifests. It may give them a namespace and labels.
     package var isKustomized: Bool {
         ignored.contains { Kustomization.names.contains(ModelDirectory.name(of: $0.first.file ?? "").lowercased()) }
     }
@@ -43,6 +43,6 @@ extension LoadedModel {
     /// Whether the input states the servers' namespace. If not, the user chooses it with `kubectl -n`.
     package var statesNamespace: Bool { editable.namespace != nil }
 
-    /// The directory that they lie in; nil if they were named one by one.
+    /// The directory that contains the files; nil if they were named individually.
     package var folder: String? { isDirectory ? directoryPath : nil }
 }

@@ -6,7 +6,7 @@ import SystemModel
 /// read again: `EditedManifest` does that.
 struct ManifestEditor {
     private(set) var patch: TextPatch
-    /// False replaces the whole entry of a scalar that changes, which works for any style.
+    /// If false, the whole entry of a changed scalar is replaced, which works for any style.
     private let editsScalars: Bool
 
     init(_ file: SourceFile, editsScalars: Bool) { (patch, self.editsScalars) = (TextPatch(file.lines), editsScalars) }
@@ -94,7 +94,7 @@ struct ManifestEditor {
                 patch.insert(texts.joined(separator: ", ") + ", ", at: inside)
                 return true
             }
-            // Each on a line of its own, as its neighbours are.
+            // Put each entry on its own line, like its neighbours.
             let blanks = String(patch.lines[start.line].prefix { $0 == " " || $0 == "\t" })
             patch.insert(texts.map { "\n\(blanks)\($0)," }.joined(), at: inside)
             return true
@@ -167,7 +167,7 @@ struct ManifestEditor {
         return (indent, patch.end(ofKeyAt: .init(line: position.line, column: indent + 2)))
     }
 
-    /// One more document at the end.
+    /// Appends a document.
     mutating func add(document: Fragment) {
         let isJSON = patch.lines.first { !$0.allSatisfy(\.isWhitespace) }?.first { $0 != " " } == "{"
         patch.insert(lines: ["---"] + (isJSON ? [document.json] : document.yaml()), before: patch.lines.count + 1)

@@ -1,6 +1,6 @@
 import SavedText
 
-/// Whatever writes the servers' workloads, and so decides which file a user edits.
+/// The source of the servers' workloads, which determines the file that the user edits.
 package enum ManifestOwner: Sendable {
     package struct Chart: Sendable {
         /// Nil if the objects don't say.
@@ -25,7 +25,7 @@ package enum ManifestOwner: Sendable {
         let table: KeyTable?
     }
 
-    /// The user applies manifests, or nothing says otherwise.
+    /// The user applies the manifests. This is the default if no other owner is found.
     case user
     case chart(Chart)
     /// A controller creates the workloads from this resource, and undoes changes to them.

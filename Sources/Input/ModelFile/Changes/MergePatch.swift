@@ -1,7 +1,7 @@
 import SavedText
 import SystemModel
 
-/// Patches as `kubectl patch` takes them: strategic merge patches for workloads, and JSON merge patches for the rest.
+/// Patches for `kubectl patch`: strategic merge patches for workloads, and JSON merge patches for other objects.
 enum MergePatch {
     /// The key by which a strategic patch merges the items of a list (patchMergeKey in k8s.io/api).
     private static let mergeKeys: [String: String] = [
@@ -14,7 +14,7 @@ enum MergePatch {
 
     static func isStrategic(kind: String?) -> Bool { kind == "StatefulSet" || kind == "Deployment" }
 
-    /// The patch that turns one version of an object into another. It names the object, and has nothing else of it.
+    /// The patch that turns one version of an object into another. It has only the object's identity and the changes.
     static func between(_ before: Fragment, _ after: Fragment) -> Fragment {
         var head: Fragment = [:]
         for path in identity { head[at: path] = before[at: path] }
@@ -46,7 +46,7 @@ enum MergePatch {
         return changed + removed.map { [key: $0[key] ?? .null, directive: "delete"] }
     }
 
-    /// An object with a patch applied. Values that stay keep their places.
+    /// Applies a patch to an object. Unchanged values keep their source locations.
     static func apply(_ patch: YAMLNode, to object: YAMLNode) -> YAMLNode {
         let changes = identity.reduce(patch) { $0.setting($1, to: nil) }
         return merge(changes, into: object, isStrategic: isStrategic(kind: patch["kind"]?.text))

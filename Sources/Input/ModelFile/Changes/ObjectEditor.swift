@@ -1,7 +1,7 @@
 import SavedText
 import SystemModel
 
-/// Why an edit is left to the user.
+/// The reason why an edit can't be made automatically.
 struct UnsafeEdit: Error {
     let reason: String
     /// The user can't make it by hand either.
@@ -52,7 +52,7 @@ struct ObjectEditor {
             ?? containers.indices.first
     }
 
-    /// An edit that the objects already have changes nothing.
+    /// Does nothing if the objects already contain the edit.
     mutating func apply(_ edit: FileChange.Edit, only name: String? = nil) throws(UnsafeEdit) {
         switch edit {
         case .file: return
@@ -214,7 +214,7 @@ extension Fragment {
         texts.contains { $0.hasPrefix(script.definition.joined(separator: "\n")) }
     }
 
-    /// Whether it has all values of another, and possibly more keys.
+    /// Whether this fragment has all values of another, and possibly more keys.
     fileprivate func contains(_ other: Fragment) -> Bool {
         if let entries = other.entries { return entries.allSatisfy { self[$0.key]?.contains($0.value) ?? false } }
         if let items, let others = other.items { return items.elementsEqual(others) { $0.contains($1) } }

@@ -43,7 +43,7 @@ struct SettingChange {
         return editor
     }
 
-    /// Whether a model that was read with new values or a patch has the change.
+    /// Whether a model that was loaded with new values or a patch contains the change.
     func hasArrived(in changed: LoadedModel) -> Bool {
         if setting == .directives {
             return directives.allSatisfy { directive in
@@ -65,9 +65,9 @@ struct SettingChange {
 
     // MARK: Values
 
-    /// The values that make the change in one way; nil if that way can't express it, or would drop something.
+    /// The values that make the change in the given way; nil if that way can't express it, or would drop something.
     ///
-    /// - Parameter spec: of the custom resource, if it is among the input.
+    /// - Parameter spec: the custom resource's spec, if it is among the input.
     func values(_ way: [KeyTable.Key], of loaded: LoadedModel, spec: Fragment? = nil) -> Fragment? {
         let original = ObjectEditor(loaded)
         guard let editor = setting == .directives ? original : try? applied(to: original) else { return nil }
@@ -82,7 +82,7 @@ struct SettingChange {
             guard let value else { return nil }
             values[at: key.path] = value
         }
-        // New objects have nothing of the user's in them.
+        // New objects contain none of the user's data.
         let repeatsPassword = setting != .objects && values.hasLiteralPassword
         return values.entries?.isEmpty == false && !repeatsPassword ? values : nil
     }
@@ -99,7 +99,7 @@ struct SettingChange {
         switch key.source {
         case .literal(let value): return value
         case .whole where setting == .objects: return .list(editor.added)
-        // The nulls of the difference remove what the user's values have, such as another handler of the hook.
+        // Nulls in the difference remove entries from the user's values, such as another handler of the hook.
         case .whole: return after.map { $0.withoutNulls.overlaid(with: MergePatch.difference(before, $0)) }
         case .difference: return after.map { MergePatch.difference(before, $0) }
         case .extendedList:

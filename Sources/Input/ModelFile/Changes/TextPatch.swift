@@ -1,6 +1,6 @@
 import SavedText
 
-/// Replacements in a text, by line and column from 1. What is not replaced stays as its author wrote it.
+/// Replacements in a text, by 1-based line and column. The rest of the text is left unchanged.
 struct TextPatch {
     struct Position: Comparable {
         var line: Int
@@ -20,14 +20,14 @@ struct TextPatch {
 
     init(_ lines: [Substring]) { self.lines = lines }
 
-    /// Several insertions at one position stand in the order in which they were made.
+    /// Several insertions at one position appear in the order in which they were made.
     mutating func replace(_ from: Position, _ to: Position, by text: String) {
         pieces.append(Piece(from: from, to: to, text: text))
     }
 
     mutating func insert(_ text: String, at position: Position) { replace(position, position, by: text) }
 
-    /// Whole lines before the one of that number.
+    /// Inserts whole lines before the given line.
     mutating func insert(lines new: [String], before line: Int) {
         guard !new.isEmpty else { return }
         if line > lines.count {
@@ -72,7 +72,7 @@ struct TextPatch {
         return lines[position.line - 1].unicodeScalars.dropFirst(position.column - 1).first
     }
 
-    /// The line after all that belongs to a key of a block mapping: what is indented further, and a list's dashes.
+    /// The line after the entry of a block mapping, which includes lines that are indented further and a list's dashes.
     func end(ofKeyAt key: Position) -> Int {
         var end = key.line + 1
         for number in (key.line + 1)..<(max(lines.count, key.line) + 1) {

@@ -3,9 +3,9 @@ import SavedText
 /// Compares two values of one type by reflection, so that new stored properties are compared automatically.
 struct ValueComparison {
     struct Difference: Equatable {
-        /// "StatefulSet valkey, minReadySeconds".
+        /// For example, "StatefulSet valkey, minReadySeconds".
         let name: String
-        /// Nil if the first has none.
+        /// Nil if the first value has no such property.
         let first: String?
         let second: String?
     }

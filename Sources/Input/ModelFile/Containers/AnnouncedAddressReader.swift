@@ -4,7 +4,7 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// The address that the servers of a set announce (`cluster-announce-ip`).
+/// Reads the address that the servers of a StatefulSet announce (`cluster-announce-ip`).
 struct AnnouncedAddressReader {
     private(set) var address = AnnouncedAddress.podAddress
 
@@ -56,7 +56,7 @@ struct AnnouncedAddressReader {
 
     private static let directive = "cluster-announce-ip"
 
-    /// The value as the manifests have it, perhaps with variables; nil if they have none.
+    /// The value as written in the manifests, possibly with variables; nil if they don't set it.
     private static func writtenAddress(_ pods: PodConfigurationReader) -> String? {
         guard let image = pods.bitnami else {
             return pods.conf.others.last { $0.name == directive }?.arguments.first
@@ -68,7 +68,7 @@ struct AnnouncedAddressReader {
         return image["CLUSTER_ANNOUNCE_IP"] ?? pods.start.assignedVariables[variable] ?? "$\(variable)"
     }
 
-    /// Whether the start script picks a different, written IP address by the pod's name.
+    /// Whether the start script selects a different literal IP address for each pod name.
     private static func hasAddressForEachPod(_ pods: PodConfigurationReader) -> Bool {
         let isWritten = pods.start.written?.lines.contains { $0.text.contains(directive) } ?? false
         guard isWritten || pods.start.value(ofOption: directive) != nil else { return false }
@@ -143,7 +143,7 @@ struct AnnouncedAddressReader {
     }
 }
 
-/// The variables of a container that hold what only the pod knows.
+/// The variables of a container whose values are known only inside the pod.
 private struct FieldVariables {
     /// The field path of each variable, such as `status.podIP` for POD_IP.
     private var fields: [(name: String, path: String)] = []

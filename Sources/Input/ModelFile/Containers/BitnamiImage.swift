@@ -7,7 +7,7 @@ import SavedText
 /// were read from those scripts for Redis 7.4 to 8.8 and Valkey 8.0 to 9.0.
 struct BitnamiImage {
     let layout: BitnamiLayout
-    /// The container's variables, with those that its own script sets.
+    /// The container's variables, including those that its own script sets.
     let variables: ContainerVariables
     /// The arguments of run.sh, which it passes to the server.
     let arguments: [String]

@@ -1,8 +1,8 @@
 import Kubernetes
 import SavedText
 
-/// Other things that send commands to the servers: a sidecar or a CronJob. What they do after a failure is not
-/// simulated, so they are reported. `OperatorReader` reports on operators.
+/// Sidecars and CronJobs that send commands to the servers. Their actions after a failure are not simulated, so they
+/// are reported. `OperatorReader` reports on operators.
 struct Caretakers {
     let choice: RedisChoice
     let sets: [StatefulSet]
@@ -42,7 +42,7 @@ struct Caretakers {
         "setslot",
     ]
 
-    /// Jobs are left out: they end, like the one that creates the cluster.
+    /// Jobs are left out because they terminate, like the one that creates the cluster.
     private static let lasting = ["StatefulSet", "Deployment", "DaemonSet", "CronJob"]
 
     private var containers: [Caretaker] {

@@ -25,7 +25,7 @@ struct ClientAccess {
 }
 
 extension ClientAccess {
-    /// Variables from which the scripts of common images make `requirepass`. With `_FILE` they name a file.
+    /// Variables from which the scripts of common images set `requirepass`. With `_FILE` they name a file.
     private static let ofImages = ["REDIS_PASSWORD", "VALKEY_PASSWORD"]
     /// A master's password is assumed to be every server's, since replicas could not connect otherwise.
     private static let directives = ["requirepass", "masterauth", "primaryauth"]
@@ -158,7 +158,7 @@ extension ClientAccess {
         }
     }
 
-    /// The server's own certificate serves a client too: its peers present the same one on the cluster bus.
+    /// The server's certificate also works for a client, because its peers present the same one on the cluster bus.
     private static func tls(_ directives: [String: String]) -> [String] {
         func option(_ name: String, _ files: String...) -> [String] {
             files.lazy.compactMap { directives[$0] }.first(where: isPlainPath).map { [name, $0] } ?? []
@@ -171,7 +171,7 @@ extension ClientAccess {
         return ["--tls"] + (authority.isEmpty ? ["--insecure"] : authority) + (isIdentityNeeded ? identity : [])
     }
 
-    /// Commands print it without quotes, so it must mean nothing to a shell.
+    /// Commands print the path without quotes, so it must have no shell metacharacters.
     private static func isPlainPath(_ path: String) -> Bool {
         path.hasPrefix("/") && path.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "/._-".contains($0)) }
     }

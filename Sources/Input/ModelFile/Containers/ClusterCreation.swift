@@ -2,7 +2,7 @@ import ContainerScripts
 import Kubernetes
 import SavedText
 
-/// The commands among the manifests that make servers a cluster.
+/// The commands in the manifests that join the servers into a cluster.
 struct ClusterCreation {
     enum Step {
         /// `--cluster create`
@@ -16,13 +16,13 @@ struct ClusterCreation {
     }
 
     private(set) var steps: [Step] = []
-    /// Where the first of them is written.
+    /// The location of the first command.
     private(set) var place: Place
-    /// The option, variable or script that it comes from.
+    /// The option, variable or script that the commands come from.
     private(set) var source: String
-    /// Nothing among the manifests runs it.
+    /// Nothing in the manifests runs the commands.
     private(set) var isUnused = false
-    /// It describes the cluster as it is today, however it was created.
+    /// The steps describe the cluster's current state, however it was created.
     private(set) var isObserved = false
 
     /// The replicas per master that a variable of Bitnami's images states.
@@ -96,7 +96,7 @@ struct ClusterCreation {
         }
     }
 
-    /// Bitnami's images create the cluster as variables say.
+    /// Bitnami's images create the cluster according to their variables.
     private static func byVariable(_ script: ManifestScripts.Script) -> ClusterCreation? {
         for name in variables {
             guard let text = script.run.settings[name], let replicas = Int(text), (0...20).contains(replicas) else {

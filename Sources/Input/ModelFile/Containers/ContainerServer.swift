@@ -40,7 +40,7 @@ struct ContainerServer {
         return ImageVersion.engine(product, told.version)
     }
 
-    /// The version whose directives its redis.conf may use under an engine's rules; nil if unknown.
+    /// The version whose directives the server's redis.conf may use under an engine's rules; nil if unknown.
     func release(under engine: Engine) -> ServerVersion? {
         let own = self.engine
         guard own.engine == engine, !own.isExact else { return engine.version }
@@ -58,7 +58,7 @@ struct ContainerServer {
         }
     }
 
-    /// Other names of the same image, by its digest: those that nodes list, and those that pods report.
+    /// Other names of the same image, matched by digest: those that workers list, and those that pods report.
     private static func names(
         of container: Container, _ uses: [Use], _ nodes: [KubernetesNode]
     ) -> [(version: String, source: String)] {
@@ -86,7 +86,7 @@ private struct Use {
     private let template: YAMLNode
     private let container: String
 
-    /// Nil for an object that does not run it.
+    /// Nil if the object does not run the container.
     init?(of container: Container, in source: ManifestSet.Source) {
         let template = source.kind == "Pod" ? source.node : source.node["spec"]?["template"]
         let containers = template?["spec"]?["containers"]?.elements ?? []

@@ -25,7 +25,7 @@ enum CronSchedule {
         return zip(times, times.dropFirst() + [times[0] + period]).map { $1 - $0 }.max()
     }
 
-    /// Ascending, and never empty.
+    /// The values of a field in ascending order; never empty.
     private static func values(_ field: Substring, in range: ClosedRange<Int>) -> [Int]? {
         var found = Set<Int>()
         for item in field.split(separator: ",") {

@@ -15,7 +15,7 @@ struct FailbackJobReader {
     ///   - port: the servers' port without TLS.
     ///   - listsLostNodes: CLUSTER NODES has nodes that are gone, and that nobody has removed.
     init(_ documents: [YAMLNode], _ deployment: KubernetesDeployment, port: Int, listsLostNodes: Bool) {
-        // The same job may be there twice, as a manifest and as the live object. Both must be in order.
+        // The same job may appear twice, as a manifest and as the live object. Both must be valid.
         var (working, broken): ([String: FailbackJob], Set<String>) = ([:], [])
         self.deployment = deployment
         self.port = deployment.login.tlsPort ?? port

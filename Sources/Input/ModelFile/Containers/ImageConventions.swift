@@ -6,11 +6,11 @@ enum ImageConventions {
     struct Setting: Equatable {
         var directive: String
         var value: String
-        /// The variable that says it, with its value.
+        /// The variable that the setting comes from, with its value.
         var variable: String
     }
 
-    /// Written before the configuration that is mounted, which wins: the images of the OT-Container-Kit operator
+    /// Settings that the mounted configuration overrides, in the images of the OT-Container-Kit operator
     /// (entrypoint.sh, redis_mode_setup and persistence_setup).
     static func defaults(_ variables: ContainerVariables) -> [Setting] {
         var settings: [Setting] = []
@@ -34,7 +34,7 @@ enum ImageConventions {
         return settings
     }
 
-    /// Written over the configuration: Bitnami's images (libredis.sh, redis_configure_default).
+    /// Settings that override the configuration, in Bitnami's images (libredis.sh, redis_configure_default).
     static func overrides(_ variables: ContainerVariables) -> [Setting] {
         ["REDIS", "VALKEY"].flatMap { product -> [Setting] in
             func setting(_ name: String, _ directive: String, _ value: (String) -> String?) -> Setting? {

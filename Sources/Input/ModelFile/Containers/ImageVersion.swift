@@ -15,9 +15,9 @@ package struct ImageVersion {
     /// Nil if the name gives none.
     package private(set) var product: ServerVersion.Product?
     private(set) var stranger: Stranger?
-    /// The server's version as the tag has it: `7.2.4`, or `7`. Nil if the tag gives none.
+    /// The server's version as written in the tag: `7.2.4`, or `7`. Nil if the tag gives none.
     package private(set) var written: String?
-    /// Redis Stack ended with 7.4: Redis 8 has its modules itself.
+    /// Redis Stack ended with 7.4; Redis 8 includes its modules.
     private(set) var isStack = false
 
     private static let strangers = [
@@ -29,14 +29,14 @@ package struct ImageVersion {
     /// Images of Redis with a module, whose tag is the module's version.
     private static let modules = ["falkordb", "rejson", "redisearch", "redisgraph", "redistimeseries", "redismod"]
 
-    /// Numbers beyond these are dates, builds, or versions of something else.
+    /// Numbers outside this range are dates, builds, or versions of something else.
     private static let plausible = 3...20
 
     package init(of image: String) {
         let reference = image.lowercased().prefix { $0 != "@" }
         var path = reference.split(separator: "/").map(String.init)
         let last = (path.popLast() ?? "").split(separator: ":", maxSplits: 1).map(String.init)
-        // The registry's name says nothing of the image.
+        // Ignore the registry's host name, which does not identify the image.
         if let host = path.first, host.contains(where: { $0 == "." || $0 == ":" }) { path.removeFirst() }
         let names = [last.first ?? ""] + path.reversed()
         stranger = Self.strangers.first { word, _ in names.contains { $0.contains(word) } }?.value
@@ -46,7 +46,7 @@ package struct ImageVersion {
         if Self.modules.contains(where: names[0].contains) {
             product = .redis
         } else if let product, let major = Self.major(in: names[0], behind: product) {
-            // `rhel9/redis-7:1-25`: the tag is the image's own.
+            // In `rhel9/redis-7:1-25`, the tag is the version of the image, not of the server.
             written = major
         } else if last.count == 2 {
             written = Self.version(in: last[1])
@@ -60,12 +60,12 @@ package struct ImageVersion {
         return rest.allSatisfy(\.isNumber) ? version(in: String(rest)) : nil
     }
 
-    /// The product that a name has in it.
+    /// The product that a name mentions.
     static func product(in name: String) -> ServerVersion.Product? {
         ServerVersion.Product.allCases.first { name.contains($0.rawValue) }
     }
 
-    /// The number that a text begins with, where it can be a server's: none in `2024-11`, `alpine3.19` and `latest`.
+    /// The leading number of a text, if it can be a server version. Nil for `2024-11`, `alpine3.19` and `latest`.
     static func version(in text: String) -> String? {
         let numbers = text.drop { $0 == "v" }.prefix { $0.isASCII && ($0.isNumber || $0 == ".") }
         let parts = numbers.split(separator: ".")
@@ -73,8 +73,8 @@ package struct ImageVersion {
         return parts.joined(separator: ".")
     }
 
-    /// The engine whose rules are nearest to a version's, and whether they are its own. A major version alone is the
-    /// newest of its minor ones, as with tags of official images.
+    /// The engine whose rules are nearest to a version's, and whether they match exactly. A major version alone means
+    /// its newest minor version, as in the tags of official images.
     package static func engine(_ product: ServerVersion.Product, _ written: String) -> (engine: Engine, isExact: Bool) {
         if let version = ServerVersion(product: product.rawValue, version: written) {
             return (Engine.nearest(to: version), Engine(version) != nil)

@@ -4,12 +4,12 @@ import SavedText
 
 /// The commands of all containers in the manifests, including Jobs, Pods and `postStart` hooks.
 struct ManifestScripts {
-    /// A container, or one of its hooks, with what it runs.
+    /// A container, or one of its hooks, with the commands that it runs.
     struct Script {
         var run: ShellRun
         /// Where the command is written.
         var place: Place
-        /// Nil if no container runs it: `create.sh of ConfigMap scripts`.
+        /// The name of a script that no container runs, such as `create.sh of ConfigMap scripts`; otherwise nil.
         var unusedName: String?
     }
 
@@ -21,7 +21,7 @@ struct ManifestScripts {
     }
 
     private let objects: [Object]
-    /// Only scripts with one of these words are worth following.
+    /// Only scripts with one of these words are traced.
     private let words: [String]
 
     init(_ documents: [YAMLNode], about words: [String]) {
@@ -71,7 +71,7 @@ struct ManifestScripts {
         }
     }
 
-    /// Pods that a controller has made run what its template says.
+    /// Pods that a controller created run the commands of its template.
     private static func template(of object: Object) -> YAMLNode? {
         switch object.kind {
         case "Pod":
@@ -104,7 +104,7 @@ struct ManifestScripts {
         let hook = node["lifecycle"]?["postStart"]?["exec"]?["command"]
         let hooked = hook.map { ($0.elements?.compactMap(\.text) ?? [], $0.place) }
         let started = [own, hooked].compactMap { $0 }
-        // The pods of one set may behave differently depending on their names.
+        // The pods of one StatefulSet may behave differently depending on their names.
         let count = object.kind == "StatefulSet" ? object.node["spec"]?["replicas"]?.text.flatMap { Int($0) } ?? 1 : 0
         let names = (1...50).contains(count) ? (0..<count).map { "\(object.name)-\($0)" } : [nil]
         return names.flatMap { name in started.map { script($0.0, $0.1, hostname: name) } }

@@ -22,12 +22,12 @@ extension RedisChoice {
         manifests.source("StatefulSet", set.namespace, set.name)?.node["spec"]?["template"]?["spec"]
     }
 
-    /// A container of a set's pods as the manifest has it.
+    /// The manifest node of a container in a StatefulSet's pods.
     func node(of container: Container, in set: StatefulSet) -> YAMLNode? {
         podSpec(of: set)?["containers"]?.elements?.first { ($0["name"]?.text ?? "") == container.name }
     }
 
-    /// The location of a container's command, or of its set if it has none.
+    /// The location of a container's command, or of its StatefulSet if it has none.
     func placeOfCommand(of container: Container, in set: StatefulSet) -> Place {
         let node = node(of: container, in: set)
         return (node?["args"] ?? node?["command"])?.place ?? place(of: set)
@@ -48,7 +48,7 @@ extension RedisChoice {
         HiddenVariables(node(of: container, namespace), secrets, namespace)
     }
 
-    /// The container as the manifest has it.
+    /// The container's manifest node.
     private func node(of container: Container, _ namespace: String) -> YAMLNode? {
         let names = container.variables.map(\.name)
         for set in manifests.objects.statefulSets
@@ -155,7 +155,8 @@ extension RedisChoice {
 
     // MARK: What may be a redis.conf
 
-    /// The value that looks most like a redis.conf: of a ConfigMap that the pods mount, else of any in the namespace.
+    /// The value that looks most like a redis.conf, from a ConfigMap that the pods mount, or else from any ConfigMap in
+    /// the namespace.
     func likelyConfiguration(
         of set: StatefulSet, _ engine: Engine
     ) -> (map: String, key: String, node: YAMLNode, isMounted: Bool)? {
@@ -208,7 +209,8 @@ extension RedisConfText {
     /// A redis.conf has no more lines than this.
     private static let longest = 10_000
 
-    /// How much the text looks like a redis.conf: 0 is not at all. One that enables the cluster comes first.
+    /// Scores how much the text looks like a redis.conf; 0 means not at all. A text that enables cluster mode scores
+    /// highest.
     ///
     /// - Parameter directives: the names of all known directives.
     fileprivate func likeness(to directives: Set<String>) -> Int {

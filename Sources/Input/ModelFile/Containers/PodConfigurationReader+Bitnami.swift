@@ -8,7 +8,7 @@ extension PodConfigurationReader {
     /// The variables that set simulated directives.
     private static let simulatedVariables = ["AOF_ENABLED", "RDB_POLICY", "RDB_POLICY_DISABLED", "OVERRIDES_FILE"]
 
-    /// Everything but the options.
+    /// Reads everything except the options.
     mutating func readFiles(of image: BitnamiImage) {
         let layout = image.layout
         if isMounted(layout.replacement) {

@@ -2,11 +2,10 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// A redis.conf that the user names with the manifests is taken as the servers' configuration.
+/// A redis.conf that the user passes with the manifests is used as the servers' configuration.
 extension PodConfigurationReader {
-    /// Where the pods keep their files follows their mounts, unless the file says it.
-    ///
-    /// Returns true: all of it was read.
+    /// The pods' file locations are derived from their mounts, unless the file sets them. Returns true, because the
+    /// whole file is read.
     mutating func readNamed(_ file: NamedConfiguration) -> Bool {
         var mounted = self
         mounted.conf = RedisConfReader(engine: engine, release: release, log: DiagnosticLog())

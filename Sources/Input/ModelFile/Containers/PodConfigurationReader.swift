@@ -15,12 +15,12 @@ struct PodConfigurationReader {
     let bitnami: BitnamiImage?
     var conf: RedisConfReader
     var notes = Notes()
-    /// Neither the configuration nor anything like it is among the manifests.
+    /// The manifests contain neither the configuration nor any file that resembles one.
     private var isUnseen = false
     let engine: Engine
     /// The version whose options the servers accept; nil if unknown.
     let release: ServerVersion?
-    /// The number of pods in all sets of the cluster.
+    /// The number of pods in all StatefulSets of the cluster.
     let count: Int
 
     init(_ choice: RedisChoice, _ set: StatefulSet, _ container: Container, _ engine: Engine, ofAll count: Int) {
@@ -79,7 +79,7 @@ struct PodConfigurationReader {
         resolveClusterMode(isTold: isTold)
         if start.unseen != nil { compareSize(variables) }
         if isUnseen { warnOfDefaultTimeout() }
-        // Serious findings need the servers' actual configuration, not a guess at it.
+        // Serious findings need the servers' actual configuration, not an assumed one.
         let isOptionsAlone = start.unseen == nil && start.file == nil
         notes.findings += ConnectionFindings(self, isTold: isTold || isOptionsAlone).all
         notes.findings += maxmemoryAboveLimit
@@ -95,7 +95,7 @@ struct PodConfigurationReader {
                 + "--set cluster-node-timeout=MILLISECONDS")
     }
 
-    /// Bitnami's images create the cluster of the nodes that a variable lists.
+    /// Bitnami's images create the cluster from the servers that a variable lists.
     private mutating func compareSize(_ variables: ContainerVariables) {
         let names = ["REDIS_NODES", "VALKEY_NODES"]
         guard let name = names.first(where: { variables[$0] != nil }), let list = variables[name] else { return }
@@ -162,7 +162,7 @@ struct PodConfigurationReader {
             }
     }
 
-    /// - Parameter path: nil if none is named.
+    /// - Parameter path: nil if no file is named.
     mutating func readFile(_ path: String?, in container: Container) -> Bool {
         let named = path.flatMap { ShellText.isKnown($0) ? $0 : nil }
         let found = named.flatMap { choice.configuration(at: $0, in: container, of: set) }
@@ -211,11 +211,11 @@ struct PodConfigurationReader {
         admit(unknown, "\(likely.key) of ConfigMap \(likely.map)\(likely.isMounted ? ", which the pods mount" : "")")
     }
 
-    /// Reports what is unknown and what is assumed instead.
+    /// Reports an unknown value and the assumption that replaces it.
     private mutating func admit(_ unknown: String, _ taken: String) {
         let unknown = PrintableText.line(of: unknown)
         conf.markUnread("the manifests don't show \(unknown)")
-        // The servers' own answers replace the assumption.
+        // The configuration that the servers report replaces the assumption.
         guard !choice.directory.reports.contains(where: \.hasWholeConfig) else { return }
         assume("\(taken); the manifests don't show \(unknown)")
         notes.findings.append(
@@ -288,8 +288,8 @@ struct PodConfigurationReader {
         }.first
     }
 
-    /// Skips a setting whose value only the pod knows, and reports that if the model uses the directive. For a path it
-    /// is enough to know that each pod has its own.
+    /// Skips a setting whose value is known only inside the pod, and reports this if the model uses the directive. For
+    /// a path, it is enough to know that each pod has its own.
     private mutating func leaveOut(_ setting: String) {
         let words = RedisConfText.words(of: String(setting.drop { $0 == "-" }))?.map(\.text) ?? []
         guard let name = words.first?.lowercased() else { return }

@@ -8,15 +8,15 @@ struct PreStopHook {
     private(set) var actions: [ContainerStop.HookStep] = []
     /// The first action that is not modelled; nil if there is none.
     private(set) var unmodelled: String?
-    /// Why the server refuses its CLUSTER FAILOVER.
+    /// Why the server refuses the hook's CLUSTER FAILOVER.
     private(set) var refusal: ClientAccess.Refusal?
 
-    /// A program that it calls but that can't be run.
+    /// A program that the hook calls but that can't be run.
     private(set) var denied: ShellRun.Denial?
 
     private let access: ClientAccess
     private let variables: ContainerVariables
-    /// It has sent CLUSTER FAILOVER, or tried to.
+    /// Whether the hook has sent CLUSTER FAILOVER, or tried to.
     private var hasAsked = false
     /// Why the server refused an earlier query.
     private var silence: ClientAccess.Refusal?
@@ -77,7 +77,7 @@ struct PreStopHook {
     }
 
     private mutating func read(_ call: ClientCall, _ command: ShellRun.Command) {
-        // A Secret that is missing from the manifests may hold it.
+        // A Secret that is missing from the manifests may hold the password.
         let hasPassword = command.password != nil || call.logsIn || !variables.isComplete
         let refused = access.refusal(of: call, hasPassword: hasPassword)
         guard let failover = call.failover else {
@@ -125,7 +125,7 @@ struct PreStopHook {
         }
     }
 
-    /// Without `-h`, or with the pod's own name or address after it.
+    /// Whether the call has no `-h`, or passes the pod's own name or address to it.
     private func isSentToItself(_ call: ClientCall, _ command: ShellRun.Command) -> Bool {
         guard command.pod == nil else { return false }
         guard let host = call.host else { return !call.hasUnknownOptions }
@@ -142,7 +142,7 @@ extension ContainerStop.HookStep {
         }
     }
 
-    /// As `check` says it.
+    /// The description that `check` prints.
     var spoken: String {
         switch self {
         case .failover: "CLUSTER FAILOVER to a replica"

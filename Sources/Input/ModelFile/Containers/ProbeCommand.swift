@@ -1,10 +1,10 @@
 import ContainerScripts
 import Kubernetes
 
-/// The check that a probe's command makes of the server.
+/// The check that a probe's command performs on the server.
 struct ProbeCommand {
     private(set) var demand = LivenessProbe.Demand.answer
-    /// It has no timeout of its own.
+    /// The command has no timeout of its own.
     private(set) var waitsForAnswer = true
     /// The first program whose behaviour is unknown.
     private(set) var unseen: String?
@@ -26,7 +26,7 @@ struct ProbeCommand {
         text.contains("master_link_status") || text.contains("master_link_down_since_seconds")
     }
 
-    /// A script without the lines that are comments; any other word as it is.
+    /// Removes comment lines from a script. Other words are returned unchanged.
     static func withoutComments(_ text: String) -> String {
         text.split(whereSeparator: \.isNewline).filter { $0.first { !$0.isWhitespace } != "#" }.joined(separator: "\n")
     }
@@ -69,6 +69,6 @@ struct ProbeCommand {
         probe.passesWhileLoading = ignoresAnswer || demand == .connection
     }
 
-    /// Programs that look at processes and files, and not at what the server says.
+    /// Programs that inspect processes and files, not the server's replies.
     private static let idle: Set<String> = ["ps", "ls", "stat", "kill", "find", "sleep", "exit"]
 }

@@ -2,7 +2,7 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// Reads what a container's probes check, and reports what the manifests don't show.
+/// Reads a container's probes, and reports the parts that the manifests don't show.
 struct ProbeReader {
     private(set) var container: Container
 
@@ -16,7 +16,7 @@ struct ProbeReader {
         }
     }
 
-    /// Nil if the probe has another handler than exec.
+    /// Nil if the probe's handler is not exec.
     private static func command(of name: String, _ pods: PodConfigurationReader) -> ProbeCommand? {
         let (set, choice) = (pods.set, pods.choice)
         let words = choice.node(of: pods.container, in: set)?[name]?["exec"]?["command"]?.elements

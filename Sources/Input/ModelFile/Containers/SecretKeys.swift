@@ -8,7 +8,7 @@ struct SecretKeys {
 
     init(_ documents: [YAMLNode]) {
         for document in documents {
-            // Items of a plain List say their kind; those of a SecretList need not.
+            // Items of a plain List state their kind; items of a SecretList need not.
             let kind = document["kind"]?.text ?? ""
             let items = kind.hasSuffix("List") ? document["items"]?.elements ?? [] : [document]
             for item in items where (item["kind"]?.text ?? String(kind.dropLast(4))) == "Secret" {
@@ -18,7 +18,7 @@ struct SecretKeys {
         }
     }
 
-    /// One that names no namespace is applied where its pods are.
+    /// A Secret without a namespace is assumed to be in the namespace of its pods.
     private func secret(_ name: String, _ namespace: String) -> YAMLNode? {
         secrets["\(namespace)/\(name)"] ?? secrets["/\(name)"]
     }

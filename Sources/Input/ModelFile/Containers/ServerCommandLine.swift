@@ -3,11 +3,12 @@ import RedisCluster
 import SystemModel
 
 extension ServerCommandLine {
-    /// The lines that a server appends to its redis.conf for the options (server.c, main): each word that begins with
-    /// two dashes begins a line, and all others are quoted and follow on it. So a name and its value may be one word.
+    /// The lines that a server appends to its redis.conf for the options (server.c, main). Each word that begins with
+    /// two dashes starts a line, and other words are quoted and appended to it. A name and its value may therefore be
+    /// one word.
     ///
-    /// - Parameter hasFile: they follow a configuration file. A single dash that comes first or last means the standard
-    ///   input.
+    /// - Parameter hasFile: whether the options follow a configuration file. A single dash that comes first or last
+    ///   means standard input.
     static func lines(of options: [String], hasFile: Bool, for server: ServerVersion) -> [String] {
         let takesAnyValue = Engine.nearest(to: server).rules.optionsTakeDashes
         var lines: [String] = []
@@ -23,7 +24,7 @@ extension ServerCommandLine {
             }
             lines.append(option.dropFirst(2) + " ")
             guard takesAnyValue, RedisConfText.words(of: option)?.count == 1 else { continue }
-            // A list of save points that is empty leaves nothing after its name.
+            // An empty list of save points leaves nothing after the option's name.
             let name = option.lowercased()
             if name == "--save", isLast || options[index + 1].hasPrefix("--") { lines[lines.count - 1] += "\"\"" }
             awaitsValue = !["--save", "--sentinel"].contains(name)
@@ -31,7 +32,7 @@ extension ServerCommandLine {
         return lines.flatMap { $0.split(whereSeparator: \.isNewline).map(String.init) }
     }
 
-    /// As sdscatrepr writes it (sds.c), but for letters beyond ASCII, which come to the same.
+    /// Quotes a word as sdscatrepr does (sds.c), except that non-ASCII letters are not escaped, which is equivalent.
     private static func quoted(_ word: String) -> String {
         var text = "\""
         for scalar in word.unicodeScalars {

@@ -10,7 +10,7 @@ struct ByteSizesReader {
         var source: String?
     }
 
-    /// The largest value that redis-server takes: `proto-max-bulk-len`, 512 MiB.
+    /// The largest value that redis-server accepts: `proto-max-bulk-len`, 512 MiB.
     static let largest = 536_870_912.0
 
     let noun: String

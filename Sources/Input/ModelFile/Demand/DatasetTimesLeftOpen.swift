@@ -1,9 +1,9 @@
 package import DiscreteEvent
 import SystemModel
 
-/// How long the dataset keeps a server busy at startup or during a full copy.
+/// How long the dataset keeps a server busy at startup or during a full resync.
 extension LoadedModel {
-    /// The source given for times derived from the demand, whose numbers are rarely measured.
+    /// The source given for times derived from the workload, whose numbers are rarely measured.
     static let datasetOfDemand = "guess (the dataset of demand.yaml)"
 
     private typealias Setting = (path: String, time: WritableKeyPath<Environment.Process, Distribution>)
@@ -20,7 +20,7 @@ extension LoadedModel {
         }
     }
 
-    /// The model with the times that environment.yaml omits derived from its demand.
+    /// Returns the model with the times that environment.yaml omits derived from its workload.
     package func withDataset(
         loading: Distribution, fullCopy: Distribution, emptying: Distribution
     ) -> LoadedModel {
@@ -37,8 +37,8 @@ extension LoadedModel {
         return loaded
     }
 
-    /// Without a demand the dataset is assumed to be empty, and that is reported. If the loading time is given, full
-    /// copies take as long.
+    /// Without a workload the dataset is assumed to be empty, and this is reported. If the loading time is given, full
+    /// resyncs take as long.
     var withoutDemand: LoadedModel {
         let open = openSettings
         guard !open.isEmpty else { return self }
@@ -51,7 +51,7 @@ extension LoadedModel {
                 "dataset",
                 "it is assumed to be empty, so a server is back as soon as it starts; demand.yaml gives its "
                     + "size, or environment.process.loading its loading time"),
-            // After the reader's other decisions, before what is merely left at its default.
+            // Insert after the reader's other assumptions and before the plain defaults.
             at: max(0, assumed.count - Understanding.defaults(of: model).count))
         return loaded
     }

@@ -6,7 +6,7 @@ package enum DemandReader {
     /// The prefix of the workload's `--set` keys.
     private static let prefix = "demand."
 
-    /// Those of the `--set` options that change the demand, and the others, which change the model.
+    /// Splits the `--set` options into those that change the workload and those that change the model.
     package static func split(_ overrides: [String]) -> (demand: [String], model: [String]) {
         (overrides.filter { $0.hasPrefix(prefix) }, overrides.filter { !$0.hasPrefix(prefix) })
     }
@@ -45,7 +45,7 @@ package enum DemandReader {
         return demand(of: root, log)
     }
 
-    /// A demand from `--set` options alone, for a live cluster that supplies the rest.
+    /// Builds a workload from `--set` options alone, for a live cluster that supplies the rest.
     package static func read(overrides: [String]) throws(ModelError) -> Demand {
         let log = DiagnosticLog()
         let place = Place.start(of: "--set")
@@ -67,7 +67,7 @@ package enum DemandReader {
         return overrides.filter { !isGrowth($0) } + overrides.filter(isGrowth)
     }
 
-    /// The same growth for everything that can grow.
+    /// Applies the same growth to every setting that can grow.
     private static func grow(_ root: YAMLNode, by growth: YAMLNode) -> YAMLNode {
         ["keys", "reads", "writes", "connections"].reduce(root) { root, name in
             guard let amount = root[alike: "spec"]?[alike: name] else { return root }

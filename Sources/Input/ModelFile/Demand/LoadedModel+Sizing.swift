@@ -17,8 +17,9 @@ extension LoadedModel {
         SizingDirectiveReader.read(otherDirectives, DiagnosticLog())
     }
 
-    /// Bytes of the volume under each pod's files: what its claim asks for, the least of all StatefulSets. The smallest
-    /// volume that can serve the claim may be larger, and is what counts. Nil if pods have no volume of a stated size.
+    /// The size in bytes of the volume that holds each pod's files, based on the smallest claim of all StatefulSets. If
+    /// the smallest volume that can serve the claim is larger, its size is used. Nil if pods have no volume of a stated
+    /// size.
     package var dataVolumeBytes: Int? {
         guard case .kubernetes(let deployment) = model.deployment else { return nil }
         return deployment.roster.sets.compactMap { set in
@@ -43,6 +44,6 @@ extension LoadedModel {
         return demand
     }
 
-    /// The place to name where a demand is missing.
+    /// The location to report if the workload is missing.
     package var demandPlace: Place { isDirectory ? .start(of: "\(directoryPath)/demand.yaml") : place }
 }

@@ -1,11 +1,11 @@
 import SavedText
 import SystemModel
 
-/// Reads the settings of one section of a demand, and writes down where each came from. A setting is a single value or
-/// `{value: ..., source: ...}`; what grows has `growth` beside them.
+/// Reads the settings of one section of a workload, and records the source of each. A setting is a single value or
+/// `{value: ..., source: ...}`; a setting that grows also has `growth`.
 struct QuantityReader {
     let fields: Fields?
-    /// The prefix of a setting's name in listings: `server.`, or nothing.
+    /// The prefix of a setting's name in listings: `server.`, or empty.
     let prefix: String
     let log: DiagnosticLog
     private(set) var provenance: [Environment.Provenance] = []

@@ -1,11 +1,11 @@
 import DiscreteEvent
 package import SystemModel
 
-/// A demand.yaml of numbers that were measured rather than wanted.
+/// Writes a demand.yaml from measured numbers rather than targets.
 package enum StarterDemand {
     /// - Parameters:
-    ///   - demand: whose `asOf` says when that was.
-    ///   - base: what it began as; what still comes from there is left to the reader.
+    ///   - demand: the measured workload, whose `asOf` is the time of measurement.
+    ///   - base: the initial workload. Values that still come from it are left for the reader to fill in.
     package static func text(of demand: Demand, unlike base: Demand, name: String, heading: [String]) -> String {
         var lines = StarterEnvironment.header(heading, kind: "Demand", name: name)
         if let day = demand.asOf { lines.append("  asOf: \(day)") }
@@ -37,7 +37,7 @@ package enum StarterDemand {
         return "{type: \(value.kind.rawValue), share: \(share), \(elements)\(field)size: \(sizes(value.size, source))}"
     }
 
-    /// Sizes that were measured are quantiles, or always the same.
+    /// Measured sizes are either quantiles or a constant.
     private static func sizes(_ sizes: ByteSizes, _ source: String) -> String {
         func bytes(_ value: Double) -> String { "\(Int(min(value, ByteSizesReader.largest).rounded()))" }
         guard case .quantiles(let points) = sizes.distribution.form else {

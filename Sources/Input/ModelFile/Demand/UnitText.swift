@@ -2,15 +2,15 @@ import Glibc
 import SavedText
 import SystemModel
 
-/// Quantities of a demand as people write them: a number and a unit, in any letter case, with or without a space
-/// between. Each returns nil for anything else.
+/// Parses workload quantities: a number and a unit, in any letter case, with or without a space between them. Each
+/// function returns nil for any other text.
 enum UnitText {
     private static let thousands = ["": 1, "k": 1e3, "M": 1e6, "G": 1e9]
 
     /// `1.3`, `200k`, `1.5M`: not negative and at most 10^12.
     static func number(_ text: String) -> Double? { number(text.trimmed, units: thousands, in: 0...1e12) }
 
-    /// The same for counts: `200000`, `200,000`, `200k`.
+    /// Parses a count: `200000`, `200,000`, `200k`.
     static func count(_ text: String) -> Double? {
         guard thousandsOrDecimals(text) == nil else { return nil }
         return number(text.trimmed, units: thousands, in: 0...1e12, isCounted: true)
@@ -60,9 +60,9 @@ enum UnitText {
         return number(text.trimmed, units: byteUnits, in: 0...1e15, isCounted: true)
     }
 
-    /// A machine's memory or disk size: `64GiB`. A small number without a unit is rejected, since it can't mean bytes.
+    /// A host's memory or disk size: `64GiB`. A small number without a unit is rejected, since it can't mean bytes.
     static func machineBytes(_ text: String) -> Double? {
-        // Files that Rehearse has written say bytes as `2147483648.0`.
+        // Files that Rehearse has written give bytes as `2147483648.0`.
         let written = text.hasSuffix(".0") ? String(text.dropLast(2)) : text
         let isPlain = (NumberText.whole(written) ?? 0) >= (written == text ? 1 << 32 : 1 << 20)
         guard text.contains(where: \.isLetter) || isPlain else { return nil }
@@ -72,10 +72,10 @@ enum UnitText {
     /// `20%` or `0.2`.
     static func share(_ text: String) -> Double? { number(text.trimmed, units: ["": 1, "%": 0.01], in: 0...1) }
 
-    /// `1Gbit/s`, `60MB/s`: bytes a second, not 0.
+    /// Parses `1Gbit/s` or `60MB/s` as bytes per second. Zero is rejected.
     static func bandwidth(_ text: String) -> Double? {
         var trimmed = text.trimmed
-        // `Gbps` are bits, as everywhere in networks.
+        // `Gbps` means bits, as is usual in networking.
         if trimmed.hasSuffix("bps") { trimmed = trimmed.dropLast(3) + "bit/s" }
         if trimmed.hasSuffix("Bps") { trimmed = trimmed.dropLast(2) + "/s" }
         guard trimmed.lowercased().hasSuffix("/s") else { return nil }
@@ -86,7 +86,7 @@ enum UnitText {
         return number(amount, units: byteUnits.merging(bits) { one, _ in one }, in: 1...1e13)
     }
 
-    /// `5%/month`, `40% per year`, `2000/month`, of a day, a week, a month or a year.
+    /// Parses growth per day, week, month or year: `5%/month`, `40% per year`, `2000/month`.
     static func growth(_ text: String) -> Demand.Growth? {
         let words = text.lowercased().split(separator: " ").map { $0 == "per" ? "/" : String($0) }
         let parts = words.joined().split(separator: "/", omittingEmptySubsequences: false).map(String.init)
@@ -123,10 +123,10 @@ enum UnitText {
     }
 }
 
-/// How a setting's value is written for people.
+/// How a setting's value is formatted for display.
 package enum QuantityUnit: Sendable {
     case plain, share
-    /// Seconds, and bytes a second.
+    /// Seconds, and bytes per second.
     case seconds, bandwidth
 
     package func text(_ value: Double) -> String {
@@ -138,7 +138,7 @@ package enum QuantityUnit: Sendable {
         }
     }
 
-    /// With two digits after the point at most.
+    /// Formats a number with at most two decimal places.
     private static func decimal(_ value: Double) -> String {
         let rounded = (value * 100).rounded() / 100
         return rounded == rounded.rounded() && rounded.magnitude < 1e15 ? "\(Int(rounded))" : "\(rounded)"

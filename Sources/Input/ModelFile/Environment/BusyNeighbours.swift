@@ -1,20 +1,20 @@
 import DiscreteEvent
 import SystemModel
 
-/// How busy the other pods of the servers' workers are, and what that costs an event loop.
+/// The CPU load from other pods on the servers' workers, and how much it slows an event loop.
 extension LoadedModel {
     static let neighbours = "process.busyNeighbours"
 
-    /// Whether a duration was derived from the demand's dataset rather than measured.
+    /// Whether a duration was derived from the workload's dataset rather than measured.
     package func isOfDemand(_ path: String) -> Bool {
         model.environment.provenance.contains { $0.path == path && $0.source == Self.datasetOfDemand }
     }
 
-    /// The model with servers slowed by busy neighbours. Call it once the dataset times are known.
+    /// Returns the model with servers slowed by busy neighbours. Call it once the dataset times are known.
     ///
     /// - Parameters:
-    ///   - share: the part of a core that a server gets while it works.
-    ///   - areListed: the requests of other pods are among the files.
+    ///   - share: the fraction of a core that a server gets while it is busy.
+    ///   - areListed: whether the files include the requests of other pods.
     package func besideNeighbours(share: Double, areListed: Bool) -> LoadedModel {
         guard case .kubernetes = model.deployment else { return self }
         guard model.environment.process.busyNeighbours > 0 else { return withIdleNeighbours }
@@ -48,13 +48,12 @@ extension LoadedModel {
 }
 
 extension Environment.Process {
-    /// Stretches CPU-bound times for a server that gets only part of a core. A server with a CPU request hardly
-    /// notices, because it works half a percent of the time; one without may get less than that.
-    ///
+    /// Stretches CPU-bound times for a server that gets only part of a core. A server with a CPU request is hardly
+    /// affected, because it is busy 0.5 % of the time; one without a request may get less than that.
     /// The kernel runs a short burst at once, and the thread then waits until it is eligible again (fair.c,
     /// entity_eligible). A loop that is always busy makes the same progress either way.
     ///
-    /// - Parameter share: the share of a core; or, if a share was already applied, the factor on it.
+    /// - Parameter share: the fraction of a core or, if a fraction was already applied, the factor on it.
     package mutating func work(atShare share: Double) {
         for time in [\Self.tickCost, \.packetCost, \.connectCost, \.startUp] {
             self[keyPath: time] = (try? self[keyPath: time].scaled(by: 1 / share)) ?? self[keyPath: time]

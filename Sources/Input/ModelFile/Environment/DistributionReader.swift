@@ -6,7 +6,7 @@ import SavedText
 /// As a mapping (`{lognormal: {p50: 4ms, p99: 90ms}, source: ...}`), as text (`lognormal(p50 4ms, p99 90ms)`, which
 /// `--set` takes too), or as one duration, which is a constant.
 struct DistributionReader {
-    /// A kind of distribution and the names of its arguments, in the order in which text may give them unnamed.
+    /// The kinds of distribution and their argument names, in positional order.
     private static let kinds: [(name: String, arguments: [String])] = [
         ("constant", ["value"]), ("uniform", ["min", "max"]), ("exponential", ["mean"]), ("lognormal", ["p50", "p99"]),
         ("gamma", ["mean", "cv"]), ("weibull", ["shape", "mean"]), ("quantiles", []),
@@ -21,14 +21,14 @@ struct DistributionReader {
 
     struct Reading {
         var distribution: Distribution
-        /// Nil if the file names none.
+        /// Nil if the file names no source.
         var source: String?
     }
 
-    /// Longest duration an environment may state, ns: a day. Nothing that a failover waits for takes as long, and
-    /// sums of such waits stay far from the edge of Int64.
+    /// The longest duration that an environment may state, in ns: one day. No step of a failover takes that long, and
+    /// sums of such durations are far from overflowing Int64.
     static let longest: Int64 = 86_400_000_000_000
-    /// The limit for all but one sample in a million, ns: 30 days.
+    /// The limit for all but one sample in a million, in ns: 30 days.
     static let longestDraw = 30.0 * 86_400e9
 
     let noun: String
@@ -71,7 +71,7 @@ struct DistributionReader {
         let names = Self.kinds.first { $0.name == kind }?.arguments ?? []
         let arguments = inside.split(separator: ",").enumerated().map { index, part in
             let words = part.split { $0.isWhitespace || $0 == "=" || $0 == ":" }.map(String.init)
-            // A name begins with a letter: `4 ms` has none.
+            // An argument name begins with a letter, so `4 ms` is unnamed.
             let isNamed = words.count > 1 && words[0].first?.isLetter == true
             let name = isNamed ? words[0].lowercased() : (index < names.count ? names[index] : "")
             let value = YAMLNode(
@@ -142,7 +142,7 @@ struct DistributionReader {
         return make(.quantiles(points), at: node)
     }
 
-    /// Nanoseconds; or a plain number where the argument is a ratio.
+    /// Nanoseconds, or a plain number if the argument is a ratio.
     private func value(of argument: Argument) -> Double? {
         guard ["cv", "shape"].contains(argument.name) else {
             return duration(argument.value, "\(noun) \(argument.name)")

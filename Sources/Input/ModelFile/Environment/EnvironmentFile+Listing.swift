@@ -2,9 +2,10 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// Values that environment.yaml and `--set` only repeat must not hide today's state in CLUSTER NODES.
+/// Values in environment.yaml and `--set` that merely repeat CLUSTER NODES must not hide the current state that it
+/// reports.
 extension EnvironmentFile {
-    /// Whether the counts that are given, if any, are those of a shape.
+    /// Whether the given counts, if any, match a shape.
     func hasSize(of shape: ClusterShape) -> Bool {
         (masters?.value ?? shape.masters) == shape.masters
             && replicasPerMaster.map { shape.masters * (1 + $0.value) == shape.nodes } ?? true
@@ -17,8 +18,8 @@ extension EnvironmentFile {
         return masters.map { $0.value != listing.shape.masters } ?? false
     }
 
-    /// The file without its description of bare processes, if that is of the listed cluster, as `--starter` writes it.
-    /// Another size, or other pairs of the same masters, ask about another cluster, and stay.
+    /// The file without its description of bare processes, if that describes the listed cluster, as `--starter` writes
+    /// it. A different size, or different pairings of the same masters, describe another cluster and are kept.
     func yielding(to listing: ClusterListing?) -> EnvironmentFile {
         guard let listing, hasSize(of: listing.shape) else { return self }
         let listed = listing.members.map(\.id.text)

@@ -4,7 +4,7 @@ import SystemModel
 
 /// The contents of environment.yaml with `--set` applied, before they are combined with the manifests.
 struct EnvironmentFile {
-    /// A number with its place, so that a later contradiction can be shown where it was written.
+    /// A number with its source location, so that a later contradiction can be reported there.
     struct Count {
         var value: Int
         var place: Place
@@ -12,7 +12,7 @@ struct EnvironmentFile {
 
     struct Host {
         var name: String
-        /// Creation indices of its processes; nil leaves them to the placement rule.
+        /// The creation indices of the host's servers; nil leaves them to the placement rule.
         var processes: [Int]?
         var zone: String?
         var rack: String?
@@ -20,7 +20,7 @@ struct EnvironmentFile {
         var place: Place
     }
 
-    /// A pod and the node it is on.
+    /// A pod and the worker that it runs on.
     struct Pin {
         var pod: String
         var node: String
@@ -33,18 +33,18 @@ struct EnvironmentFile {
         var place: Place
     }
 
-    /// The owners of the addresses in CLUSTER NODES.
+    /// Whether the addresses in CLUSTER NODES belong to hosts or to pods.
     enum AddressKind: String, CaseIterable { case hosts, pods }
 
     var name: String?
     var engine = Engine.redis70
     var engineIsGiven = false
     var kubernetesVersion: (value: KubernetesVersion, place: Place)?
-    /// The release that was written as the version, whose rules are those of the nearest.
+    /// The release that the file gives as the version. It uses the rules of the nearest supported version.
     private(set) var kubernetesRelease: KubernetesRelease?
     /// The StatefulSets that run Redis, as NAME or NAMESPACE/NAME, with the places where the file names them.
     var statefulSets: [(name: String, place: Place)] = []
-    /// Where pods run when a replication begins, where the file pins it.
+    /// The pods' workers at the start of a run, if the file pins them.
     var placement: [Pin] = []
     var masters: Count?
     var replicasPerMaster: Count?
@@ -57,15 +57,16 @@ struct EnvironmentFile {
     var created: StandingClusterReader?
     var addresses: (value: AddressKind, place: Place)?
     var hosts: [Host] = []
-    /// The hosts' processes were matched with CLUSTER NODES by node ID.
+    /// The hosts' servers were matched with CLUSTER NODES by node ID.
     var hostsFollowNodeIDs = false
     var storage: (value: ProcessDeployment.Storage, place: Place)?
     var directives: [Directive] = []
     var environment = Environment()
-    /// The start of the file (or of the directory, where there is none).
+    /// The start of the file, or of the directory if there is no file.
     var place: Place
 
-    /// `--set cluster.…` asks for another size than the files were written for: lists by process don't fit it.
+    /// Whether `--set cluster.…` changes the size that the files were written for, so that per-server lists no longer
+    /// fit.
     var isResized: Bool {
         [masters, replicasPerMaster].contains { count in
             if case .option = count?.place { true } else { false }
@@ -200,16 +201,16 @@ struct EnvironmentFile {
         directives = given.map { Directive(name: Self.directive($0.key), value: $0.text, place: $0.place) }
     }
 
-    /// The name of a directive, whose words hyphens join, as redis.conf has it.
+    /// The name of a directive as redis.conf spells it, with hyphens between words.
     static func directive(_ written: String) -> String {
         let name = written.trimmed.lowercased()
-        // A few have underscores of their own.
+        // A few directive names contain underscores.
         if Engine.allCases.contains(where: { RedisDirectives.isKnown(name, $0) }) { return name }
         return name.split { " _-".contains($0) }.joined(separator: "-")
     }
 }
 
-/// `apiVersion`, `kind` and `metadata`, which every file of ours has.
+/// `apiVersion`, `kind` and `metadata`, which every Rehearse file has.
 enum FileHeader {
     static let apiVersion = "rehearse/v1"
 

@@ -3,30 +3,30 @@ package import SavedText
 package import SystemModel
 
 /// A running cluster, and the environment.yaml that describes it. Values that could not be measured are omitted: the
-/// reader guesses them and says so.
+/// reader uses defaults for them and reports that.
 package struct FoundCluster: Sendable {
     package var name: String
     /// The engine whose rules the servers follow.
     package var engine: Engine
     /// The output of CLUSTER NODES, with the current epoch of nodes.conf.
     package var view: ClusterView
-    /// The node that printed it, such as `10.0.0.7:6379`.
+    /// The server that printed the output, such as `10.0.0.7:6379`.
     package var observer: String
-    /// The hosts of nodes, if known from something other than their addresses.
+    /// The hosts of the servers, if known from something other than their addresses.
     package var hosts: [NodeName: String] = [:]
-    /// The nodes are pods: their objects give the placement, and CLUSTER NODES gives the roles.
+    /// The servers are pods: their objects give the placement, and CLUSTER NODES gives the roles.
     package var isOfPods = false
-    /// The measured settings. Only those that its provenance names count.
+    /// The measured settings. Only the settings listed in its provenance are used.
     package var environment = Environment()
 
     package init(name: String, engine: Engine, view: ClusterView, observer: String) {
         (self.name, self.engine, self.view, self.observer) = (name, engine, view, observer)
     }
 
-    /// The file, and what was made of the cluster, in sentences.
+    /// The file's text, and remarks on how the cluster was interpreted.
     ///
     /// - Parameter heading: the lines of the file's header comment.
-    /// - Throws: if there is no usable cluster: no node owns slots.
+    /// - Throws: if there is no usable cluster because no server owns slots.
     package func file(heading: [String]) throws(ModelError) -> (text: String, remarks: [String]) {
         let log = DiagnosticLog()
         let source = SourceFile(path: "CLUSTER NODES of \(observer)", text: view.text)

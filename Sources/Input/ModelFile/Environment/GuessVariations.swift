@@ -3,24 +3,24 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// Another value for a guess, as `--set` takes it.
+/// Alternative values for an estimated setting, in the syntax of `--set`.
 package struct GuessVariation: Sendable, Equatable {
     /// The path below `environment.`
     package var path: String
-    /// The guess itself.
+    /// The estimate itself.
     package var value: String
     package var source: String
-    /// Half the guess, or the other position of a switch. Nil if there is none.
+    /// Half the estimate, or the opposite value of a switch. Nil if there is none.
     package var low: String?
-    /// Double of it, at most 1 for a probability.
+    /// Twice the estimate, but at most 1 for a probability.
     package var high: String?
 
     package static func override(_ path: String, _ value: String) -> String { "environment.\(path)=\(value)" }
 }
 
 extension LoadedModel {
-    /// Each guess behind the model, halved and doubled, in the environment's order. The load is left out: it is what
-    /// is asked of the cluster, not how it behaves.
+    /// Each estimate in the model, halved and doubled, in the environment's order. The load is left out: it is a
+    /// requirement on the cluster, not a property of it.
     package var guessVariations: [GuessVariation] {
         model.environment.provenance.compactMap { entry in
             guard Assumption.Kind(source: entry.source) == .guess, Understanding.isRelevant(entry.path, model),
@@ -49,7 +49,7 @@ extension LoadedModel {
         return (scaled(0.5), scaled(2))
     }
 
-    /// The other value of a setting that has two.
+    /// The opposite value of a two-valued setting.
     private static func otherPosition(of entry: Environment.Provenance) -> String? {
         if entry.path == "network.linearSynTimeouts" { return entry.value == "0" ? "4" : "0" }
         let positions: [String] =

@@ -24,7 +24,7 @@ struct HostLayout {
     /// The minimum number of servers per rack in a zone with more than two racks.
     private static let serversOfRack = 4
 
-    /// "3 zones with 4 racks each".
+    /// For example, "3 zones with 4 racks each".
     var spoken: String {
         func count(_ number: Int, _ noun: String) -> String { "\(number) \(noun)\(number == 1 ? "" : "s")" }
         return count(zones, "zone") + (racksPerZone.map { " with \(count($0, "rack")) each" } ?? "")

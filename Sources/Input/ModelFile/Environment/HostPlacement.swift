@@ -1,10 +1,11 @@
 import SavedText
 import SystemModel
 
-/// Which host each bare process runs on.
+/// Assigns each bare process to a host.
 enum HostPlacement {
-    /// The rule for clusters whose hosts don't list their processes: masters in equal consecutive parts, each replica
-    /// on another host than its master, the replicas of one master spread over the others in turn.
+    /// The rule for clusters whose hosts don't list their servers. Masters are split into equal consecutive groups.
+    /// Each replica goes on a different host than its master, and the replicas of one master are spread round-robin
+    /// over the other hosts.
     static func byRule(_ shape: ClusterShape, hosts: Int) -> [Int] {
         let share = (shape.masters + hosts - 1) / hosts
         return (0..<shape.nodes).map { process in
@@ -15,7 +16,7 @@ enum HostPlacement {
         }
     }
 
-    /// As the hosts' lists say; nil, with an error logged, if they don't name each process exactly once.
+    /// The placement from the hosts' lists; nil, with an error logged, if they don't name each server exactly once.
     static func listed(_ hosts: [EnvironmentFile.Host], _ shape: ClusterShape, _ log: DiagnosticLog) -> [Int]? {
         var placement = [Int?](repeating: nil, count: shape.nodes)
         for (index, host) in hosts.enumerated() {

@@ -8,7 +8,7 @@ enum HostPlaces {
         "add --set \(kind == "rack" ? "cluster.racks-per-zone=2" : "cluster.zones=3"), or \(kind): to each host"
     }
 
-    /// As `zone` and `rack` of the hosts say.
+    /// The fault domains from the hosts' `zone` and `rack` fields.
     static func all(of hosts: [EnvironmentFile.Host], _ log: DiagnosticLog) -> [FaultDomain] {
         for host in hosts {
             guard let rack = host.rack, let twin = hosts.first(where: { $0.rack == rack && $0.zone != host.zone })
@@ -31,7 +31,7 @@ enum HostPlaces {
 
     // MARK: In words
 
-    /// "zones: 3 (a, b, c), with 333 or 334 servers each, 166 or 167 of them masters".
+    /// For example, "zones: 3 (a, b, c), with 333 or 334 servers each, 166 or 167 of them masters".
     static func lines(of deployment: ProcessDeployment, _ shape: ClusterShape) -> [CheckReport.Line] {
         let homes = deployment.placement.map { deployment.hosts[$0] }
         return ["zone", "rack"].compactMap { kind in
@@ -64,7 +64,7 @@ extension EnvironmentFile {
     /// Whether the cluster section gives a number of zones or racks.
     var saysPlaces: Bool { zones != nil || racksPerZone != nil }
 
-    /// Nil, with an error logged, if that contradicts the rest.
+    /// Nil, with an error logged, if the zones or racks contradict the other settings.
     func layout(_ shape: ClusterShape, _ log: DiagnosticLog) -> HostLayout? {
         guard let count = racksPerZone ?? zones else { return nil }
         if let host = hosts.first, ![zones, racksPerZone].contains(where: { $0?.isOption ?? false }) {
@@ -88,6 +88,6 @@ extension EnvironmentFile {
 }
 
 extension EnvironmentFile.Count {
-    /// From `--set`, and not from the file.
+    /// Whether the value comes from `--set` rather than from the file.
     var isOption: Bool { if case .option = place { true } else { false } }
 }

@@ -123,7 +123,7 @@ struct OperationsReader {
 }
 
 extension Operations {
-    /// The keys that `--set` takes for it.
+    /// The keys that `--set` accepts for these settings.
     package static var keys: [String] {
         let own = [
             "repairTime", "zoneRepairTime", "responseTime", "upgradeTime", "upgradePause", "upgradeStrategy",

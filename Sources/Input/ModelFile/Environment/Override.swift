@@ -11,13 +11,13 @@ package struct Override {
         case directive(String)
         /// A parameter of the scenario.
         case parameter(String)
-        /// A setting of the demand, which `DemandReader` reads.
+        /// A setting of the workload, which `DemandReader` reads.
         case demand
     }
 
     var reach: Reach
     var value: String
-    /// As the user wrote it.
+    /// The option as the user wrote it.
     var text: String
 
     var place: Place { .option(text) }
@@ -34,7 +34,7 @@ package struct Override {
     /// The shortcut keys, which environment.yaml, redis.conf and scenarios don't have under these names.
     package static var keys: [String] { shortcuts.map(\.key) }
 
-    /// Nil, with an error logged, if the text is not `KEY=VALUE` or the key reaches nothing.
+    /// Nil, with an error logged, if the text is not `KEY=VALUE` or the key is unknown.
     init?(_ text: String, log: DiagnosticLog) {
         self.text = text
         guard let equals = text.firstIndex(of: "="), equals != text.startIndex else {
@@ -64,7 +64,7 @@ package struct Override {
         return "write one of these\(parameter)"
     }
 
-    /// `replicas` is the beginning of `cluster.replicas-per-master`, and nearer to it than to `replicaof`.
+    /// Suggests a known key. Prefix matches win: `replicas` suggests `cluster.replicas-per-master`, not `replicaof`.
     private static func meant(by key: String, among known: [String]) -> String? {
         let whole = key.hasPrefix("cluster.") ? key : "cluster." + key
         return shortcuts.map(\.key).first { $0.hasPrefix(whole) } ?? Suggestion.nearest(to: key, among: known)

@@ -5,7 +5,7 @@ import SystemModel
 /// `--set` options that don't do what they seem to.
 struct OverrideWarnings {
     let model: SystemModel
-    /// For sizing, which follows more directives, and takes the writes from the demand.
+    /// Whether the model is used for sizing, which reads more directives and takes the write rate from the workload.
     let isForSizing: Bool
 
     func all(of overrides: [Override]) -> [Diagnostic] {
@@ -31,7 +31,7 @@ struct OverrideWarnings {
                 return "\(name) is a directive that the model doesn't follow"
             }
             if name == "appendfsync", !model.conf.appendOnly { return "there is no AOF: appendonly is no" }
-            // Under `always` a full disk ends the server, load or none.
+            // With `always`, a full disk terminates the server even without load.
             if name == "appendfsync", model.conf.appendFsync != .always, model.environment.load == 0, !isForSizing {
                 return "the model writes nothing: environment.load is 0"
             }

@@ -9,9 +9,9 @@ import SystemModel
 /// The API has whole seconds. A duration d appears rounded down or up, with mean d, so a few pods together are more
 /// precise than one.
 struct PodsOwnPast {
-    /// From a pod's binding to its server's first start, s.
+    /// The times from a pod's binding to its server's first start, in seconds.
     private(set) var starts: [Int] = []
-    /// From a container's end to the start of the next one, where none had to wait for a back-off, s.
+    /// The times from a container's exit to the start of the next one, in seconds, for restarts without a back-off.
     private(set) var restarts: [Int] = []
 
     /// With fewer samples the defaults are more reliable.
@@ -44,7 +44,7 @@ struct PodsOwnPast {
             others.append(start.at < known.at ? known.took : start.took)
             if start.at < known.at { first[node] = start }
         }
-        // The first pod on a node may have waited for its image.
+        // The first pod on a worker may have waited for its image.
         let slowest = others.max() ?? 0
         starts = others + first.values.map(\.took).filter { $0 <= slowest + 1 }.sorted()
     }
@@ -56,7 +56,7 @@ struct PodsOwnPast {
         return time(condition?["lastTransitionTime"])
     }
 
-    /// `2026-12-22T19:35:01Z`, in s since 1970.
+    /// Parses a time such as `2026-12-22T19:35:01Z` as seconds since 1970.
     private static func time(_ node: YAMLNode?) -> Int? {
         guard let text = node?.text, text.count == 20, text.hasSuffix("Z"),
             let day = CivilDate(String(text.prefix(10)))
@@ -118,6 +118,6 @@ struct PodsOwnPast {
             })
     }
 
-    /// From s to ns, to hundredths of a second.
+    /// Converts seconds to ns, rounded to 0.01 s.
     private static func rounded(_ seconds: Double) -> Double { max((seconds * 100).rounded(), 1) * 1e7 }
 }

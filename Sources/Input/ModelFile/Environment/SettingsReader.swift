@@ -2,7 +2,7 @@ import DiscreteEvent
 import SavedText
 package import SystemModel
 
-/// Reads the sections of an environment into its settings, and writes down where each number came from.
+/// Reads the sections of an environment into its settings, and records the source of each number.
 struct SettingsReader {
     private(set) var environment = Environment()
     private let log: DiagnosticLog
@@ -10,7 +10,7 @@ struct SettingsReader {
     /// The source of a duration that the file omits.
     static let builtIn = "guess (built in, the file doesn't say)"
 
-    /// The same for dataset times, until a demand gives the dataset's size.
+    /// The source of an omitted dataset time, until a workload gives the dataset's size.
     static let noDataset = "guess (the dataset is taken to be empty: demand.yaml tells its size)"
 
     init(log: DiagnosticLog) { self.log = log }
@@ -226,13 +226,13 @@ struct SettingsReader {
         note(path, "\(number)", decided(stated, node))
     }
 
-    /// A share may also be a percentage.
+    /// A fraction may also be written as a percentage.
     private func number(_ text: String, in range: ClosedRange<Double>) -> Double? {
         let number = range.upperBound == 1 ? UnitText.share(text) : try? NumberText.value(text)
         return number.flatMap { range.contains($0) ? $0 : nil }
     }
 
-    /// A value that is not a distribution: itself, or `{value: ..., source: ...}`.
+    /// Reads a value that is not a distribution: either a bare value or `{value: ..., source: ...}`.
     private func plain(_ node: YAMLNode, _ path: String) -> (value: YAMLNode, source: String?)? {
         guard node.entries != nil else { return (node, nil) }
         guard let fields = Fields(node, path, log) else { return nil }
@@ -242,7 +242,7 @@ struct SettingsReader {
         return value.map { ($0, source) }
     }
 
-    /// A number without a source counts as a guess.
+    /// A number without a source is treated as an estimate.
     private func source(_ stated: String?, _ node: YAMLNode) -> String {
         if case .option = node.place { return "--set" }
         return stated ?? "guess (the file names no source)"

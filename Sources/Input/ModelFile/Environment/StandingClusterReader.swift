@@ -17,7 +17,7 @@ struct StandingClusterReader {
     private var lastAddresses: [YAMLNode.Entry] = []
     private var currentEpoch: (value: UInt64, place: Place)?
 
-    /// `nodeIds` as they stand, not yet checked.
+    /// `nodeIds` as written, not yet validated.
     var writtenIDs: [String]? { nodeIDs?.elements.map { $0.text ?? "" } }
 
     /// Epochs grow by one at a time, so no real cluster reaches this.
@@ -48,7 +48,7 @@ struct StandingClusterReader {
         return nil
     }
 
-    /// The cluster for this shape; what does not fit is logged.
+    /// The cluster for this shape. Values that don't fit it are logged.
     ///
     /// - Parameter nodes: names of the workers; nil if the servers are bare processes.
     func standing(_ shape: ClusterShape, nodes: [String]?) -> StandingCluster {
@@ -199,9 +199,10 @@ struct StandingClusterReader {
 }
 
 extension EnvironmentFile {
-    /// The initial state of the cluster. Lists written for another size than `--set cluster.…` asks for are left out.
+    /// The initial state of the cluster. Lists are ignored if `--set cluster.…` changes the size that they were written
+    /// for.
     ///
-    /// - Parameter observed: what CLUSTER NODES says, where the file doesn't.
+    /// - Parameter observed: the state from CLUSTER NODES, used for values that the file omits.
     func standing(_ shape: ClusterShape, nodes: [String]?, observed: StandingCluster?) -> StandingCluster {
         guard !isResized else { return StandingCluster() }
         return created?.standing(shape, nodes: nodes) ?? observed ?? StandingCluster()

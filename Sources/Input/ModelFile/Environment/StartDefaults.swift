@@ -6,9 +6,9 @@ import SystemModel
 /// Default start and stop times of containers, by container runtime.
 struct StartDefaults {
     let runtime: ContainerRuntime
-    /// As the nodes name it.
+    /// The runtime's name as the workers report it.
     let name: String?
-    /// The kubelet asks the registry for the image before each start, though the image is there.
+    /// The kubelet contacts the registry before each start, even if the image is present.
     let asksRegistry: Bool
 
     /// - Parameter open: the source of the durations that the file omits.
@@ -24,16 +24,16 @@ struct StartDefaults {
         settleRetries(&environment, path + "startRetryProbability", insteadOf: open)
     }
 
-    /// On CentOS 7 with Docker 1.13.1 containers were created ten seconds after their volumes were mounted, now and
-    /// then (kubernetes/kubernetes#68672).
+    /// On CentOS 7 with Docker 1.13.1, containers were occasionally created 10 s after their volumes were mounted
+    /// (kubernetes/kubernetes#68672).
     private func settleRetries(_ environment: inout Environment, _ path: String, insteadOf open: String) {
         guard environment.provenance.contains(where: { $0.path == path && $0.source == open }) else { return }
         environment.kubernetes.startRetryProbability = 0.1
         environment.restate(path, "0.1", source, insteadOf: open)
     }
 
-    /// containerd 1.6 took 0.6 s on Kubernetes 1.20, with the image asked for on the spot; public registries answer
-    /// after some 0.4 s more. Docker 18.06 took 1 to 2 s (kubernetes/kubernetes#68672).
+    /// containerd 1.6 took 0.6 s on Kubernetes 1.20, with the image requested locally; public registries add about 0.4
+    /// s. Docker 18.06 took 1 to 2 s (kubernetes/kubernetes#68672).
     private var podStart: Distribution {
         switch runtime {
         case .cri: asksRegistry ? .lognormal(p50: 1e9, p99: 2.5e9) : .lognormal(p50: 0.6e9, p99: 1.6e9)

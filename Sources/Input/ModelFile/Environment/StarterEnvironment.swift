@@ -1,8 +1,8 @@
 package import SavedText
 import SystemModel
 
-/// An environment.yaml to begin with: everything that the model's forecasts depend on, at the values that it has now,
-/// each with where it comes from. Reading it back changes nothing.
+/// A starter environment.yaml. It lists every setting that the model's forecasts depend on, with its current value and
+/// its source. Reading it back gives the same model.
 package enum StarterEnvironment {
     package static func text(of loaded: LoadedModel) throws(ModelError) -> String {
         guard loaded.misfits.isEmpty else { throw ModelError(loaded.misfits) }
@@ -26,7 +26,7 @@ package enum StarterEnvironment {
         ]
     }
 
-    /// The settings whose source the environment tells, as far as they matter to the model.
+    /// The settings that have a recorded source and are relevant to the model.
     static func settings(of model: SystemModel) -> [String] {
         var lines: [String] = []
         var section = ""
@@ -57,9 +57,9 @@ package enum StarterEnvironment {
         "kubernetesTimings.startRetryProbability", LoadedModel.neighbours, "load",
     ]
 
-    /// A setting as the file takes it; nil for what the release decides.
+    /// A setting's value in the file's syntax; nil if the release determines it.
     private static func value(of setting: Environment.Provenance) -> String? {
-        // Omitted, so that it keeps following the demand.
+        // Omitted, so that it continues to be derived from the workload.
         if [SettingsReader.noDataset, LoadedModel.datasetOfDemand].contains(setting.source) { return nil }
         let isBuiltIn = setting.source.hasPrefix("guess (")
         let source = isBuiltIn ? "guess" : quoted(setting.source)
@@ -83,7 +83,7 @@ package enum StarterEnvironment {
         return "\(text[..<open]): {\(arguments.joined(separator: ", "))}"
     }
 
-    /// In double quotes, as JSON and YAML have them.
+    /// Quotes a text with double quotes, as in JSON and YAML.
     static func quoted(_ text: String) -> String {
         let escaped = text.map { $0 == "\"" || $0 == "\\" ? "\\\($0)" : String($0) }
         return "\"\(escaped.joined())\""

@@ -61,7 +61,7 @@ extension StarterEnvironment {
         return lines + (created.isEmpty ? [] : ["    created:"]) + created.map { "      \($0)" }
     }
 
-    /// Written instead of hosts that would only be a guess.
+    /// Written instead of a host list if the hosts are unknown.
     static let unknownHosts = [
         "  # hosts: unknown. If each address in CLUSTER NODES is a host, and not a pod, write addresses: hosts under",
         "  # cluster.",
@@ -93,7 +93,7 @@ extension StarterEnvironment {
             + others.map { "    \($0.name): \(directive($0.value))" }
     }
 
-    /// Most values are one word, or `""`; others have the quotes of redis.conf, and YAML's around them.
+    /// Most values are one word, or `""`. Other values have redis.conf quoting inside YAML quoting.
     private static func directive(_ value: String) -> String {
         let isWord = value.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_./".contains($0)) }
         return isWord || value == "\"\"" ? value : quoted(quoted(value))

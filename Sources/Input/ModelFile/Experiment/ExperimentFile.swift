@@ -4,15 +4,15 @@ package import SystemModel
 /// A sweep saved as a file, with the options of `rehearse sweep`.
 package struct ExperimentFile: Sendable {
     package var name = ""
-    /// The model's directory, as a path that can be opened from here.
+    /// The model's directory, resolved so that it can be opened from the working directory.
     package var model = ""
-    /// The same as it is written.
+    /// The model's directory as written in the file.
     package var writtenModel = ""
     package var scenario = ""
-    /// `KEY=VALUE`, as after `--set`.
+    /// `KEY=VALUE` pairs, as for `--set`.
     package var overrides: [String] = []
     package var factors: [Factor] = []
-    /// The alternative that the others are compared with, by its name.
+    /// The name of the alternative that the others are compared with.
     package var baseline: String?
     package var statistics: [Statistic] = []
     package var expectations: [ForecastExpectation] = []
@@ -30,7 +30,7 @@ package struct ExperimentFile: Sendable {
         return file.text.contains("rehearse/") || !file.text.contains("apiVersion")
     }
 
-    /// Reads an experiment; `-` is standard input. Throws everything that is wrong with it.
+    /// Reads an experiment; `-` is standard input. The thrown error lists all problems.
     package static func read(_ path: String) throws(ModelError) -> ExperimentFile {
         let log = DiagnosticLog()
         let file: SourceFile

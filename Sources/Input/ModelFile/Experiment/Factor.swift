@@ -2,14 +2,14 @@ package import SavedText
 
 /// A key that `--set` takes, and the values that it is swept over.
 package struct Factor: Sendable, Equatable {
-    /// Values of one factor; alternatives of all factors together are limited by `Factor.mostAlternatives`.
+    /// The most values of one factor. `Factor.mostAlternatives` limits the combinations of all factors.
     static let mostValues = 1000
     package static let mostAlternatives = 1000
 
     package let key: String
     package let values: [String]
 
-    /// Reads `KEY=a,b,c` or `KEY=lo..hi:step` options; throws everything that is wrong with them.
+    /// Reads `KEY=a,b,c` or `KEY=lo..hi:step` options. The thrown error lists all problems.
     package static func read(_ texts: [String], option: String) throws(ModelError) -> [Factor] {
         let log = DiagnosticLog()
         var factors: [Factor] = []
@@ -33,7 +33,7 @@ package struct Factor: Sendable, Equatable {
         return factors
     }
 
-    /// A factor from its values as text; nil, with an error logged, if they are none.
+    /// Parses a factor's values; nil, with an error logged, if they are invalid.
     static func read(key: String, values text: String, at place: Place, _ log: DiagnosticLog) -> Factor? {
         do throws(Refusal) {
             let values = text.contains("..") ? try range(text) : list(text)

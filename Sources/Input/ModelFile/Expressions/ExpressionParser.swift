@@ -16,7 +16,7 @@ import SystemModel
 struct ExpressionParser {
     private struct Token {
         let text: String
-        /// From 1, in Unicode scalars.
+        /// One-based, in Unicode scalars.
         let column: Int
     }
 
@@ -99,7 +99,7 @@ struct ExpressionParser {
         return event
     }
 
-    /// A quantity alone, or an event: what can be observed in a single case.
+    /// Parses a bare quantity or an event, either of which can be observed in a single run.
     mutating func observable() throws(Diagnostic) -> ObservedFact.Subject {
         if tokens.count == 1, let quantity = Self.quantity(named: tokens[0].text), quantity.kind != .event {
             return .quantity(quantity)
@@ -187,7 +187,7 @@ struct ExpressionParser {
         let word = word.lowercased()
         if word == "mean" { return .mean }
         guard word.first == "p", word.dropFirst().allSatisfy({ $0.isASCII && $0.isNumber || $0 == "." }),
-            // Read as hundredths, not divided: p99.9 is 0.999 and not its neighbour.
+            // Parse with an exponent instead of dividing by 100, so that p99.9 is exactly the Double 0.999.
             let probability = Double(word.dropFirst() + "e-2"), (0...1).contains(probability)
         else { return nil }
         return .quantile(probability)
@@ -196,7 +196,7 @@ struct ExpressionParser {
     /// The quantity that a word names, and the aggregate that may follow after a dot.
     private func quantity(of word: Token) throws(Diagnostic) -> (Quantity, Aggregate?) {
         if let quantity = Self.quantity(named: word.text) { return (quantity, nil) }
-        // The aggregate of p99.9 has a dot of its own.
+        // The aggregate p99.9 itself contains a dot.
         for dot in word.text.indices.reversed() where word.text[dot] == "." {
             if let quantity = Self.quantity(named: String(word.text[..<dot])),
                 let aggregate = ExpressionParser.aggregate(String(word.text[word.text.index(after: dot)...]))
@@ -214,7 +214,7 @@ struct ExpressionParser {
                     plural: "quantities"))
     }
 
-    /// Letter case makes no difference.
+    /// Matching is case-insensitive.
     private static func quantity(named name: String) -> Quantity? {
         if let quantity = Quantity(named: name) { return quantity }
         let plain = name.lowercased()

@@ -1,9 +1,9 @@
 package import SavedText
 package import SystemModel
 
-/// Statistics, events, expectations and precisions as people write them. See `ExpressionParser` for the language.
+/// Parses statistics, events, expectations and precisions. See `ExpressionParser` for the language.
 package enum Expressions {
-    /// Expectations after an option of the command line; throws everything that is wrong with them.
+    /// Parses the expectations of a command-line option. The thrown error lists all problems.
     package static func expectations(
         _ texts: [String], option: String
     ) throws(ModelError) -> [ForecastExpectation] {
@@ -41,7 +41,7 @@ package enum Expressions {
 enum ExpressionList {
     static let limit = 100
 
-    /// The list under `expect`; what is wrong goes to the log.
+    /// The list under `expect`. Errors are logged.
     static func expectations(_ node: YAMLNode?, _ log: DiagnosticLog) -> [ForecastExpectation] {
         read(node, "expect", "probabilities.recovered >= 99%", log) { (parser) throws(Diagnostic) in
             try parser.expectation()
@@ -55,7 +55,7 @@ enum ExpressionList {
         }
     }
 
-    /// The one text under `precision`.
+    /// The single expression under `precision`.
     static func precision(_ node: YAMLNode?, _ log: DiagnosticLog) -> PrecisionGoal? {
         guard let node, let text = Scalars.text(node, "precision", log) else { return nil }
         var parser = ExpressionParser(text) { place(of: $0, in: node) }

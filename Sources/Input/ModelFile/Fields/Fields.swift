@@ -48,7 +48,7 @@ final class Fields {
         return value
     }
 
-    /// The value under a key that must be there.
+    /// The value under a required key.
     func require(_ key: String, _ why: String, instead: String) -> YAMLNode? {
         if let value = take(key) { return value }
         log.error(at: node.place, "no \"\(key)\" in \(noun)", why, instead: instead)
@@ -125,7 +125,7 @@ extension Fields {
         return Scalars.choice(node, key, type, log)
     }
 
-    /// The choice with its place, for what may turn out not to fit the rest of the model.
+    /// A choice with its source location, for values that may later conflict with the rest of the model.
     func placedChoice<Value: RawRepresentable & CaseIterable>(
         _ key: String, _ type: Value.Type
     ) -> (value: Value, place: Place)? where Value.RawValue == String {
@@ -133,7 +133,7 @@ extension Fields {
         return (value, node.place)
     }
 
-    /// A mapping of names to single values, in its order; empty, with an error logged, if it is something else.
+    /// A mapping of names to scalars, in order; empty, with an error logged, if the value is something else.
     func texts(_ key: String, _ why: String, instead: String) -> [(key: String, text: String, place: Place)] {
         guard let node = take(key) else { return [] }
         guard let entries = node.entries else {

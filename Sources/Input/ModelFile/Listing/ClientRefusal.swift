@@ -7,7 +7,7 @@ struct ClientRefusal {
     let why: String
     let instead: String
 
-    /// A longer text is a file that only mentions such words, as scripts do.
+    /// A longer text is a file that merely mentions these words, such as a script.
     private static let longest = 10
 
     init?(_ text: String) {
@@ -44,7 +44,7 @@ struct ClientRefusal {
 
     private struct Entry {
         let client: String
-        /// The entry matches a line that contains any of these.
+        /// The entry matches a line that contains any of these strings.
         let signs: [String]
         let why: String
         let instead: String

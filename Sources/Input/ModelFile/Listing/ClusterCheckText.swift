@@ -1,7 +1,7 @@
 /// Converts the output of `redis-cli --cluster check` (clusterManagerShowNodes) to CLUSTER NODES. It has a line with
 /// each server's ID and address, followed by its slots or its master.
 enum ClusterCheckText {
-    /// Converts the text line for line, with each node on the line of its id; nil for any other text.
+    /// Converts the text line by line, with each node on the line of its ID; nil for any other text.
     static func listing(_ lines: [Substring]) -> [Substring]? {
         var listed = Array(repeating: Substring(), count: lines.count)
         var node: (line: Int, id: Substring, address: Substring, isMaster: Bool)?

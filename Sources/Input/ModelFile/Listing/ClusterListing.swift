@@ -4,20 +4,20 @@ import SystemModel
 
 /// Pasted output of `CLUSTER NODES`, or a nodes.conf: slot owners, replication and hosts.
 struct ClusterListing {
-    /// Masters in slot order, then replicas as listed. Processes are numbered in this order.
+    /// Masters in slot order, then replicas as listed. Servers are numbered in this order.
     let members: [ClusterView.Node]
-    /// The masters, and the master of each replica by number.
+    /// The masters, and the master of each replica by index.
     let shape: ClusterShape
-    /// Ids, epochs and slots as they are.
+    /// The current IDs, epochs and slots.
     let standing: StandingCluster
     /// The host of each member. By default there is one host per address, and one for all loopback addresses.
     var hosts: [String]
     let addresses: ListedAddresses
-    /// Where it begins.
+    /// The location where the listing begins.
     let place: Place
-    /// Nodes without slots that are gone, or that follow no listed master.
+    /// Nodes without slots that are gone, or that replicate no listed master.
     let leftOut: [ClusterView.Node]
-    /// Members that own slots, and that the cluster gets no answer from.
+    /// Members that own slots but don't respond to the cluster.
     let silentMasters: [Int]
     /// The lines that are flagged `myself`; several if the text has the views of several nodes.
     let ownLines: [ClusterView.Node]
@@ -30,7 +30,7 @@ struct ClusterListing {
     /// The same listing with failed and idle servers as members; see `ListedRoles`.
     var asInventory: ClusterListing { ClusterListing(text, isInventory: true, DiagnosticLog()) ?? self }
 
-    /// Nil, with an error logged, if there is no cluster in it to begin with.
+    /// Nil, with an error logged, if the text has no cluster to start from.
     init?(_ text: PastedListing, isInventory: Bool, _ log: DiagnosticLog) {
         self.text = text
         place = text.place(ofLine: text.first, column: 1)
@@ -126,7 +126,7 @@ struct ClusterListing {
         return warnings
     }
 
-    /// Adds what the flags say of a member to its record.
+    /// Adds the information from a member's flags to its record.
     func describe(_ member: Int, in record: inout ServerRecord) {
         let flags = members[member].flags
         if flags.has(.noFailover) { record.set("cluster-replica-no-failover", to: Fact("yes", .server)) }
@@ -148,7 +148,7 @@ struct ClusterListing {
         RoleKnowledge(doubt == nil ? .observed : .assumed, knowsShards: true, knowsReplicas: true)
     }
 
-    /// A silent master that none of its replicas is going to replace.
+    /// Whether an unresponsive master will not be replaced by any of its replicas.
     private func isStranded(_ master: Int) -> Bool {
         guard silentMasters.contains(master) else { return false }
         let node = members[master]
@@ -179,7 +179,7 @@ struct ClusterListing {
         return standing
     }
 
-    /// As the listing names them, such as `10.0.0.7:6379`; by the start of its id if one has no address.
+    /// The servers' addresses, such as `10.0.0.7:6379`. A server without an address is named by the start of its ID.
     var names: [String] {
         members.map { node in
             if node.address.ip.isEmpty, node.address.port == 0 { return String(node.id.text.prefix(8)) }
@@ -202,7 +202,7 @@ struct ClusterListing {
         return deployment
     }
 
-    /// Its id's beginning and its address.
+    /// The start of a member's ID, and its address.
     func spoken(_ member: Int) -> String { ListedRoles.spoken(members[member]) }
 
     /// A server's address and host name, which identify it.

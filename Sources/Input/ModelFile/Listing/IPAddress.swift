@@ -34,6 +34,6 @@ struct IPAddress: Hashable {
         }
     }
 
-    /// Its /24, or the /112 of an IPv6 address.
+    /// The address's /24, or its /112 for IPv6.
     var subnet: ArraySlice<UInt8> { bytes.dropLast(isIPv4 ? 1 : 2) }
 }

@@ -1,17 +1,17 @@
 package import RedisCluster
 import SystemModel
 
-/// The conclusions that the addresses in CLUSTER NODES allow about where the servers run.
+/// Infers where the servers run from the addresses in CLUSTER NODES.
 package struct ListedAddresses {
     private let addresses: [NodeAddress]
-    /// By server: its address, with one name for all loopback addresses.
+    /// The address of each server. All loopback addresses get the same name.
     package let hosts: [String]
 
     static let loopback = "loopback"
 
     /// The default pod networks of Flannel and kind, k3s and RKE, and Kubespray.
     private static let podNetworks: [[UInt8]] = [[10, 244], [10, 42], [10, 233]]
-    /// Domains of single machines, which are not Services.
+    /// Domains of individual hosts, which are not Services.
     private static let localDomains: Set<Substring> = ["local", "localdomain", "lan", "internal", "home"]
     private static let managedDomains = [
         (".cache.amazonaws.com", "Amazon ElastiCache"), (".redis.cache.windows.net", "Azure Cache for Redis"),
@@ -34,13 +34,13 @@ package struct ListedAddresses {
             .filter { !$0.isEmpty }.map { $0.lowercased() }
     }
 
-    /// How far the addresses can be trusted to be hosts.
+    /// How reliably the addresses identify hosts.
     var placement: Origin {
         if looksLikePods { return .unknown }
         return Set(hosts).count < hosts.count ? .server : .assumed
     }
 
-    /// Pods have an address each, so the addresses don't show which servers share a worker.
+    /// Each pod has its own address, so the addresses don't show which servers share a worker.
     package var looksLikePods: Bool {
         guard hosts.count > 1, Set(hosts).count == hosts.count else { return false }
         if hostNames.contains(where: Self.isNameOfPod) { return true }
@@ -51,7 +51,7 @@ package struct ListedAddresses {
         return ips.allSatisfy(\.isPrivate) && Set(ips.map(\.subnet)).count > 1
     }
 
-    /// A name in the cluster's DNS, or `NAME-N.SERVICE` as a StatefulSet gives it.
+    /// Whether a name is in the cluster's DNS, or has the StatefulSet form `NAME-N.SERVICE`.
     private static func isNameOfPod(_ name: String) -> Bool {
         let labels = name.split(separator: ".")
         if labels.dropFirst().contains("svc") || name.contains(".cluster.local") { return true }

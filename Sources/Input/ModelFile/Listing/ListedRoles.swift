@@ -39,7 +39,7 @@ struct ListedRoles {
         masters.removeAll(where: idle.contains)
         attach(followers)
         for node in idle { attachToLeastReplicated(node) }
-        // A master that was replaced returns as a replica, to the shard that is one short.
+        // A master that was replaced returns as a replica of the shard that is missing one.
         for node in failedMasters {
             let counts = replicaCounts
             if counts.contains(0) || Set(counts).count > 1 {
@@ -83,7 +83,7 @@ struct ListedRoles {
         }
     }
 
-    /// By master, for those that own slots. They come first.
+    /// The replica count of each master that owns slots. These masters come first.
     private var replicaCounts: [Int] {
         var counts = [Int](repeating: 0, count: owners.count)
         for master in attachments where master < counts.count { counts[master] += 1 }
@@ -101,7 +101,7 @@ struct ListedRoles {
         attachments.append(master)
     }
 
-    /// A node that reaches nobody suspects everybody, so there `fail?` says nothing of a master.
+    /// A node that reaches no other node flags all of them as PFAIL, so its `fail?` is no evidence about a master.
     func silentMasters(in view: ClusterView) -> [Int] {
         let silent: NodeFlags =
             view.isLonely ? [.fail, .noAddress, .handshake] : [.fail, .noAddress, .handshake, .pfail]
@@ -114,15 +114,15 @@ struct ListedRoles {
 }
 
 extension ClusterView {
-    /// Whether the node that printed it is connected to no other node.
+    /// Whether the node that printed the listing is connected to no other node.
     var isLonely: Bool {
         myself != nil && nodes.count > 1 && !nodes.contains { $0.isConnected && !$0.flags.has(.myself) }
     }
 }
 
-/// The slots of each master as one range. Only their number matters in a simulation.
+/// The slots of each master as one range. Only the number of slots matters in a simulation.
 struct ListedSlots {
-    /// By master; nil for one that owns none. Slots without an owner go to the master of the slots before them.
+    /// Indexed by master; nil if it owns no slots. Slots without an owner go to the master of the preceding slots.
     private(set) var ranges: [ClosedRange<Int>?] = []
     /// Empty if `ranges` are the real ones.
     private(set) var renumbered: [StandingCluster.RenumberedSlots] = []

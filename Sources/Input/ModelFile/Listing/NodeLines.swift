@@ -5,7 +5,7 @@ import SavedText
 /// width. Each node is joined onto its first line, and the other lines are empty.
 struct NodeLines {
     private(set) var nodes: [Int: String] = [:]
-    /// Lines that belong to a node, from 0.
+    /// The zero-based indices of the lines that belong to a node.
     private(set) var taken: Set<Int> = []
 
     /// The most lines that are unwrapped, enough for `CLUSTER NODES` of thousands of servers.
@@ -23,7 +23,7 @@ struct NodeLines {
 
     // MARK: One line
 
-    /// 40 hexadecimal digits, and no more of them.
+    /// Finds a sequence of exactly 40 hexadecimal digits.
     private static func startOfID(in line: Substring) -> Substring.Index? {
         var count = 0
         var index = line.utf8.startIndex

@@ -7,7 +7,7 @@ import YAML
 struct PastedListing {
     /// One line per node; any other line is empty.
     let text: String
-    /// The first line with a node, from 1.
+    /// The one-based number of the first line with a node.
     let first: Int
     /// The one-based line that lists a node again with a different state, or else on which a second node is `myself`.
     private(set) var otherView: (line: Int, isOfSameCluster: Bool)?
@@ -59,7 +59,7 @@ struct PastedListing {
         .file(path, line: isEscaped ? 1 : line, column: isEscaped ? 1 : column)
     }
 
-    /// The lines of a text in quotes; nil if the file has lines of its own.
+    /// Splits a quoted string at its escaped line breaks; nil if the file has real lines.
     private static func escaped(_ lines: [Substring]) -> [Substring]? {
         let escaped = lines.filter { $0.contains("\\n") && words(of: $0).count >= 8 }
         guard escaped.count == 1, !lines.contains(where: { !$0.contains("\\n") && isNode($0) }) else { return nil }
@@ -74,7 +74,7 @@ struct PastedListing {
             + words[8...].filter { !$0.hasPrefix("[") }.map(String.init)
     }
 
-    /// Whether a file holds what CLUSTER NODES prints.
+    /// Whether a file contains the output of CLUSTER NODES.
     static func isOne(_ file: SourceFile) -> Bool {
         if TextBytes.has("connected", in: file.text) {
             let isPlain = file.lines.contains { line in
@@ -85,12 +85,12 @@ struct PastedListing {
         return TextBytes.has("slots:", in: file.text) && ClusterCheckText.listing(file.lines) != nil
     }
 
-    /// Whether all lines of nodes are indented, as a nodes.conf in a ConfigMap's text is.
+    /// Whether all node lines are indented, as in a nodes.conf inside a ConfigMap.
     static func isWithinText(_ file: SourceFile) -> Bool {
         !file.lines.contains { isNode($0) && $0.first?.isWhitespace == false }
     }
 
-    /// The other lines of the file, those of nodes left empty.
+    /// The file's lines, with the node lines blanked.
     static func others(_ file: SourceFile) -> [Substring] {
         let taken = NodeLines(file.lines).taken
         return file.lines.enumerated().map { number, line in
@@ -98,7 +98,7 @@ struct PastedListing {
         }
     }
 
-    /// An id, an address with its port, and flags.
+    /// Whether a line has an ID, an address with a port, and flags.
     private static func isNode(_ line: Substring) -> Bool {
         guard line.utf8.count > 60 else { return false }
         let words = words(of: line)

@@ -3,7 +3,7 @@ import SavedText
 
 /// Deployments, ReplicaSets and ReplicationControllers whose pods are servers.
 enum DeploymentManifest {
-    /// The workload as a set of server pods.
+    /// Converts the workload to a StatefulSet of server pods.
     static func servers(_ workload: OtherWorkload, _ node: YAMLNode, _ notes: ManifestNotes) -> StatefulSet {
         let path = workload.kind.rawValue
         var set = StatefulSet(
@@ -14,7 +14,7 @@ enum DeploymentManifest {
         set.replicas = spec.integer("replicas", in: 0...WorkloadManifest.replicaLimit) ?? 1
         set.minReadySeconds = spec.integer("minReadySeconds") ?? 0
         if let template = spec.child("template") { set.template = PodManifest.template(template) }
-        // Before apps/v1 a workload without a selector had that of its template.
+        // Before apps/v1, the selector defaulted to the template's labels.
         if set.selector.isEmpty { set.selector.matchLabels = set.template.labels }
         guard workload.kind == .deployment else {
             set.updateStrategy = .onDelete
@@ -49,8 +49,8 @@ struct DeploymentStrategy {
 }
 
 extension StatefulSet {
-    /// Whether a pod is one of a Deployment's, of a ReplicaSet's or of a ReplicationController's: NAME-HASH-RANDOM or
-    /// NAME-RANDOM, whose owner is NAME-HASH or NAME.
+    /// Whether a pod belongs to a Deployment, ReplicaSet or ReplicationController: its name is NAME-HASH-RANDOM or
+    /// NAME-RANDOM, and its owner is NAME-HASH or NAME.
     func hasMade(_ pod: Pod) -> Bool {
         guard controller == .deployment, pod.namespace == namespace else { return false }
         let made = pod.controller?.name ?? pod.name

@@ -1,7 +1,7 @@
 import Kubernetes
 import SavedText
 
-/// How many pods evictions may take at a time.
+/// Reads a PodDisruptionBudget, which limits how many pods may be evicted at a time.
 enum DisruptionBudgetManifest {
     static func read(_ object: ManifestFields) -> PodDisruptionBudget {
         let metadata = Metadata(of: object)

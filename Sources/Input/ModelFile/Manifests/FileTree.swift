@@ -4,9 +4,9 @@ import SavedText
 /// The files of a directory and its subfolders, within limits. Hidden files are skipped, links are followed, and
 /// nothing is visited twice.
 struct FileTree {
-    /// Deeper than people nest manifests.
+    /// The depth limit, which is deeper than manifests are nested in practice.
     static let depthLimit = 12
-    /// Folders of a Helm chart that hold no manifests.
+    /// Folders of a Helm chart that contain no manifests.
     private static let partsOfCharts = ["templates", "charts", "crds", "ci", "tests"]
 
     let root: String
@@ -14,9 +14,9 @@ struct FileTree {
     private(set) var files: [String] = []
     /// Folders below the root that hold a Helm chart; "" is the root itself.
     private(set) var charts: [String] = []
-    /// Folders that may not be listed, lie too deep, or are patches.
+    /// Folders that are unreadable, too deep, or patches.
     private(set) var skipped: [String] = []
-    /// Why there is no list.
+    /// The reason why the files could not be listed.
     private(set) var problem: Diagnostic?
     private let limit: Int
     private var seen: Set<Identity> = []
@@ -27,8 +27,8 @@ struct FileTree {
     }
 
     /// - Parameters:
-    ///   - limit: of files and folders together.
-    ///   - excluded: names in the root that are not looked at.
+    ///   - limit: the most files and folders in total.
+    ///   - excluded: names in the root that are skipped.
     init(_ root: String, limit: Int, except excluded: [String] = []) {
         self.root = root
         self.limit = limit
@@ -72,7 +72,7 @@ struct FileTree {
             }
         }
         for entry in folders where problem == nil {
-            // A patch holds copies of the files beside it.
+            // A patch folder contains copies of the files next to it.
             if depth < Self.depthLimit, !PatchIndex.isPatch(path(entry)), let names = Self.names(in: path(entry)) {
                 visit(entry, names, depth: depth + 1)
             } else {

@@ -4,15 +4,15 @@ import SavedText
 struct Kustomization {
     static let names = ["kustomization.yaml", "kustomization.yml", "kustomization"]
 
-    /// Below the root of the manifests.
+    /// The path relative to the root of the manifests.
     let file: String
     let folder: String
-    /// Files and folders that it names, below the root.
+    /// The files and folders that it names, relative to the root.
     let parts: [String]
     /// True if the rendered objects differ from those in the files.
     let needsRendering: Bool
 
-    /// Fields that change nothing that matters here: all objects are in one namespace with or without them.
+    /// Fields that don't affect the model: all objects are in one namespace with or without them.
     private static let harmless = [
         "apiVersion", "kind", "metadata", "namespace", "commonLabels", "labels", "commonAnnotations", "buildMetadata",
         "sortOptions", "generatorOptions", "openapi", "crds",
@@ -37,14 +37,14 @@ struct Kustomization {
         self.needsRendering = needsRendering
     }
 
-    /// Whether a document that is named or piped in is one.
+    /// Whether a named or piped document is a kustomization.
     static func isOne(_ document: YAMLNode, _ path: String) -> Bool {
         let version = document["apiVersion"]?.text
         return version?.hasPrefix("kustomize.config.k8s.io/")
             ?? names.contains(ModelDirectory.name(of: path).lowercased())
     }
 
-    /// Whether the objects differ from those of the files beside it, or are not all there.
+    /// Whether the rendered objects differ from those in the adjacent files, or some objects are missing from them.
     static func needsRendering(_ node: YAMLNode, at path: String, beside files: [String], _ hasManifests: Bool) -> Bool
     {
         let others = (node.entries ?? []).filter { !harmless.contains($0.key) && !texts(in: $0.value).isEmpty }
@@ -62,7 +62,7 @@ struct Kustomization {
         }
     }
 
-    /// Whether a file is one of its parts, or lies in one.
+    /// Whether a file is one of the parts, or is inside one.
     func includes(_ path: String) -> Bool { parts.contains { path == $0 || $0.isEmpty || path.hasPrefix($0 + "/") } }
 
     private static func texts(in node: YAMLNode) -> [String] {
@@ -70,7 +70,7 @@ struct Kustomization {
         return (node.entries?.map(\.value) ?? node.elements ?? []).flatMap(texts)
     }
 
-    /// The file or folder of the tree that a text means; `redis.conf=conf/redis.conf` names a file, too.
+    /// The file or folder of the tree that an entry refers to. `redis.conf=conf/redis.conf` also names a file.
     private static func part(_ text: String, of folder: String, _ tree: FileTree) -> String? {
         let name = text.split(separator: "=").last ?? ""
         guard !name.isEmpty, !name.contains("\n"), !name.hasPrefix("/") else { return nil }

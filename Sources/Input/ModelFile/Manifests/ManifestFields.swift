@@ -30,7 +30,7 @@ final class ManifestNotes {
     }
     func add(_ finding: Finding) { all.findings.append(finding) }
 
-    /// Returns whether it is the first at that path.
+    /// Returns whether this is the first ignored field at that path.
     @discardableResult
     func ignore(_ path: String, at place: Place) -> Bool {
         if let position = positions[path] {
@@ -81,7 +81,7 @@ final class ManifestNotes {
 
 /// A field, or a whole kind of object, that the model doesn't read.
 package struct IgnoredField: Sendable, Equatable {
-    /// Such as `Pod.spec.containers[].securityContext`.
+    /// For example, `Pod.spec.containers[].securityContext`.
     package var path: String
     package var count: Int
     package var first: Place
@@ -146,7 +146,7 @@ final class ManifestFields {
         elements(key).compactMap { ManifestFields($0, "\(path).\(key)[]", notes) }
     }
 
-    /// The values of a list; none, with an error logged, if it isn't one.
+    /// The values of a list; empty, with an error logged, if the value is not a list.
     func elements(_ key: String) -> [YAMLNode] {
         guard let node = take(key) else { return [] }
         if let elements = node.elements { return elements }
@@ -159,7 +159,7 @@ final class ManifestFields {
     }
 }
 
-/// Values of manifests.
+/// Typed accessors for manifest values.
 extension ManifestFields {
     func text(_ key: String) -> String? {
         guard let node = take(key) else { return nil }
@@ -168,7 +168,7 @@ extension ManifestFields {
         return nil
     }
 
-    /// A name that an object can't do without.
+    /// A required name.
     func name(_ key: String = "name") -> String {
         if let text = text(key), !text.isEmpty { return text }
         if take(key) == nil {
@@ -195,7 +195,7 @@ extension ManifestFields {
         return false
     }
 
-    /// A whole number from 0 (or `range`), nil if absent.
+    /// A non-negative integer, or one in `range`; nil if absent.
     func integer(_ key: String, in range: ClosedRange<Int> = 0...Int(Int32.max)) -> Int? {
         guard let node = take(key) else { return nil }
         if let value = node.kubectlInteger, range.contains(value) { return value }
@@ -250,7 +250,7 @@ extension ManifestFields {
         return nil
     }
 
-    /// Labels, annotations, ConfigMap data: keys with texts.
+    /// A string map, such as labels, annotations or ConfigMap data.
     func labels(_ key: String) -> Labels? {
         guard let node = take(key) else { return nil }
         guard let entries = node.entries else {
@@ -270,6 +270,6 @@ extension ManifestFields {
         return Labels(labels)
     }
 
-    /// The value node itself, where its place matters.
+    /// The value node itself, for callers that need its location.
     func value(_ key: String) -> YAMLNode? { take(key) }
 }

@@ -1,9 +1,9 @@
 import Kubernetes
 import SavedText
 
-/// All manifests of a model: the objects, their locations, and what was not read.
+/// All manifests of a model: the objects, their locations, and the ignored fields.
 struct ManifestSet {
-    /// One object as written in a file, for what the typed objects don't carry.
+    /// One object as written in a file, for fields that the typed objects don't carry.
     struct Source {
         var kind: String
         var namespace: String
@@ -180,11 +180,11 @@ struct ManifestSet {
                 instead: "write each object after \"- \"")
             return
         }
-        // Items of a plain List say their kind; those of a typed list (PodList) need not.
+        // Items of a plain List state their kind; items of a typed list (PodList) need not.
         for element in elements { addObject(element, kind: element["kind"]?.text ?? kind) }
     }
 
-    /// Reads one object into its place; nil for a kind that the model doesn't know.
+    /// Reads and stores one object; nil for a kind that the model doesn't know.
     private mutating func read(_ fields: ManifestFields, kind: String) -> (namespace: String, name: String)? {
         switch kind {
         case "Node": objects.nodes.append(NodeManifest.read(fields))

@@ -35,7 +35,7 @@ enum NodeManifest {
         return node
     }
 
-    /// The controllers whose pods v1.17 keeps away; none if the annotation can't be read, as upstream takes it.
+    /// The controllers whose pods avoid this worker in v1.17. Empty if the annotation can't be parsed, as upstream.
     private static func avoidedOwners(_ annotations: Labels) -> [AvoidedOwner] {
         let name = "scheduler.alpha.kubernetes.io/preferAvoidPods"
         guard let text = annotations[name],
@@ -76,10 +76,10 @@ enum NodeManifest {
         return effect.map { Taint(key: key, value: value, effect: $0) }
     }
 
-    /// Marks a node whose manifest was kept without its status.
+    /// Marks a Node whose manifest was saved without its status.
     fileprivate static let unmeasured = "rehearse/unmeasured"
 
-    /// `allocatable`, or `capacity` where a hand-written node has only that.
+    /// Reads `allocatable`, or `capacity` if a hand-written Node has only that.
     private static func readResources(
         _ status: ManifestFields?, into node: inout KubernetesNode
     ) {

@@ -1,12 +1,12 @@
 package import Kubernetes
 package import SavedText
 
-/// One file of Kubernetes objects by itself, such as `kubectl get nodes,pods -o yaml` prints.
+/// A standalone file of Kubernetes objects, such as the output of `kubectl get nodes,pods -o yaml`.
 package enum ObjectsFile {
     /// The name of a file in messages. The path `-` is standard input.
     package static func spoken(_ path: String) -> String { path == "-" ? SourceFile.standardInput : path }
 
-    /// The objects of all documents and lists in the file, and what its author should know; `-` is standard input.
+    /// The objects of all documents and lists in the file, and any warnings. The path `-` is standard input.
     package static func read(
         _ path: String
     ) throws(ModelError) -> (objects: ClusterObjects, warnings: [Diagnostic]) {

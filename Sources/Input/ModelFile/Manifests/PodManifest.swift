@@ -1,7 +1,7 @@
 import Kubernetes
 import SavedText
 
-/// Pods, pod templates, and what their containers say.
+/// Reads pods, pod templates and their containers.
 enum PodManifest {
     static func read(_ object: ManifestFields) -> Pod {
         let metadata = Metadata(of: object)
@@ -25,8 +25,8 @@ enum PodManifest {
         return pod
     }
 
-    /// A container that is resized in place requests the larger of what it asks for and what it has, or the latter
-    /// alone where its node can't ever give more (component-helpers/resource/helpers.go, determineContainerReqs).
+    /// A container that is resized in place requests the larger of its desired and actual resources, or only the actual
+    /// ones if its worker can never provide more (component-helpers/resource/helpers.go, determineContainerReqs).
     private static func countResizes(_ status: ManifestFields, in spec: inout PodSpec) {
         let isInfeasible = status.children("conditions").contains {
             $0.text("type") == "PodResizePending" && $0.text("reason") == "Infeasible"
@@ -166,7 +166,7 @@ enum PodManifest {
         return ContainerVariable(name: name, source: .text(fields.text("value") ?? ""))
     }
 
-    /// A mount path without slashes at its end; `/` itself stays.
+    /// A mount path without trailing slashes. `/` itself is kept.
     private static func path(_ written: String) -> String {
         guard let last = written.lastIndex(where: { $0 != "/" }) else { return written.isEmpty ? "" : "/" }
         return String(written[...last])
@@ -186,7 +186,7 @@ enum PodManifest {
             return PodVolume(name: name, source: .claim(claim.name("claimName")))
         }
         if let map = fields.child("configMap") {
-            // The items (which key becomes which file) are read where redis.conf is looked for.
+            // The items, which map keys to files, are read during the search for redis.conf.
             map.skip("items", "defaultMode")
             defer { map.finish() }
             return PodVolume(name: name, source: .configMap(map.name()))

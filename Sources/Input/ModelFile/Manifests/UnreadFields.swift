@@ -8,14 +8,14 @@ extension YAMLReader {
         return try manifests(of: file, counting: &nodes)
     }
 
-    /// The same for one of several files, whose values are counted together.
+    /// Reads one of several files, whose values count towards a common limit.
     static func manifests(of file: SourceFile, counting nodes: inout Int) throws(Diagnostic) -> [YAMLNode] {
         try documents(of: file, counting: &nodes, leavingOut: UnreadFields.of)
     }
 }
 
 /// The fields of kubectl listings that are never read. A namespace may have thousands of pods that are not servers, and
-/// only their use of node resources matters.
+/// only their use of worker resources matters.
 enum UnreadFields {
     /// Shorter texts are parsed completely.
     private static let shortest = 100_000

@@ -6,13 +6,13 @@ import YAML
 struct UnrenderedManifests {
     /// Its display name: `Helm chart kubernetes/redis`.
     var name: String
-    /// Names the command that renders it. It is an error if no other file has the servers.
+    /// A diagnostic that names the command to render it. It is an error if no other file has the servers.
     var refusal: Diagnostic
 
     /// - Parameters:
-    ///   - folder: of the chart.
-    ///   - chart: what Chart.yaml says.
-    ///   - tree: of the manifests.
+    ///   - folder: the chart's folder.
+    ///   - chart: the contents of Chart.yaml.
+    ///   - tree: the manifests' file tree.
     static func chart(in folder: String, _ chart: YAMLNode?, _ tree: FileTree) -> UnrenderedManifests {
         let directory = tree.path(folder)
         let path = ShellArgument.quoted(directory)
@@ -28,7 +28,7 @@ struct UnrenderedManifests {
                     + "helm get manifest RELEASE prints the manifests"))
     }
 
-    /// - Parameter folders: those whose kustomizations nothing else includes; the first is rendered.
+    /// - Parameter folders: the folders whose kustomizations no other one includes. The first is rendered.
     static func kustomization(_ file: String, in folders: [String], _ tree: FileTree) -> UnrenderedManifests {
         let name = folders[0].split(separator: "/").last.map(String.init) ?? "kustomized"
         let target = ShellArgument.quoted(freeFile(releaseName(name), tree))
@@ -87,7 +87,7 @@ struct UnrenderedManifests {
         return nil
     }
 
-    /// As Helm takes names of releases: small letters, digits and hyphens.
+    /// Converts a text to a valid Helm release name: lowercase letters, digits and hyphens.
     private static func releaseName(_ text: String) -> String {
         let name = text.lowercased().map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "-" }
         let trimmed = String(name).split(separator: "-").joined(separator: "-").prefix(50)
@@ -102,7 +102,7 @@ struct UnrenderedManifests {
 }
 
 extension ModelDirectory {
-    /// Refuses unrendered manifests that are named beside a dump. The answer would be about the dump alone.
+    /// Refuses unrendered manifests that are passed with a dump, because the result would describe only the dump.
     func refuseUnrendered(beside objects: EditableObjects, _ log: DiagnosticLog) {
         guard let source = unrendered.first, !objects.workloads.isEmpty else { return }
         let isOfDump = objects.workloads.allSatisfy { workload in

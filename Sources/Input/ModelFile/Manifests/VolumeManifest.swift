@@ -34,7 +34,7 @@ enum VolumeManifest {
         return volume
     }
 
-    /// Reads the volume's driver. NFS is NFS whichever driver does it.
+    /// Reads the volume's driver. All NFS drivers are treated alike.
     private static func readSource(_ spec: ManifestFields, into volume: inout PersistentVolume) {
         if let nfs = spec.child("nfs") {
             volume.nfs = NFSExport(server: nfs.name("server"), path: nfs.name("path"))

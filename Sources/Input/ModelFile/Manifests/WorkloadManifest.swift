@@ -38,7 +38,7 @@ enum WorkloadManifest {
         let rolling = fields.child("rollingUpdate")
         let partition = rolling?.integer("partition") ?? 0
         if let written = rolling?.value("maxUnavailable")?.kubectlText {
-            // A share of the pods is rounded down, but never to none (getStatefulSetMaxUnavailable).
+            // A percentage of the pods is rounded down, but not to zero (getStatefulSetMaxUnavailable).
             let share =
                 written.hasSuffix("%")
                 ? Int(written.dropLast()).map { set.replicas * min(max($0, 0), 100) / 100 } : Int(written)

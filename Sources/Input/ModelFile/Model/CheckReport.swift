@@ -1,8 +1,8 @@
 package import SavedText
 
-/// The answer of `check`: how the files were read, and the findings.
+/// The result of `check`: how the files were read, and the findings.
 package struct CheckReport: Sendable {
-    /// One statement about the model, with the place it rests on if there is one.
+    /// One statement about the model, with its source location if there is one.
     package struct Line: Sendable, Equatable {
         package var subject: String
         package var text: String
@@ -17,9 +17,9 @@ package struct CheckReport: Sendable {
 
     package var model: String
     package var understood: [Line]
-    /// The assumptions made where the files leave something open.
+    /// The assumptions made for values that the files don't specify.
     package var assumed: [Line]
-    /// Numbers of the environment whose source is a guess.
+    /// The numbers of the environment that are estimates.
     package var guessed: [Line]
     package var ignored: [IgnoredField]
     package var findings: [Finding]
@@ -50,7 +50,7 @@ package struct ScenarioSummary: Sendable, Equatable {
         package var type: String
         /// The default.
         package var value: String
-        /// The values that it may have, where they can be listed.
+        /// The allowed values, if they can be listed.
         package var choices: [String]
         package var description: String
     }

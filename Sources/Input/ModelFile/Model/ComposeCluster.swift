@@ -3,8 +3,8 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// A docker-compose file whose services are the servers of a cluster, as tutorials have them: read as bare processes on
-/// one host.
+/// A docker-compose file whose services are the servers of a cluster, as is common in tutorials. It is read as bare
+/// processes on one host.
 struct ComposeCluster {
     private let root: YAMLNode
     private let path: String
@@ -20,7 +20,7 @@ struct ComposeCluster {
         return services.contains { $0.value["image"] != nil || $0.value["build"] != nil || $0.value["command"] != nil }
     }
 
-    /// Nil if none of its services is a server of a cluster.
+    /// Nil if none of the services is a cluster server.
     init?(_ root: YAMLNode, at path: String) {
         guard Self.isOne(root) else { return nil }
         (self.root, self.path) = (root, path)
@@ -70,7 +70,7 @@ struct ComposeCluster {
 
     private var replicasPerMaster: Int? { Self.replicasPerMaster(services) }
 
-    /// From the command that creates the cluster, in any of the services.
+    /// Taken from the command that creates the cluster, in any of the services.
     private static func replicasPerMaster(_ services: [ComposeService]) -> Int? {
         for service in services {
             let words = service.words.flatMap { ShellText.split($0) }
@@ -141,7 +141,7 @@ struct ComposeCluster {
         return found
     }
 
-    /// Whether anything says how many of the servers are replicas.
+    /// Whether the file specifies how many of the servers are replicas.
     var statesReplicas: Bool { replicasPerMaster != nil }
 
     /// The redis.conf beside the compose file that the first server has mounted.

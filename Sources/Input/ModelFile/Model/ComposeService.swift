@@ -14,7 +14,7 @@ struct ComposeService {
     /// The files and folders of the host that it mounts.
     private let mounts: [(source: String, target: String)]
 
-    /// - Parameter path: of the compose file, whose document is `root`.
+    /// - Parameter path: the path of the compose file, whose document is `root`.
     init(_ entry: YAMLNode.Entry, in root: YAMLNode, at path: String) {
         func words(_ node: YAMLNode?) -> [String] {
             node?.elements?.compactMap(\.text) ?? ShellText.split(node?.text ?? "")
@@ -80,7 +80,7 @@ struct ComposeService {
         }
         guard var file = line.file else { return nil }
         if !file.hasPrefix("/") {
-            // The official images work in /data.
+            // The working directory of the official images is /data.
             file = "\(node["working_dir"]?.text ?? "/data")/\(file.hasPrefix("./") ? String(file.dropFirst(2)) : file)"
         }
         let innermostFirst = mounts.sorted { $0.target.count > $1.target.count }

@@ -9,7 +9,7 @@ enum Claim: Int, Comparable {
     static func < (one: Claim, other: Claim) -> Bool { one.rawValue < other.rawValue }
 }
 
-/// Files of which only one can count: the one with the strongest claim does.
+/// Candidate files of which only one can be used. The one with the highest priority wins.
 struct Contenders<Value> {
     struct Contender {
         var value: Value
@@ -38,6 +38,6 @@ struct Contenders<Value> {
         return all.filter { $0.claim == winner.claim }.dropFirst().first
     }
 
-    /// Those with a weaker claim.
+    /// The candidates with a lower priority.
     var losers: [Contender] { all.filter { $0.claim < winner?.claim ?? .found } }
 }

@@ -9,7 +9,7 @@ import SystemModel
 struct EngineChoice {
     private(set) var engine: Engine
 
-    /// - Parameter otherwise: for containers without an image.
+    /// - Parameter otherwise: the engine for containers without an image.
     init(
         of container: Container, in manifests: ManifestSet, otherwise: Engine, _ log: DiagnosticLog,
         _ notes: inout Notes

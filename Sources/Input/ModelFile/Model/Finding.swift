@@ -5,9 +5,9 @@ package struct Finding: Sendable, Equatable {
     package enum Severity: String, Sendable, CaseIterable {
         /// Something will not work, or one foreseeable fault loses the service.
         case problem
-        /// Something works worse than its author surely meant.
+        /// Something works worse than its author probably intended.
         case warning
-        /// Worth knowing.
+        /// For information.
         case note
     }
 
@@ -16,9 +16,9 @@ package struct Finding: Sendable, Equatable {
     package var object: String
     package var sentence: String
     package var advice: String
-    /// True of nearly every cluster, so it is shown briefly unless the user asks for more.
+    /// The finding applies to nearly every cluster, so it is shown briefly unless the user asks for more.
     package let isCommon: Bool
-    /// It affects every other answer, so it is listed first within its severity.
+    /// The finding affects every other result, so it is listed first within its severity.
     package let isFundamental: Bool
     /// The defect that forecasts simulate, if it keeps the servers from forming a cluster.
     package let defect: Defect?

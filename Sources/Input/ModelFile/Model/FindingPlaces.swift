@@ -1,8 +1,8 @@
 package import SavedText
 
-/// The lines that findings are about, for tools that show remarks beside a change.
+/// The source lines of findings, for tools that annotate a change.
 package struct FindingPlaces: Sendable {
-    /// By name, as findings name them: `statefulset/redis-app`.
+    /// Keyed by the name that findings use: `statefulset/redis-app`.
     private let objects: [String: Place]
     private let directives: [(name: String, place: Place)]
     private let redisConf: Place?
@@ -34,7 +34,7 @@ package struct FindingPlaces: Sendable {
 }
 
 extension Place {
-    /// File, line and column, where it is in a file.
+    /// File, line and column; nil if the place is not in a file.
     package var position: (file: String, line: Int, column: Int)? {
         guard case .file(let file, let line, let column) = self else { return nil }
         return (file, line, column)

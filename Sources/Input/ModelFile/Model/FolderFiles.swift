@@ -3,8 +3,7 @@ import SavedText
 
 /// The files in a model's directory: manifests, and other files that are recognised by their content.
 extension ModelDirectory {
-    /// Manifests are those of kubernetes/; else those that lie in the model's directory itself, where it has no other
-    /// model.
+    /// Reads the manifests in kubernetes/, or else those in the model's directory itself if it has no other model.
     mutating func readManifests(_ log: DiagnosticLog) {
         hasManifests = SourceFile.exists(manifestRoot)
         if !hasManifests {
@@ -38,8 +37,8 @@ extension ModelDirectory {
         }
     }
 
-    /// Where the manifests have a folder of their own, or the environment tells the hosts, files beside them may still
-    /// be an environment, a demand, a scenario, a configuration or CLUSTER NODES.
+    /// If the manifests have their own folder, or the environment lists the hosts, the other files may still be an
+    /// environment, a workload, a scenario, a configuration or CLUSTER NODES.
     mutating func readBesideManifests(_ log: DiagnosticLog) {
         guard !isLookedThrough else { return }
         let own = Self.ownNames(in: path)
@@ -112,7 +111,7 @@ extension ModelDirectory {
         }
     }
 
-    /// False if the file is no template of Helm.
+    /// False if the file is not a Helm template.
     private mutating func leaveTemplate(_ file: String, _ read: SourceFile, _ tree: FileTree) -> Bool {
         guard let place = UnrenderedManifests.templateAction(in: read) else { return false }
         files[read.path] = nil
@@ -129,7 +128,7 @@ extension ModelDirectory {
         return [document["metadata"], document["spec"]].contains { $0.map(hasAction) ?? false }
     }
 
-    /// The objects of an array, which `jq .items` leaves of a listing, one by one.
+    /// Splits an array, such as the output of `jq .items`, into its objects.
     static func apart(_ documents: [YAMLNode]) -> [YAMLNode] {
         documents.flatMap { document in
             document.elements.flatMap { $0.allSatisfy { $0.entries != nil } ? $0 : nil } ?? [document]

@@ -2,7 +2,7 @@ import SavedText
 
 /// A file as it was when it was read.
 package struct InputFile: Sendable, Equatable {
-    /// As results name it: within the model's directory, or as the user named it.
+    /// The path that results show: relative to the model's directory, or as the user named it.
     package let path: String
     /// SHA-256 of the bytes that were read, as `sha256sum` prints it.
     package let sha256: String
@@ -22,13 +22,13 @@ package struct InputFile: Sendable, Equatable {
     }
 }
 
-/// One number for everything that a result depends on: SHA-256 of lines.
+/// A digest of all inputs of a result: the SHA-256 of lines that describe them.
 package struct InputDigest: Sendable, Equatable, CustomStringConvertible {
     private var text = ""
 
     package init() {}
 
-    /// The digest of what `sha256sum` prints for the files, in order, followed by `set KEY=VALUE` for each `--set`.
+    /// The digest of the `sha256sum` output for the files, in order, followed by `set KEY=VALUE` for each `--set`.
     package init(_ files: [InputFile], settings: [String]) {
         for file in files { add(line: "\(file.sha256)  \(file.path)") }
         for setting in settings { add(line: "set \(setting)") }

@@ -3,7 +3,7 @@ import Kubernetes
 import SystemModel
 
 extension KubernetesModelReader {
-    /// The environment with defaults filled in from the release, the nodes and the deployment.
+    /// The environment with defaults filled in from the release, the workers and the deployment.
     func completed(_ environment: Environment, _ deployment: KubernetesDeployment) -> Environment {
         var environment = environment
         if environment.kubernetes.nodeMonitorGrace == nil, let release {
@@ -14,11 +14,11 @@ extension KubernetesModelReader {
         }
         if !deployment.rhythm.removesInRounds { environment.setPromptRemoval(insteadOf: SettingsReader.builtIn) }
         settleStarts(&environment, deployment)
-        // The first node that reports a kernel version decides for all.
+        // The first worker that reports a kernel version decides for all.
         if let kernel = manifests.objects.nodes.lazy.compactMap(\.kernelVersion).first {
             environment.setLinearSynTimeouts(of: kernel)
         }
-        // Pods talk over virtual networks with frames of 1500 bytes and less.
+        // Pods communicate over virtual networks with frames of at most 1500 bytes.
         environment.setDelayedAcknowledgements(byDefault: false)
         return environment
     }

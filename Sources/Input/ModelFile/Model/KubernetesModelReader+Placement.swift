@@ -4,8 +4,8 @@ import SavedText
 import SystemModel
 
 extension KubernetesModelReader {
-    /// Sets the node of each pod, as environment.yaml pins it or as the Pod objects say, and marks those that are down.
-    /// Where the files place no pod, the scheduler places them in each replication.
+    /// Sets each pod's worker from environment.yaml or the Pod objects, and marks the pods that are down. If the files
+    /// place no pod, the scheduler places them in each run.
     mutating func placePods(_ deployment: inout KubernetesDeployment) {
         let roster = deployment.roster
         for pin in file.placement { check(pin, of: roster) }
@@ -35,7 +35,8 @@ extension KubernetesModelReader {
                 .init(servers: unwell, clause: "kubernetes.placement moves pods that are not Ready"))
         }
         down.forget(moved)
-        // Were all pods placed anew for the sake of these, a worker that is fatal today could be called safe.
+        // Rescheduling all pods because of the added ones could make a worker look safe although its loss is fatal
+        // today.
         let listed = nodes.indices.map { added.contains($0) ? nodes[$0] : listedNode(ofPod: $0, of: roster) }
         let isDump = listed.contains { $0 != nil } && !file.isResized
         down.add(isDump ? listed.indices.filter { listed[$0] == nil } : missing, why: "no Pod object with a node")
@@ -51,8 +52,8 @@ extension KubernetesModelReader {
         for pod in down.notReady { servers[pod].report(.cannotTakeOver(.outOfSync), from: .manifest) }
     }
 
-    /// The pods that environment.yaml puts elsewhere than their Pod objects do. That asks "what if it ran there", so
-    /// their status does not count. But it may be a placement that was true once, hence the warning.
+    /// The pods that environment.yaml places on another worker than their Pod objects do. This is a what-if question,
+    /// so their status is ignored. The placement may also be outdated, hence the warning.
     private mutating func moved(by pins: [Int: String], _ roster: PodRoster) -> Set<Int> {
         let moved = pins.filter { (listedNode(ofPod: $0.key, of: roster) ?? $0.value) != $0.value }.keys.sorted()
         guard let pin = file.placement.first, let first = moved.first else { return [] }
@@ -66,7 +67,7 @@ extension KubernetesModelReader {
         return Set(moved)
     }
 
-    /// Takes what CLUSTER NODES says against pods.
+    /// Marks pods as unhealthy according to CLUSTER NODES.
     mutating func resolveHealth(_ deployment: KubernetesDeployment, _ shape: ClusterShape, _ listed: ListedPods?) {
         guard let listing = listed?.listing ?? directory.listing, !file.isResized else { return }
         structure.listing = listing
@@ -74,7 +75,7 @@ extension KubernetesModelReader {
             listed.describe(deployment.roster, in: &servers)
             structure.listed = listed.lines(of: deployment.roster)
         }
-        // Slots that take no writes now must show, even if the pod of their master is not known.
+        // Slots that are down now must be reported, even if their master's pod is unknown.
         let silent = hasStaleAddresses ? listing.unreachableMasters : listing.silentMasters
         let known = (0..<shape.masters).count { servers[$0].health == Fact(.down, .server) }
         guard known == 0 else { return }
@@ -97,7 +98,7 @@ extension KubernetesModelReader {
         }
     }
 
-    /// The node of a pod as its Pod object says; a node that isn't there is an error.
+    /// The worker of a pod according to its Pod object. An unknown worker is an error.
     private func nodeName(ofPod number: Int, of roster: PodRoster) -> String? {
         let name = roster.name(of: number)
         guard let node = listedNode(ofPod: number, of: roster) else { return nil }
@@ -118,7 +119,7 @@ extension KubernetesModelReader {
 
     private func isNode(_ name: String) -> Bool { nodes.contains { $0.name == name } }
 
-    /// The node whose name or address is that of an NFS server.
+    /// The worker whose name or address is that of an NFS server.
     func node(ofServer server: String) -> String? {
         let node = manifests.sources.first { source in
             guard source.kind == "Node" else { return false }

@@ -8,7 +8,7 @@ import SystemModel
 /// Joins manifests and environment into a model whose servers are pods of StatefulSets.
 struct KubernetesModelReader {
     let directory: ModelDirectory
-    /// Its engine is the image's where it names none.
+    /// If the file names no engine, the engine is derived from the image.
     private(set) var file: EnvironmentFile
     let overrides: [Override]
     let log: DiagnosticLog
@@ -17,15 +17,15 @@ struct KubernetesModelReader {
     private var defects: [Defect] = []
     private(set) var conf: RedisConfReader
     private(set) var manifests: ManifestSet
-    /// The cluster as CLUSTER NODES has it, where that lists these pods.
+    /// The cluster's state from CLUSTER NODES, if it lists these pods.
     private(set) var standing: StandingCluster?
     /// The workers, from Node objects or inferred.
     private(set) var nodes: [KubernetesNode] = []
-    /// How the roles are known.
+    /// The source of the roles.
     private(set) var roles = RoleKnowledge(.assumed)
     var servers = ServerRecords()
     var structure = ServerFactsReader.Structure()
-    /// The configuration of each set of the roster.
+    /// The configuration of each StatefulSet of the roster.
     private(set) var setConfigurations: [RedisConfReader] = []
     /// The servers look for each other at addresses that their pods no longer have.
     private(set) var staleAddresses: StaleAddresses?
@@ -122,7 +122,7 @@ struct KubernetesModelReader {
             place: place(of: sets[0]), log: log)
     }
 
-    /// `--set` with the size that the cluster has changes nothing, so CLUSTER NODES still counts.
+    /// A `--set` that gives the cluster's current size changes nothing, so CLUSTER NODES still applies.
     private mutating func forgetSameSize(_ sets: [StatefulSet]) {
         guard file.isResized, directory.listing != nil else { return }
         var (plain, unused) = (file, Notes())
@@ -133,7 +133,7 @@ struct KubernetesModelReader {
         }
     }
 
-    /// Adds what the release and the containers say beyond the objects.
+    /// Adds the settings that follow from the release and the containers.
     private func describe(_ deployment: inout KubernetesDeployment, _ pods: [PodConfigurationReader]) {
         deployment.release = release
         // Without a release the current rules apply, unless the model names 1.17.
@@ -189,7 +189,7 @@ struct KubernetesModelReader {
         }
     }
 
-    /// The manifests' objects with what every cluster has and files written by hand leave out.
+    /// The manifests' objects, plus those that every cluster has but hand-written files omit.
     private mutating func completedObjects(_ roster: PodRoster) -> ClusterObjects {
         var objects = manifests.objects
         completeClaims(&objects, roster)
@@ -213,7 +213,7 @@ struct KubernetesModelReader {
             + objects.persistentVolumeClaims.filter { $0.namespace == roster.namespace && named.contains($0.name) }
         objects.storageClasses += implied.classes(of: claims)
         notes.findings += implied.findings(of: claims)
-        // A note that applies to the claims of several sets is added once.
+        // A note that applies to the claims of several StatefulSets is added once.
         for line in claims.compactMap({ implied.reach(of: $0, objects) })
         where !notes.assumed.contains(where: { $0.text == line.text }) {
             notes.assumed.append(line)
@@ -234,7 +234,7 @@ struct KubernetesModelReader {
         notes += implied.remark(at: .start(of: directory.manifestRoot), shownBy: command("nodes", "nodes"))
     }
 
-    /// Nodes whose manifests were kept without their status have room for all pods.
+    /// Nodes whose manifests were saved without their status get room for all pods.
     private mutating func measureNodes(_ objects: inout ClusterObjects, _ roster: PodRoster) {
         let silent = objects.nodes.indices.filter { objects.nodes[$0].isUnmeasured }
         guard !silent.isEmpty else { return }
@@ -252,12 +252,12 @@ struct KubernetesModelReader {
 
     private var rules: KubernetesVersion { file.kubernetesVersion?.value ?? .current }
 
-    /// The command that prints objects, into a file of the model.
+    /// The command that saves objects to a file of the model.
     private func command(_ objects: String, _ name: String) -> String {
         "kubectl get \(objects) -o yaml \(directory.newFile(name))"
     }
 
-    /// A kubelet always says how much ephemeral storage it has.
+    /// A kubelet always reports its ephemeral storage.
     private mutating func giveNodesStorage(_ objects: inout ClusterObjects, for templates: [PodSpec]) {
         let storage = ResourceAmounts.ephemeralStorage
         let silent = objects.nodes.indices.filter { objects.nodes[$0].allocatable.others[storage] == nil }
@@ -273,7 +273,7 @@ struct KubernetesModelReader {
         manifests.source("StatefulSet", set.namespace, set.name)?.node.place ?? file.place
     }
 
-    /// The containers that run Redis; nil, with an error logged, if a set has none.
+    /// The containers that run Redis; nil, with an error logged, if a StatefulSet has none.
     private func containers(of sets: [StatefulSet]) -> [Container]? {
         let containers = sets.map(RedisChoice.container)
         for (set, container) in zip(sets, containers) where container == nil {
@@ -307,7 +307,7 @@ struct KubernetesModelReader {
             instead: "write statefulSet: [\(names)], or leave it out")
     }
 
-    /// The common configuration is that of a set whose pods are masters.
+    /// The common configuration is that of a StatefulSet whose pods are masters.
     private mutating func settleConf(_ pods: [PodConfigurationReader], leading: PodConfigurationReader) {
         conf = leading.conf
         var leadingNotes = leading.notes
@@ -347,7 +347,7 @@ struct KubernetesModelReader {
         file.engine = EngineChoice(of: container, in: manifests, otherwise: file.engine, log, &notes).engine
     }
 
-    /// The rules that apply: as given, else the nearest to the release that the nodes report.
+    /// The Kubernetes rules that apply: as given, or else those nearest to the release that the workers report.
     private mutating func version() -> KubernetesVersion {
         if let given = file.kubernetesVersion { return given.value }
         guard let release else {
@@ -361,7 +361,7 @@ struct KubernetesModelReader {
         return release.rules
     }
 
-    /// The release that the model names, else the one that the nodes report.
+    /// The release that the model names, or else the one that the workers report.
     var release: KubernetesRelease? {
         file.kubernetesVersion == nil
             ? KubernetesVersion.release(of: manifests.objects.nodes) : file.kubernetesRelease

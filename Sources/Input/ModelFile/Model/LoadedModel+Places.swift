@@ -3,8 +3,8 @@ import SystemModel
 
 /// Scenarios can lose a rack or a zone even if the files give no layout: a default layout is then assumed.
 extension LoadedModel {
-    /// The model on the hosts that a scenario needs: its own, unless that scenario loses a place and all servers are on
-    /// one host.
+    /// The model to use for a scenario. This is the model itself, unless the scenario loses a rack or a zone and all
+    /// servers are on one host.
     package func standing(toAsk scenario: String?) -> LoadedModel {
         guard let spread, let scenario, needsPlaces(scenario) else { return self }
         var loaded = self
@@ -75,7 +75,7 @@ extension LoadedModel {
         return model
     }
 
-    /// The scenarios that lose a part of such a cluster.
+    /// The scenarios that lose a rack or a zone of the default layout.
     static func ofUsualPlaces(_ spread: SystemModel?) -> [ScenarioFile] {
         guard let spread else { return [] }
         return BuiltInScenarios(spread).ofPlaces(taking: HostLayout.usual(spread.shape).spoken).map { file in

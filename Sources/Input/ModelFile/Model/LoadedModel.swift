@@ -1,18 +1,18 @@
 package import SavedText
 package import SystemModel
 
-/// A model as read from its directory, and what can be asked about the reading.
+/// A model as read from its directory, with details of how it was read.
 package struct LoadedModel: Sendable {
     package internal(set) var model: SystemModel
-    /// Names of the scenarios, the model's own first, then those that come with the tool.
+    /// The names of the scenarios: the model's own first, then the built-in ones.
     package var scenarioNames: [String] { scenarioFiles.map(\.name) }
-    /// Names of those in files of the model.
+    /// The names of the scenarios in the model's files.
     package var ownScenarioNames: [String] { scenarioFiles.filter { !$0.isBuiltIn }.map(\.name) }
     /// The default scenario: a master dies.
     package let firstScenario: String
     /// Whether that scenario is a file named on the command line.
     package let isScenarioGiven: Bool
-    /// How the files were understood, for people.
+    /// A readable summary of how the files were interpreted.
     package let understood: [CheckReport.Line]
     package internal(set) var assumed: [CheckReport.Line]
     package internal(set) var guessed: [CheckReport.Line]
@@ -25,15 +25,15 @@ package struct LoadedModel: Sendable {
     package let replacedObjects: [String]
     let demandFile: SourceFile?
     let scenarioFiles: [ScenarioFile]
-    /// The same servers in zones and racks, where the files have them all on one host.
+    /// The same servers spread over zones and racks, if the files put them all on one host.
     let spread: SystemModel?
     /// Where the model was read from.
     let directoryPath: String
-    /// For messages about the model as a whole.
+    /// The location for messages about the model as a whole.
     let place: Place
     /// False if the files were named one by one.
     let isDirectory: Bool
-    /// The files that were read, scenarios not among them.
+    /// The files that were read, excluding scenarios.
     let modelFiles: [SourceFile]
     /// Directives that are not simulated, plus `save`, of which only on or off is simulated.
     let otherDirectives: [(name: String, arguments: [String], place: Place)]
@@ -43,11 +43,11 @@ package struct LoadedModel: Sendable {
 
     /// Findings that need information which the model does not keep.
     package let readersFindings: [Finding]
-    /// Where the lines are that findings are about.
+    /// The source lines of findings.
     package let places: FindingPlaces
     /// Names of the directives that are set explicitly.
     package let givenDirectives: [String]
-    /// Their values in the files, whatever the running servers report.
+    /// The directives' values in the files, regardless of what the running servers report.
     let writtenDirectives: [String: String]
     let editable: EditableObjects
 
@@ -118,7 +118,7 @@ package struct LoadedModel: Sendable {
         return scenario
     }
 
-    /// Every scenario file read: what can be run, and what is wrong with the others.
+    /// Reads every scenario file. Returns the runnable scenarios, and the errors in the others.
     package func scenarioListing() -> (summaries: [ScenarioSummary], errors: [Diagnostic]) {
         var summaries: [ScenarioSummary] = []
         var errors: [Diagnostic] = []

@@ -12,7 +12,7 @@ enum LooseConfiguration {
             guard let directive = RedisConf.directives.first(where: { $0.name == given.name && !$0.isOfPlace }) else {
                 continue
             }
-            // This file may be the one that counts, and --set overrules any.
+            // This file may be the effective one, and --set overrides any file.
             let counted = conf.given.last { $0.name == given.name }?.place
             if let counted, counted.file == nil || counted.file == given.place.file { continue }
             let (written, counting) = (directive.text(own.conf), directive.text(conf.conf))

@@ -1,20 +1,20 @@
 import Foundation
 import SavedText
 
-/// The files of a model, found and read; nothing is interpreted yet. They lie in its directory, or are named one by one
+/// The files of a model, found and read but not yet interpreted. They are in its directory, or are named individually
 /// (see `NamedFiles`).
 struct ModelDirectory {
     static let fileLimit = 2000
-    /// Bytes of all files together.
+    /// The limit on the total size of all files, in bytes.
     static let sizeLimit = 128 << 20
 
-    /// Where it is, as the user says it; of several files all their names.
+    /// The path as the user gave it. For several files, all their names.
     let path: String
-    /// For messages about the model as a whole.
+    /// The location for messages about the model as a whole.
     let place: Place
     /// The model's name, unless it states one.
     let name: String
-    /// Texts by path, for places inside of block scalars.
+    /// The texts by path, used to locate positions inside block scalars.
     var files: [String: SourceFile] = [:]
     var manifests: [YAMLNode] = []
     var hasManifests = false
@@ -50,7 +50,7 @@ struct ModelDirectory {
     var compose: ComposeCluster?
 
     var environment: YAMLNode? { environments.winner?.value }
-    /// The demand file, which gives the size of the dataset.
+    /// The workload file, which gives the size of the dataset.
     var demand: SourceFile? { demands.winner?.value }
     /// The servers' configuration, with its included files.
     var redisConf: NamedConfiguration?
@@ -58,10 +58,10 @@ struct ModelDirectory {
     var listing: ClusterListing?
     /// The choices made between several files of one kind.
     var notes = Notes()
-    /// The files of the directory itself have been looked through for manifests.
+    /// Whether the directory's own files have been searched for manifests.
     var isLookedThrough = false
 
-    /// The patch folders that are laid over the files, and what their commands change.
+    /// The patch folders that are applied on top of the files, and the effects of their commands.
     var patchFolders: [String] = []
     var outcomes: [PatchOutcome] = []
 
@@ -71,7 +71,7 @@ struct ModelDirectory {
 
     /// The end of a shell command that saves its output as a new manifest file, without overwriting any.
     ///
-    /// - Parameter names: what the file may be called, without its ending.
+    /// - Parameter names: candidate file names, without an extension.
     func newFile(_ names: String...) -> String {
         let folder = firstFile.map { file in file.lastIndex(of: "/").map { String(file[...$0]) } ?? "" }
         let candidates = (names + names.map { "more-\($0)" }).map { "\(folder ?? manifestRoot + "/")\($0).yaml" }
@@ -79,7 +79,7 @@ struct ModelDirectory {
         return "> \(ShellArgument.quoted(path))" + (folder == nil ? "" : ", and name that file as well")
     }
 
-    /// Holds nothing yet: the files are added one by one.
+    /// Creates an empty model, to which the files are added one by one.
     init(of files: [String]) {
         firstFile = files.first.map { GeneratedText.named($0) == nil ? $0 : "" }
         path = files.map { $0 == "-" ? SourceFile.standardInput : $0 }.joined(separator: " ")
@@ -130,7 +130,7 @@ struct ModelDirectory {
 
     static let environmentNames = ["environment.yaml", "environment.yml", "environment.json"]
 
-    /// Returns the path of an environment that says nothing; nil if there is none.
+    /// Returns the path of the environment file if it is empty; otherwise nil.
     private mutating func readEnvironment(_ log: DiagnosticLog) -> String? {
         let there = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
         let present = Self.environmentNames.flatMap { name in there.filter { $0.lowercased() == name }.sorted() }.map {
@@ -154,7 +154,7 @@ struct ModelDirectory {
 
     static func name(of file: String) -> String { file.split(separator: "/").last.map(String.init) ?? file }
 
-    /// A path as the model's own listings have it.
+    /// A path in the form used in the model's listings.
     func relative(_ file: String) -> String {
         isFolder && file.hasPrefix(path + "/") ? String(file.dropFirst(path.count + 1)) : file
     }
@@ -247,7 +247,7 @@ struct ScenarioFile: Sendable {
     let path: String
     var source: Result<SourceFile, Diagnostic> { load() }
     private let load: @Sendable () -> Result<SourceFile, Diagnostic>
-    /// It came with the tool.
+    /// Whether the scenario ships with Rehearse.
     var isBuiltIn = false
     /// The user named this file, so it is the scenario to run.
     var isGiven = false

@@ -3,7 +3,7 @@ import SystemModel
 
 /// The inputs of a result: the files that were read, and the assumptions behind the numbers.
 extension LoadedModel {
-    /// The files that a run of a scenario has read, by their paths within the model's directory, sorted.
+    /// The files that a run of a scenario has read, sorted by their paths within the model's directory.
     package func inputFiles(scenario name: String?) -> [InputFile] {
         let scenario = name.flatMap { name in try? scenarioFiles.first { $0.name == name }?.source.get() }
         let files = modelFiles + (scenario.map { [$0] } ?? [])
@@ -14,7 +14,7 @@ extension LoadedModel {
         file.hasPrefix(directoryPath + "/") ? String(file.dropFirst(directoryPath.count + 1)) : file
     }
 
-    /// Everything behind a forecast that is not the user's word for it, guesses first.
+    /// Every assumption behind a forecast, with estimates first.
     package var assumptions: [Assumption] {
         let numbers = model.environment.provenance.filter { Understanding.isRelevant($0.path, model) }.map { entry in
             Assumption(
@@ -46,13 +46,13 @@ package struct Assumption: Sendable, Equatable {
         self.kind = kind
     }
 
-    /// Where it comes from, the least certain first.
+    /// The source of an assumption, least certain first.
     package enum Kind: String, Sendable, CaseIterable {
-        /// The file says so itself, or names no source.
+        /// The file marks the value as a guess, or names no source.
         case guess
-        /// The file does not say; the tool's own number.
+        /// The file omits the value, so Rehearse's default is used.
         case `default`
-        /// The files leave it open and the reader decided.
+        /// The files don't specify it, so the reader made a choice.
         case reader
         /// Given on the command line.
         case set

@@ -1,14 +1,14 @@
 import SavedText
 import SystemModel
 
-/// The largest systems that are read. Hardly anything real is larger, and costs grow with the square of a cluster.
+/// The largest systems that are read. Few real clusters are larger, and costs grow with the square of the server count.
 enum ModelLimits {
-    /// Processes of one cluster: Redis' own documentation recommends no more than 1,000 nodes, and Valkey is tried with
+    /// The most servers in one cluster. Redis's documentation recommends at most 1,000 nodes, and Valkey is tested with
     /// twice as many.
     static let processes = 2000
     /// Each master needs a slot.
     static let masters = 16384
-    /// The memory of one node's view of another in a simulation, bytes. It was measured at 1,000 and 2,000 nodes.
+    /// The memory for one node's view of another in a simulation, in bytes. Measured at 1,000 and 2,000 nodes.
     private static let view = 250.0
     /// Kubernetes supports clusters of no more than 5,000 nodes (kubernetes.io, "Considerations for large clusters").
     static let machines = 5000
@@ -27,7 +27,7 @@ enum ModelLimits {
         Int((view * Double(nodes) * Double(nodes) / 1e9).rounded(.up))
     }
 
-    /// False, with an error logged, if there are too many machines of a kind (`hosts`, `Nodes`).
+    /// False, with an error logged, if there are too many hosts or workers (`hosts`, `Nodes`).
     static func admit(_ count: Int, _ noun: String, at place: Place, _ log: DiagnosticLog) -> Bool {
         if count <= machines { return true }
         log.error(

@@ -3,7 +3,7 @@ import Runbook
 package import SavedText
 import SystemModel
 
-/// Reads files into a validated model, or says everything that is wrong with them.
+/// Reads files into a validated model, or reports all their errors.
 package enum ModelReader {
     /// Reads a model with `--set` options applied. Overrides are texts of the form KEY=VALUE; those of scenario
     /// parameters are left to `LoadedModel.scenario(named:overrides:)`.
@@ -17,14 +17,14 @@ package enum ModelReader {
         try read([path], overrides: texts)
     }
 
-    /// The same for one side of a comparison.
+    /// Reads one side of a comparison.
     package static func read(
         _ paths: [String], overrides texts: [String], _ context: ReadingContext
     ) throws(ModelError) -> LoadedModel {
         try read(paths, observed: [], texts, isForSizing: false, context)
     }
 
-    /// The same for sizing, where more directives count.
+    /// Reads a model for sizing, which uses more directives.
     ///
     /// - Parameter observed: further overrides from a live cluster. The user's overrides win, and only those cause
     ///   warnings.
@@ -80,7 +80,7 @@ package enum ModelReader {
         return demand == nil ? loaded.withoutDemand : loaded
     }
 
-    /// The environment's document with `--set` in place; manifests and CLUSTER NODES can do without one.
+    /// The environment's document with `--set` applied. The file is optional if there are manifests or CLUSTER NODES.
     private static func environmentNode(
         of directory: ModelDirectory, _ overrides: [Override], _ log: DiagnosticLog
     ) -> YAMLNode? {
@@ -183,7 +183,7 @@ package enum ModelReader {
         if let names = file.processNames(shape) { deployment.names = names }
         deployment.restartPolicy = directory.compose?.restartPolicy ?? .never
         var environment = file.environment
-        // Processes of one host talk over loopback.
+        // Servers on one host communicate over loopback.
         environment.setDelayedAcknowledgements(byDefault: true)
         var model = SystemModel(
             name: file.name ?? "", engine: file.engine, conf: reader.conf.conf, shape: shape,

@@ -3,7 +3,7 @@ import SavedText
 
 /// A model from files that the user names one by one or pipes in. Each is recognised by its content.
 extension ModelDirectory {
-    /// - Parameter paths: one directory at most, and files, of which `-` is standard input.
+    /// - Parameter paths: at most one directory, and any number of files; `-` is standard input.
     static func read(_ named: [String], _ log: DiagnosticLog, _ context: ReadingContext = .none) throws(ModelError)
         -> ModelDirectory
     {
@@ -45,10 +45,10 @@ extension ModelDirectory {
             FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory) && isDirectory.boolValue
                 || hasOtherSuffix(path)
         }
-        // Reading a folder skips copies and backups, but a backup that is named explicitly is meant.
+        // Reading a folder skips copies and backups, but a backup that is named explicitly must be read.
         guard isMixed, !paths.contains(where: isBackup), Set(names) == Set(found.filter { !$0.hasPrefix(".") })
         else { return nil }
-        // So is CLUSTER NODES under a name that a folder would skip.
+        // The same applies to CLUSTER NODES in a file whose name a folder would skip.
         let hasRoles = paths.contains {
             hasOtherSuffix($0) && (try? SourceFile.read($0)).map(PastedListing.isOne) == true
         }
@@ -96,7 +96,7 @@ extension ModelDirectory {
                     "one text holds one of them", instead: "save each to a file, and name both: rehearse run FILE FILE")
             }
             listings.add(file, file.path, .named)
-            // Both may come by one pipe.
+            // CLUSTER NODES and other input may arrive through one pipe.
             let rest = SourceFile(path: file.path, text: PastedListing.others(file).joined(separator: "\n"))
             _ = takeConfiguration(rest, .named)
         } else if object != nil, let (rest, configuration) = JoinedFiles.withoutConfiguration(file) {

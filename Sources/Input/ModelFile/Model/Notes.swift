@@ -3,7 +3,7 @@ import SavedText
 /// The warnings and assumptions that reading produces besides the model. Each reader is passed the notes and adds its
 /// own.
 struct Notes {
-    /// The assumptions made where the files leave something open.
+    /// The assumptions made for values that the files don't specify.
     var assumed: [CheckReport.Line] = []
     /// The fields that the model doesn't read.
     var ignored: [IgnoredField] = []

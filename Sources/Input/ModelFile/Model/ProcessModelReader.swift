@@ -145,14 +145,14 @@ struct ProcessModelReader {
         }
     }
 
-    /// Warns of important facts that CLUSTER NODES does not show.
+    /// Warns about important facts that CLUSTER NODES does not show.
     private mutating func warnOfWhatIsOpen(_ listing: ClusterListing) {
         if !file.engineIsGiven {
             notes.warn(
                 at: listing.place, "the servers are assumed to be \(file.engine.rawValue)",
                 "CLUSTER NODES does not say it", instead: "write --set engine=..., as INFO server has it")
         }
-        // A redis.conf that leaves it out means the default.
+        // If a redis.conf omits the directive, the default applies.
         if directory.redisConf == nil, !conf.given.contains(where: { $0.name == "cluster-node-timeout" }) {
             notes.warn(
                 at: listing.place, "cluster-node-timeout is assumed to be \(conf.conf.nodeTimeout) ms",
@@ -161,7 +161,7 @@ struct ProcessModelReader {
         }
     }
 
-    /// As the environment names them, else as CLUSTER NODES does.
+    /// The host names from the environment, or else from CLUSTER NODES.
     private var hosts: [String] {
         file.hosts.isEmpty ? directory.listing?.deployment.hosts ?? ["host"] : file.hosts.map(\.name)
     }
@@ -200,7 +200,7 @@ struct ProcessModelReader {
     private mutating func readConf() {
         conf.enableCluster()
         if let found = directory.redisConf { conf.read(found) }
-        // environment.yaml overrides a redis.conf that lies beside it, but not one that the user names.
+        // environment.yaml overrides a redis.conf next to it, but not one that the user names.
         conf.source = directory.redisConf?.isNamed == true ? .manifest : .file
         if let compose = directory.compose { readEvidence(of: compose) }
         if directory.compose == nil, file.directives.contains(where: { $0.place.file != nil }) {
@@ -227,7 +227,7 @@ struct ProcessModelReader {
             instead: "name their redis.conf, or the output of CONFIG GET '*', on the command line")
     }
 
-    /// Hosts that are named by the listed addresses have the servers of those addresses, unless they list others.
+    /// A host that is named after a listed address gets the servers at that address, unless it lists other servers.
     private mutating func placement(of listing: ClusterListing) -> [Int]? {
         let listed = listing.deployment
         let known = listed.placement.compactMap { host in
@@ -255,7 +255,7 @@ struct ProcessModelReader {
         return placement
     }
 
-    /// The hosts' own lists where they were written for this size, else the rule.
+    /// Uses the hosts' own lists if they were written for this size, or else the placement rule.
     private mutating func placement(_ shape: ClusterShape) -> [Int]? {
         let hosts = file.hosts
         guard hosts.contains(where: { $0.processes != nil }) else {

@@ -2,8 +2,8 @@ import Kubernetes
 import SystemModel
 
 extension LoadedModel {
-    /// Where the servers of each set of the roster keep nodes.conf: the directory as the container names it, and the
-    /// volume that is mounted there; nil for the container's own layer.
+    /// Where the servers of each StatefulSet keep nodes.conf: the directory inside the container, and the volume that
+    /// is mounted there (nil for the container's writable layer).
     package var serverHomes: [(directory: String, volume: String?)] {
         guard case .kubernetes(let deployment) = model.deployment else { return [] }
         return deployment.roster.sets.map { set in

@@ -3,7 +3,7 @@ import Foundation
 import RedisCluster
 import SavedText
 
-/// A redis.conf among the model's files, with what it includes.
+/// A redis.conf among the model's files, with its included files.
 struct NamedConfiguration {
     var path: String
     var text: RedisConfText
@@ -13,9 +13,9 @@ struct NamedConfiguration {
     var isAnswer: Bool
 }
 
-/// Which redis.conf is the servers'.
+/// Chooses the servers' redis.conf.
 extension ModelDirectory {
-    /// Adds the one that has the usual name, if there is one.
+    /// Adds the file with the conventional name, if it exists.
     mutating func addConfiguration(at file: String, _ log: DiagnosticLog) {
         guard SourceFile.exists(file), let source = source(at: file, log) else { return }
         configurations.add(source, file, .usual)
@@ -34,7 +34,7 @@ extension ModelDirectory {
             if name == "sentinel" { return false }
             let isKnown = RedisDirective.named(name) != nil || words.count > 1 && name.hasPrefix("rename-command")
             if isKnown { known += 1 } else { others += 1 }
-            // Manifests have a million lines.
+            // Stop early, because manifests can have a million lines.
             if others > 100, known < others { return false }
         }
         // The file name helps to recognise a short file with a typo.
@@ -49,9 +49,9 @@ extension ModelDirectory {
         return String(shown.map { hyphens.contains($0) ? "-" : $0 }.drop { $0 == "-" })
     }
 
-    /// Takes the one with the strongest claim; what others include is part of them.
+    /// Chooses the configuration with the highest priority. A file that another includes is part of that file.
     mutating func settleConfiguration(_ log: DiagnosticLog) {
-        // A server's answer overrides any file, but it stands in for one only where there is none.
+        // A server's reply overrides any file, but serves as the configuration file only if there is no other.
         let isAnswer = configurations.all.isEmpty
         if isAnswer { configurations = answers }
         let all = configurations.all
@@ -95,7 +95,7 @@ extension ModelDirectory {
         return nil
     }
 
-    /// As glob(3) finds them, part by part.
+    /// Matches files one path component at a time, like glob(3).
     private static func files(matching parts: ArraySlice<String>, in directory: String) -> [String] {
         guard let part = parts.first else { return [directory] }
         var names = [part]
@@ -110,7 +110,7 @@ extension ModelDirectory {
 }
 
 extension SourceFile {
-    /// Directives that each server of one host has for itself.
+    /// Directives that differ between the servers of one host.
     private static let ownDirectives: Set<String> = [
         "port", "tls-port", "cluster-port", "bind", "dir", "pidfile", "logfile", "unixsocket", "cluster-config-file",
         "dbfilename", "appendfilename", "appenddirname", "cluster-announce-ip", "cluster-announce-port",
@@ -127,7 +127,7 @@ extension SourceFile {
         }
     }
 
-    /// Whether a redis.conf has an `include` that may mean a file.
+    /// Whether a redis.conf has an `include` that may refer to a file.
     fileprivate func includes(_ path: String) -> Bool {
         directives.contains { words, _ in
             guard words.count == 2, words[0] == "include", let last = words[1].split(separator: "/").last else {
@@ -137,7 +137,7 @@ extension SourceFile {
         }
     }
 
-    /// The first line of another redis.conf that this one does not have, leaving out what each server has for itself.
+    /// The first line of another redis.conf that this one lacks, ignoring per-server directives.
     func difference(_ other: SourceFile) -> Int? {
         let (own, others) = (directives, other.directives)
         if let line = others.first(where: { one in !own.contains { $0.words == one.words } }) { return line.line }

@@ -2,7 +2,7 @@ import SavedText
 
 /// Files are recognised by their content, whether they are named or found in a model's directory.
 extension ModelDirectory {
-    /// Takes CLUSTER NODES or a redis.conf that lies in the directory; false if the text is neither.
+    /// Takes CLUSTER NODES or a redis.conf from the directory; false if the text is neither.
     @discardableResult
     mutating func takeText(_ file: SourceFile) -> Bool {
         if PastedListing.isOne(file) {
@@ -13,7 +13,7 @@ extension ModelDirectory {
         return takeConfiguration(file, .found)
     }
 
-    /// Takes a redis.conf, or what CONFIG GET or INFO print.
+    /// Takes a redis.conf, or the output of CONFIG GET or INFO.
     mutating func takeConfiguration(_ file: SourceFile, _ claim: Claim) -> Bool {
         let infos = ServerReport.pasted(info: file)
         if !infos.isEmpty {
@@ -30,7 +30,7 @@ extension ModelDirectory {
         return true
     }
 
-    /// Takes the documents that are files of Rehearse's own, and returns the others.
+    /// Takes the documents that are Rehearse files, and returns the others.
     mutating func takeOwn(_ documents: [YAMLNode], of file: SourceFile, _ claim: Claim) -> [YAMLNode] {
         var others: [YAMLNode] = []
         for (index, document) in documents.enumerated() {
@@ -106,7 +106,7 @@ extension ModelDirectory {
         refuseKustomizations(log)
     }
 
-    /// The services of a compose file, where nothing else tells of the servers.
+    /// Uses the services of a compose file if nothing else describes the servers.
     private mutating func settleComposed(_ log: DiagnosticLog) {
         guard let composed = composed.first, case .file(let path, _, _) = composed.environment.place else { return }
         if let difference = composed.difference { log.add(difference) }

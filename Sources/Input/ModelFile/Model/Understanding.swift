@@ -3,7 +3,7 @@ import Kubernetes
 import RedisCluster
 import SystemModel
 
-/// Says in a few lines how a model's files were understood.
+/// Summarizes how a model's files were interpreted.
 enum Understanding {
     static func lines(of model: SystemModel, conf: RedisConfReader) -> [CheckReport.Line] {
         var lines: [CheckReport.Line] = []
@@ -41,7 +41,7 @@ enum Understanding {
         }
     }
 
-    /// Only what environment.yaml says of the cluster that exists.
+    /// Describes only the existing cluster state that environment.yaml gives.
     private static func created(_ model: SystemModel) -> [CheckReport.Line] {
         let standing = model.standing
         guard standing != StandingCluster() else { return [] }
@@ -114,7 +114,7 @@ enum Understanding {
     private static func sets(of deployment: KubernetesDeployment) -> [CheckReport.Line] {
         let roster = deployment.roster
         var lines: [CheckReport.Line] = []
-        // A property that several sets share is reported once.
+        // A property that several StatefulSets share is reported once.
         var alike: [(sets: [StatefulSet], text: String)] = []
         for set in roster.sets {
             let policy = set.controller == .deployment ? "recreated at once" : set.podManagementPolicy.rawValue
@@ -140,7 +140,7 @@ enum Understanding {
             let names = roster.names.enumerated().map { "\($0.offset) \($0.element)" }
             lines.append(CheckReport.Line("cluster/pods", "by number: \(names.joined(separator: ", "))"))
         }
-        // One line per set if they differ.
+        // One line per StatefulSet if they differ.
         let isAlike = deployment.stops.allSatisfy { $0 == deployment.stops[0] }
         for (pod, stop) in zip(isAlike ? ["a pod"] : roster.sets.map { "a pod of \($0.name)" }, deployment.stops) {
             let steps = stop.hook.map(\.spoken) + (stop.signalReachesServer ? [] : ["waits for SIGKILL"])
@@ -190,7 +190,7 @@ enum Understanding {
         }
     }
 
-    /// False for what only the other kind of storage does.
+    /// False for settings that apply only to the other kind of storage.
     private static func isOfStorage(_ path: String, onNFS: Bool) -> Bool {
         let others = onNFS ? ["disk."] : ["nfs.", "disturbances.storageStall"]
         return !others.contains(where: path.hasPrefix)

@@ -6,7 +6,7 @@ import SavedText
 /// them. A resource without `status`, or with the annotation `rehearse/patched`, replaces their templates instead.
 struct OperatorExpansion {
     private(set) var documents: [YAMLNode]
-    /// One for each cluster: a changed resource, where there is also a dumped one.
+    /// One resource per cluster. A changed resource wins over a dumped one.
     private(set) var resources: [OperatorResource] = []
     private let notes: ManifestNotes
 
@@ -91,7 +91,7 @@ struct OperatorExpansion {
         }
     }
 
-    /// Services and claims that exist stay, since they hold addresses and bindings.
+    /// Existing Services and claims are kept, since they hold addresses and bindings.
     private mutating func replace(_ running: [YAMLNode], by generated: [YAMLNode], of resource: OperatorResource) {
         let kept = ["Service", "PersistentVolumeClaim"]
         let namespace = running.first?["metadata"]?["namespace"]

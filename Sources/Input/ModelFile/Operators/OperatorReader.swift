@@ -15,7 +15,7 @@ struct OperatorReader {
     /// The operator's own pod or Deployment.
     private struct Installation {
         var image: YAMLNode
-        /// Major and minor version; nil if the tag is none.
+        /// Major and minor version; nil if the tag is not a version.
         var version: [Int]?
         var isRunning: Bool
         var worker: String?
@@ -110,7 +110,7 @@ struct OperatorReader {
         return "versions before \(oldest[0]).\(oldest[1]) act differently"
     }
 
-    /// Pods tell more than their Deployment does.
+    /// Pods give more information than their Deployment.
     private func installation(of kind: OperatorResource.Kind) -> Installation? {
         func image(_ pod: YAMLNode?) -> YAMLNode? {
             let images = (pod?["spec"]?["containers"]?.elements ?? []).compactMap { $0["image"] }

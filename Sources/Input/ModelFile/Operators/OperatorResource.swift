@@ -36,7 +36,7 @@ struct OperatorResource {
     let kind: Kind
     let node: YAMLNode
 
-    /// Nil for any other object.
+    /// Nil if the object is not such a resource.
     init?(_ node: YAMLNode) {
         guard let kind = node["kind"]?.text.flatMap(Kind.init), Kind(groupOf: node) == kind else { return nil }
         (self.kind, self.node) = (kind, node)
@@ -46,7 +46,7 @@ struct OperatorResource {
 
     var namespace: String? { node["metadata"]?["namespace"]?.text }
 
-    /// As findings name it: `rediscluster/cache`.
+    /// The name used in findings: `rediscluster/cache`.
     var reference: String { "\(kind.rawValue.lowercased())/\(name)" }
 
     /// It comes unchanged from a running cluster, so the operator's objects already reflect it.
@@ -77,7 +77,7 @@ struct OperatorResource {
         }
     }
 
-    /// An object of this resource, at the resource's place.
+    /// Creates an object for this resource, with the resource's source location.
     func object(_ kind: String, name: String, _ body: [(key: String, value: YAMLDraft)]) -> YAMLNode {
         let owner: YAMLDraft = [
             "apiVersion": .taken(node["apiVersion"]), "kind": .text(self.kind.rawValue), "name": .text(self.name),
@@ -89,8 +89,8 @@ struct OperatorResource {
         return YAMLDraft.mapping([("kind", .text(kind)), ("metadata", metadata)] + body).node(at: node.place)
     }
 
-    /// A ConfigMap with a configuration file. All lines of a value share one place, so each directive that comes from
-    /// a field is a value of its own, which the file includes.
+    /// A ConfigMap with a configuration file. All lines of a value share one source location, so each directive that
+    /// comes from a field gets its own value, which the file includes.
     func configMap(
         _ name: String, file: String, lines: [YAMLDraft], others: [(key: String, value: YAMLDraft)] = []
     ) -> YAMLNode {
@@ -122,8 +122,8 @@ extension ManifestFields {
         notes.warn(Diagnostic(at: value.place, "\(path).\(key)", why, instead: instead))
     }
 
-    /// Ends the reading of a part of a custom resource. An unknown field may be one of another version of the operator
-    /// that changes the pods, so each gets a warning.
+    /// Finishes reading a part of a custom resource. An unknown field may come from another operator version and change
+    /// the pods, so each gets a warning.
     func finishResource() {
         let (ignored, warnings) = (notes.all.ignored.count, notes.all.warnings.count)
         finish()

@@ -21,7 +21,7 @@ struct RedisClusterStart {
     private static let folder: String = "/etc/redis/generated"
     private static let externalKey: String = "redis-additional.conf"
 
-    /// Nil if the set is not as the operator creates it.
+    /// Nil if the StatefulSet is not as the operator creates it.
     ///
     /// - Parameters:
     ///   - running: one of the resource's StatefulSets as it was dumped.
@@ -51,8 +51,8 @@ struct RedisClusterStart {
         return !image.contains("opstree") && image.split(separator: "/").last?.contains(":v") != true
     }
 
-    /// Whether a set's servers get cluster-announce-hostname: from entrypoint.sh (start_redis) only with clusterVersion
-    /// v7, from the agent with later ones too.
+    /// Whether the servers get cluster-announce-hostname. entrypoint.sh (start_redis) sets it only with clusterVersion
+    /// v7; the agent also sets it with later versions.
     static func announcesHostname(_ set: YAMLNode) -> Bool {
         guard let server = set.value(at: podSpec)?["containers"]?.elements?.first,
             variable("SETUP_MODE", of: server) != nil
@@ -102,7 +102,7 @@ struct RedisClusterStart {
             .setting(["metadata", "namespace"], to: set["metadata"]?["namespace"])
     }
 
-    /// A directive with the value of a variable, at the variable's place.
+    /// A directive with the value and source location of a variable.
     private func line(_ directive: String, _ name: String, otherwise: String? = nil) -> [YAMLDraft] {
         guard let variable = Self.variable(name, of: server) else {
             return otherwise.map { [.text("\(directive) \($0)")] } ?? []

@@ -1,11 +1,11 @@
 import SavedText
 
-/// A YAML value that is written in Swift and has no place yet. Values taken from the user's file keep their own.
+/// A YAML value that is built in Swift and has no source location yet. Values taken from the user's file keep theirs.
 enum YAMLDraft {
     case text(String)
     case list([YAMLDraft])
     case mapping([(key: String, value: YAMLDraft)])
-    /// A value of the user's file. Nil is left out of lists and mappings.
+    /// A value from the user's file. Nil is left out of lists and mappings.
     case taken(YAMLNode?)
 
     static var absent: YAMLDraft { .taken(nil) }
@@ -14,7 +14,7 @@ enum YAMLDraft {
 
     static func texts(_ texts: [String]) -> YAMLDraft { .list(texts.map(YAMLDraft.text)) }
 
-    /// The elements of a list of the user's.
+    /// The elements of a list from the user's file.
     static func each(_ nodes: [YAMLNode]) -> [YAMLDraft] { nodes.map(YAMLDraft.taken) }
 
     /// An entry of a container's `env`.
@@ -32,7 +32,7 @@ enum YAMLDraft {
         ["name": .text(volume), "mountPath": .text(path)]
     }
 
-    /// The value, with all generated parts at one place.
+    /// The value, with one source location for all generated parts.
     func node(at place: Place) -> YAMLNode {
         switch self {
         case .text(let text):
@@ -50,7 +50,7 @@ enum YAMLDraft {
         }
     }
 
-    /// The value at the place of the field that it is derived from, if there is such a field.
+    /// The value with the source location of the field that it is derived from, if that field exists.
     func placed(at field: YAMLNode?) -> YAMLDraft {
         guard let field else { return self }
         return .taken(node(at: field.place))

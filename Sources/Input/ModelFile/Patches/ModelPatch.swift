@@ -1,11 +1,11 @@
 package import SavedText
 import SystemModel
 
-/// Changes that are laid over a model's files as they are read: those of a `--patch` folder, or one that is tried.
+/// Changes that are applied to a model's files as they are read: from a `--patch` folder, or a patch under evaluation.
 package struct ModelPatch: Sendable {
     /// YAML that is added to the values of a chart.
     package var values: String?
-    /// Each replaces the object of its name, or is new.
+    /// Each object replaces the object of the same name, or is added.
     var objects: [YAMLNode] = []
     var patches: [YAMLNode] = []
     /// The object changes caused by values, or by patching a resource that the input lacks.
@@ -17,7 +17,7 @@ package struct ModelPatch: Sendable {
     var texts: [String: String] = [:]
     var outcome: PatchOutcome?
 
-    /// The patch that is being tried.
+    /// The patch under evaluation.
     @TaskLocal static var tried: ModelPatch?
 
     init(values: String? = nil) { self.values = values }
@@ -63,7 +63,7 @@ extension ModelReader {
 }
 
 extension ModelDirectory {
-    /// Lays the patch folders over the files, and then the patch that is being tried.
+    /// Applies the patch folders to the files, and then the patch under evaluation.
     mutating func layPatches(in folders: [String], _ log: DiagnosticLog) {
         for folder in folders where log.errors.isEmpty { layFolder(folder, log) }
         if let tried = ModelPatch.tried, log.errors.isEmpty { lay(tried, log) }

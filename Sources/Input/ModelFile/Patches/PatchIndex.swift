@@ -2,8 +2,8 @@ import Foundation
 import SavedText
 package import SystemModel
 
-/// The file that marks a folder as a patch, and says how to lay it over a cluster. Its name does not end in .yaml, so
-/// that `kubectl apply -f FOLDER` skips it.
+/// The file that marks a folder as a patch, and describes how to apply it to a cluster. Its name does not end in .yaml,
+/// so that `kubectl apply -f FOLDER` skips it.
 package struct PatchIndex {
     package static let fileName = "rehearse.patch"
     package static let valuesName = "values.yaml"
@@ -12,7 +12,7 @@ package struct PatchIndex {
 
     /// The folder also has the unchanged files, so it can be read alone.
     package var isWholeModel = false
-    /// Paths in the folder, of files with whole objects and with merge patches.
+    /// The paths, within the folder, of the files with whole objects and with merge patches.
     package var objectFiles: [String] = []
     package var patchFiles: [String] = []
     package var hasValues = false
@@ -48,7 +48,7 @@ package struct PatchIndex {
         }.map(\.element)
     }
 
-    /// The paths that are the cluster. A patch alone is refused.
+    /// The paths that describe the cluster. A patch without a cluster is refused.
     static func cluster(among paths: [String], besides patches: [String]) throws(ModelError) -> [String] {
         let others = paths.filter { !patches.contains($0) }
         guard others.isEmpty, let patch = patches.first else { return others }

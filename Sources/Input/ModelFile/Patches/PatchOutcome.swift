@@ -8,7 +8,7 @@ package struct PatchOutcome: Sendable {
     private struct Worker {
         var name: String
         var like: String
-        /// Those in which it differs.
+        /// The labels that differ from those of the existing worker.
         var labels: [Fragment.Entry]
     }
 
@@ -17,7 +17,7 @@ package struct PatchOutcome: Sendable {
         var worker: String?
         /// Nil for a master.
         var master: String?
-        /// It is new, or the commands make it healthy.
+        /// The server is new, or the commands make it healthy.
         var isRepaired: Bool
     }
 
@@ -27,7 +27,7 @@ package struct PatchOutcome: Sendable {
     private var uncordoned: [String] = []
     /// Masters first, in the order of their slots. Empty if nothing changes, or if the placement is not known.
     private var servers: [Server] = []
-    /// As `--set` takes them.
+    /// In the syntax of `--set`.
     private(set) var settings: [String] = []
     private var place = Place.option("--patch")
 
@@ -111,7 +111,7 @@ package struct PatchOutcome: Sendable {
 
     // MARK: In a model
 
-    /// - Parameter namespace: of the servers, if the input states it.
+    /// - Parameter namespace: the servers' namespace, if the input states it.
     func apply(to model: inout SystemModel, in namespace: String?, _ log: DiagnosticLog) {
         if let difference = difference(from: model, in: namespace) {
             return log.error(at: place, "a patch for another cluster", difference, instead: Self.remedy)

@@ -28,7 +28,7 @@ enum ConfigurationAnswer {
             var value = words.count > 1 ? unquoted(words[1]) : ""
             if words.count == 1, index < file.lines.count {
                 let next = plain(file.lines[index])
-                // An editor may have taken the empty lines out, and with them values.
+                // An editor may have removed blank lines, and with them the empty values.
                 if !isName(next.text) || next.isQuoted {
                     value = unquoted(next.text)
                     index += 1
@@ -45,7 +45,7 @@ enum ConfigurationAnswer {
         return file.replacing(lines)
     }
 
-    /// As `redis-cli --json` prints it: names and values in turn, all of them texts.
+    /// Parses the output of `redis-cli --json`: alternating names and values, all of them strings.
     private static func ofJSON(_ file: SourceFile) -> SourceFile? {
         let parts = file.text.split(separator: "\"", omittingEmptySubsequences: false)
         let texts = parts.enumerated().filter { $0.offset % 2 == 1 }.map { String($0.element) }
@@ -59,7 +59,7 @@ enum ConfigurationAnswer {
         return SourceFile(path: file.path, text: lines.joined(separator: "\n"))
     }
 
-    /// Without the number that a terminal shows before it: `12) `, or of RESP3 `12# `.
+    /// Strips the number that redis-cli shows on a terminal: `12) `, or `12# ` with RESP3.
     private static func plain(_ line: Substring) -> (text: String, isQuoted: Bool) {
         var text = line.trimmed[...]
         let digits = text.prefix { $0.isNumber }

@@ -1,7 +1,7 @@
 import Glibc
 import SavedText
 
-/// One of the files that an `include` means.
+/// One of the files that an `include` refers to.
 struct IncludedFile {
     /// Unique within the model.
     var path: String
@@ -12,12 +12,12 @@ extension RedisConfText {
     /// The most includes that are followed; hand-written files have far fewer.
     private static let inclusionLimit = 1000
 
-    /// The lines with those of the included files where redis.conf includes them, as redis-server reads them (config.c,
-    /// loadServerConfig). An include whose files are not known stays.
+    /// The lines with included files expanded in place, as redis-server reads them (config.c, loadServerConfig). An
+    /// include whose files are unknown is kept.
     ///
     /// - Parameters:
-    ///   - path: of this text.
-    ///   - find: the files that a pattern means, in glob's order; nil if unknown.
+    ///   - path: the path of this text.
+    ///   - find: returns the files that match a pattern, in glob's order; nil if unknown.
     func withIncludes(at path: String, _ log: DiagnosticLog, find: (String) -> [IncludedFile]?) -> RedisConfText {
         var inclusions = 0
         return withIncludes(within: [path], counting: &inclusions, log, find)
@@ -53,7 +53,7 @@ extension RedisConfText {
         return whole
     }
 
-    /// Whether a file's name matches a pattern as glob(3) has it: a leading dot must be written.
+    /// Whether a file name matches a pattern by the rules of glob(3): a leading dot must be explicit.
     static func matches(_ name: String, _ pattern: String) -> Bool {
         fnmatch(pattern, name, FNM_PERIOD | FNM_PATHNAME) == 0
     }

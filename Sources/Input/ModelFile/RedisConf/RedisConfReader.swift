@@ -14,7 +14,8 @@ struct RedisConfReader {
         /// The name of its source in listings: `redis.conf`, `ConfigMap redis`, `--set`.
         var origin: String
         var source: Origin
-        /// Where an edit would set it. A server's answer can't be edited, so there it is the overridden line.
+        /// The location that an edit would change. A server's reply can't be edited, so for a reply this is the
+        /// overridden line.
         var editablePlace: Place?
         /// The value in the files, even if a server's answer or `--set` overrides it.
         var writtenValue: String?
@@ -30,16 +31,16 @@ struct RedisConfReader {
     private var overridden: [Given] = []
 
     private(set) var conf: RedisConf
-    /// In order; of a directive given twice only the last, but for save points, which add up.
+    /// The directives in order. If one is given twice only the last is kept, except for save points, which accumulate.
     private(set) var given: [Given] = []
-    /// Directives that change nothing in the model, nor in its sizing.
+    /// Directives that affect neither the model nor its sizing.
     private(set) var ignored: [IgnoredField] = []
-    /// Directives that are not simulated, with their arguments: sizing asks for some of them. Of one given twice the
+    /// Directives that are not simulated, with their arguments; sizing uses some of them. If one is given twice, the
     /// last wins.
     private(set) var others: [(name: String, arguments: [String], place: Place)] = []
-    /// It includes files that are not available, which may set any directive that it omits.
+    /// The configuration includes files that are not available, which may set any directive that it omits.
     private(set) var hasUnseenFiles = false
-    /// Directives whose last value only the pods know.
+    /// Directives whose last value is known only inside the pods.
     private var unknown: Set<String> = []
     /// Warnings about skipped input that may matter.
     private var remarks: [Diagnostic] = []
@@ -57,12 +58,12 @@ struct RedisConfReader {
     /// The most remarks that are reported.
     private static let remarkLimit = 20
 
-    /// Begins with the defaults of the engine's servers, and knows their directives.
+    /// Starts with the engine's defaults and its known directives.
     init(engine: Engine = .redis70, log: DiagnosticLog) {
         self.init(engine: engine, release: engine.version, log: log)
     }
 
-    /// For servers of another version than the engine whose rules they follow.
+    /// For servers whose version differs from the engine whose rules they follow.
     init(engine: Engine, release: ServerVersion?, log: DiagnosticLog) {
         self.engine = engine
         self.release = release
@@ -128,7 +129,7 @@ struct RedisConfReader {
         isHidden ? "(in a Secret, not shown)" : YAMLNode.shortened(value)
     }
 
-    /// The last one of a directive wins, also where only the pods know its value.
+    /// The last occurrence of a directive wins, even if its value is known only inside the pods.
     mutating func forget(_ name: String) {
         guard let directive = RedisDirective.named(name) else { return }
         others.removeAll { RedisDirective.named($0.name)?.name == directive.name }
@@ -157,7 +158,8 @@ struct RedisConfReader {
                 source: source, editablePlace: place))
     }
 
-    /// A directive whose arguments are one text, as in environment.yaml and `--set`: `save: 3600 1`, or nothing.
+    /// Applies a directive whose arguments are one string, as in environment.yaml and `--set`: `save: 3600 1`, or
+    /// empty.
     mutating func apply(_ name: String, value: String, at place: Place, origin: String) {
         let words = RedisConfText.words(of: value)?.map(\.text) ?? [value]
         apply(
@@ -165,7 +167,8 @@ struct RedisConfReader {
             isAnother: false)
     }
 
-    /// - Parameter isAnother: it is a further line of the servers' own configuration, in which save points add up.
+    /// - Parameter isAnother: whether this is a further line of the servers' own configuration, in which save points
+    ///   accumulate.
     private mutating func apply(
         _ written: String, _ arguments: [String], directivePlace: Place, valuePlace: Place, origin: String,
         isAnother: Bool
@@ -257,7 +260,7 @@ struct RedisConfReader {
     /// Nil if the servers don't know the name.
     private func known(_ name: String) -> RedisDirective? {
         guard let directive = RedisDirective.named(name) else { return nil }
-        // Where the version is not known it may be the newest.
+        // An unknown version may be the newest.
         let version = release ?? ServerVersion(engine.version.product, .max, 0)
         return directive.names(knownTo: version).contains(name) ? directive : nil
     }
@@ -355,7 +358,7 @@ struct RedisConfReader {
 
     var notes: Notes { Notes(ignored: ignored, warnings: warnings + conflicts) }
 
-    /// One warning for all values that the running servers override, and one for those that a named file does.
+    /// One warning for all values that the running servers override, and one for those that a named file overrides.
     private var conflicts: [Diagnostic] {
         [Origin.server, .file].compactMap { source in
             let pairs = given.filter { $0.source == source }.compactMap { winner in

@@ -2,7 +2,7 @@ import ContainerScripts
 import SavedText
 
 extension RedisConfText {
-    /// The text after sed's commands, and the lines among it whose values are known in the pods only.
+    /// The text after sed's commands, and its lines whose values are known only inside the pods.
     func edited(by edits: [LineEdit], origin: String) -> (text: RedisConfText, unknown: [String]) {
         var text = self
         text.lines = []

@@ -1,6 +1,6 @@
 import SavedText
 
-/// The lines of a redis.conf, each with its place, wherever the text came from.
+/// The lines of a redis.conf from any source, each with its location.
 struct RedisConfText {
     struct Line {
         var text: String
@@ -10,7 +10,7 @@ struct RedisConfText {
         var hasColumns: Bool
         /// The name of its source in listings: `redis.conf`, `ConfigMap redis`.
         var origin: String
-        /// It comes from a Secret: nothing of it is quoted.
+        /// The text comes from a Secret, so it is never quoted.
         var isHidden = false
 
         func place(column: Int) -> Place {
@@ -33,7 +33,7 @@ struct RedisConfText {
         }
     }
 
-    /// Lines that share one place.
+    /// Lines that share one source location.
     init(lines contents: [String], at place: Place, origin: String) {
         lines = contents.map { Line(text: $0, start: place, hasColumns: false, origin: origin) }
     }
@@ -77,7 +77,7 @@ struct RedisConfText {
             case "\"", "'":
                 guard let quoted = quoted(in: characters, from: &index) else { return nil }
                 word += quoted.unicodeScalars
-                // The closing quote ends the word; anything attached to it is an error of the user's.
+                // The closing quote ends the word; anything attached to it is an error.
                 if index < characters.count, !characters[index].properties.isWhitespace { return nil }
                 return String(word)
             default:

@@ -3,7 +3,7 @@ import SystemModel
 
 /// Lookups in the table of directives for one engine.
 enum RedisDirectives {
-    /// A directive that the model follows; nil for others, and where the engine's servers don't know it.
+    /// A directive that the model uses; nil for other directives, or if the engine's servers don't know it.
     static func find(_ name: String, _ engine: Engine) -> RedisDirective? {
         guard let directive = RedisDirective.named(name), directive.isFollowed, isKnown(name, engine) else {
             return nil

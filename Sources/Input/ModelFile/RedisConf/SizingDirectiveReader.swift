@@ -2,9 +2,9 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// Reads the directives that only sizing asks for; a value that redis-server would refuse is an error here too.
+/// Reads the directives that only sizing uses. A value that redis-server would refuse is an error here too.
 enum SizingDirectiveReader {
-    /// Whether anything that is sized depends on a directive.
+    /// Whether sizing depends on a directive.
     static func follows(_ name: String) -> Bool { name == "save" || RedisDirective.named(name)?.use == .sizing }
 
     static func read(
@@ -14,7 +14,7 @@ enum SizingDirectiveReader {
         for (name, arguments, place) in others where follows(name) {
             guard let directive = RedisDirective.named(name) else { continue }
             do {
-                // The values of these are the same in all versions.
+                // These directives accept the same values in all versions.
                 let plain = arguments.map { $0 == "\"\"" ? "" : $0 }
                 let value = try directive.value(of: plain, for: Engine.redis70.version)
                 apply(directive.name, value, to: &directives)
@@ -37,7 +37,7 @@ enum SizingDirectiveReader {
         ]
     }
 
-    /// - Parameter value: as CONFIG GET prints it.
+    /// - Parameter value: the value as CONFIG GET prints it.
     private static func apply(_ name: String, _ value: String, to directives: inout SizingDirectives) {
         let words = value.split(separator: " ")
         if let setting = numbers[name] {

@@ -31,7 +31,7 @@ extension BuiltInScenarios {
             ], steps: ["crash: {\(kind): $\(kind), \(isHalf ? "share: 50%, " : "")for: $for}"])
     }
 
-    /// One whose loss is fatal, if there is one; else one that holds servers.
+    /// A zone or rack whose loss is fatal, if there is one; otherwise one that has servers.
     private func riskiest(of places: [SystemNames.TopologyDomain]) -> SystemNames.TopologyDomain {
         guard case .kubernetes = model.deployment else { return places[0] }
         let fatal = model.placedPods.flatMap { situation in
@@ -42,7 +42,7 @@ extension BuiltInScenarios {
         return fatal ?? places.first { place in machine.map(place.nodes.contains) ?? false } ?? places[0]
     }
 
-    /// One server in twenty at once, so that a thousand take no longer than some dozens.
+    /// Restarts 5 % of the servers at a time, so that 1,000 servers take no longer than a few dozen.
     var restartOfServers: ScenarioFile {
         let count = max(1, model.shape.nodes / 20)
         var parameters = [

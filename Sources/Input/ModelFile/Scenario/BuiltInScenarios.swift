@@ -19,7 +19,8 @@ struct BuiltInScenarios {
 
     let names: SystemNames
     let model: SystemModel
-    /// A machine whose loss is fatal, if there is one; else one that runs a master, so that the scenario has an effect.
+    /// A worker or host whose loss is fatal, if there is one; otherwise one that runs a master, so that the scenario
+    /// has an effect.
     let machine: String?
 
     init(_ model: SystemModel) {
@@ -38,12 +39,12 @@ struct BuiltInScenarios {
         }
     }
 
-    /// For scheduled pods, picks a usable worker: losing a node without pods would always be survived.
+    /// For scheduled pods, picks a usable worker, because the loss of a worker without pods is always survived.
     private static func worker(of deployment: KubernetesDeployment) -> String? {
         deployment.usableWorkers.first ?? deployment.objects.nodes.first?.name
     }
 
-    /// A machine that may be fatal, else the first that runs a server: masters come first.
+    /// A worker or host whose loss may be fatal, or else the first that runs a server. Masters come first.
     private static func machineToLose(_ situations: Situations) -> String? {
         let machines = situations.likeliest.machines.compactMap(\.self)
         return machines.first { name in situations.all.contains { !$0.situation.losing(machine: name).recovers } }
@@ -203,7 +204,7 @@ struct BuiltInScenarios {
 
     // MARK: Their text
 
-    /// - Parameter lasts: the machine is away for a while.
+    /// - Parameter lasts: whether the worker or host is down for a while.
     private func machineFile(
         _ name: String, _ question: String, _ verb: String, lasts: Bool = true, then intervention: Intervention? = nil
     ) -> [ScenarioFile] {

@@ -1,6 +1,6 @@
 import SystemModel
 
-/// The steps before the one that is read: what it may refer to.
+/// The steps before the current one, to which it may refer.
 struct EarlierSteps {
     /// In the order of the file; nil in place of those that could not be read.
     private(set) var actions: [Action?] = []
@@ -14,6 +14,6 @@ struct EarlierSteps {
         labels.append(label)
     }
 
-    /// Machines that are named by a drain among them.
+    /// The workers or hosts that these steps drain.
     var drained: [String] { actions.flatMap { $0?.drainedMachines ?? [] } }
 }

@@ -2,7 +2,7 @@ import Quantities
 import SavedText
 import SystemModel
 
-/// Reads what was observed of a real case: `observed` of a scenario.
+/// Reads a scenario's `observed` section: the observations from a real incident.
 struct ObservedReader {
     private static let observationLimit = 100
     private static let trialLimit = 1_000_000
@@ -149,7 +149,7 @@ struct ObservedReader {
         }
     }
 
-    /// The numbers of `2 of 9`.
+    /// Parses a text such as `2 of 9`.
     private static func share(_ text: String) -> (times: Int, trials: Int)? {
         let words = text.split(separator: " ")
         guard words.count == 3, words[1] == "of", let times = Int(words[0]), let trials = Int(words[2]), times >= 0

@@ -100,7 +100,7 @@ struct OrderReader {
         }
     }
 
-    /// Roles change over time, so a process number implies a role only in the first step.
+    /// Roles change over time, so a server's number implies a role only in the first step.
     private func isOfMasters(_ target: Target) -> Bool {
         switch target {
         case .masters, .successorOf: true

@@ -2,17 +2,16 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// Reads places that a step hits whole: all nodes of a zone, of a rack, or of any topology that labels of nodes tell.
-///
-/// `zone: NAME`, `rack: NAME`, or as kubectl selects nodes `topology: LABEL=VALUE`, which may be written as a mapping
-/// of `key` and `value`, too.
+/// Reads a failure domain that a step targets as a whole: all workers of a zone, a rack, or any other topology label.
+/// The forms are `zone: NAME`, `rack: NAME`, and the kubectl-style selector `topology: LABEL=VALUE`, which may also be
+/// written as a mapping with `key` and `value`.
 struct PlaceReader {
     static let keys = ["zone", "rack", "topology"]
 
     let names: SystemNames
     let log: DiagnosticLog
 
-    /// Its nodes; nil, with an error logged, if the model has no such place.
+    /// The domain's workers; nil, with an error logged, if the model has no such domain.
     func read(_ key: String, _ node: YAMLNode) -> Target? {
         guard key == "topology" else {
             return check(node, as: key).map { name in target(name, in: names.places(key)) }
@@ -28,7 +27,7 @@ struct PlaceReader {
         return check(value, as: label.text ?? "").map { target($0, in: places) }
     }
 
-    /// A share of a place's machines, in order. Bare hosts are ordered rack by rack.
+    /// A fraction of a domain's workers or hosts, in order. Bare hosts are ordered rack by rack.
     func part(of target: Target, _ share: YAMLNode) -> Target? {
         guard let value = share.text.flatMap(UnitText.share), value > 0 else {
             log.error(
@@ -65,7 +64,7 @@ struct PlaceReader {
         return (texts[0], texts[1])
     }
 
-    /// The name of a place of that kind: `zone`, `rack` or a label.
+    /// The name of a domain of the given kind: `zone`, `rack` or a label.
     @discardableResult
     func check(_ node: YAMLNode, as kind: String) -> String? {
         guard let name = Scalars.text(node, kind, log) else { return nil }
@@ -80,7 +79,7 @@ struct PlaceReader {
                     ? "add it to the Nodes in kubernetes/, or write a step for each node" : HostPlaces.advice(kind))
             return nil
         }
-        // People say "a" where the cloud says "eu-central-1a".
+        // Users write "a" for a zone that the cloud calls "eu-central-1a".
         let ends = known.filter { $0.hasSuffix(name) && !name.isEmpty }
         log.error(
             at: node.place, "no \(kind) \(shown)", "the model has \(known.joined(separator: ", "))",
@@ -91,13 +90,13 @@ struct PlaceReader {
 }
 
 extension SystemNames {
-    /// Nodes that a label says to be in one place.
+    /// Workers that have the same value of a topology label.
     struct TopologyDomain {
         var name: String
         var nodes: [String]
     }
 
-    /// The places of a kind, by name: `zone`, `rack`, or any label.
+    /// The domains of a kind (`zone`, `rack`, or any label), by name.
     func places(_ kind: String) -> [TopologyDomain] {
         if !isKubernetes {
             return hostPlaces.filter { $0.kind == kind }.map { TopologyDomain(name: $0.name, nodes: $0.machines) }
@@ -122,7 +121,7 @@ extension SystemNames {
         }
     }
 
-    /// The keys of the nodes' labels, each once.
+    /// The distinct keys of the workers' labels.
     var labels: [String] {
         var labels: [String] = []
         for key in labelled.flatMap({ $0.labels.entries.map(\.key) }) where !labels.contains(key) { labels.append(key) }

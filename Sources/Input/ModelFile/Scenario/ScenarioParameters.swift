@@ -1,7 +1,7 @@
 import SavedText
 import SystemModel
 
-/// The declared parameters of a scenario, with the values in force, and their use in its steps.
+/// The declared parameters of a scenario, their effective values, and their use in its steps.
 struct ScenarioParameters {
     enum Kind: String, CaseIterable { case duration, count, choice, boolean, pod, node, zone, rack, process }
 
@@ -10,7 +10,7 @@ struct ScenarioParameters {
         var kind: Kind
         /// Empty if the file has none.
         var description: String
-        /// The default, or what `--set scenario.NAME=VALUE` put in its place.
+        /// The default, or the value from `--set scenario.NAME=VALUE`.
         var value: YAMLNode
         /// Where the file declares it.
         var place: Place
@@ -86,7 +86,7 @@ struct ScenarioParameters {
         return texts
     }
 
-    /// The values that it may have, where they can be listed.
+    /// The parameter's allowed values, if they can be listed.
     func choices(of parameter: Parameter) -> [String] {
         switch parameter.kind {
         case .choice: legal[parameter.name] ?? []
@@ -159,7 +159,7 @@ struct ScenarioParameters {
         }
     }
 
-    /// A parameter that no step uses would be set in vain.
+    /// Rejects a parameter that no step uses, since setting it would have no effect.
     func refuseUnused() {
         for parameter in parameters where !used.contains(parameter.name) {
             log.error(

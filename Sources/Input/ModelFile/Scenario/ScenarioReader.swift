@@ -77,7 +77,7 @@ struct ScenarioReader {
         return Reading(scenario: scenario, summary: summary)
     }
 
-    /// Without the steps that a parameter leaves out: `at: never`.
+    /// Removes the steps that a parameter disables with `at: never`.
     private func withoutNever(_ timeline: YAMLNode) -> YAMLNode {
         guard let elements = timeline.elements else { return timeline }
         let left = elements.filter { $0["at"]?.text?.lowercased() != "never" }
@@ -168,7 +168,7 @@ struct ScenarioReader {
         return max(horizon, last + defaultHorizon / 2)
     }
 
-    /// The longest that a rolling restart of bare processes or an upgrade of workers may take, ns.
+    /// The longest time that a rolling restart of bare processes or an upgrade of workers may take, in ns.
     private func longestRestart(_ action: Action) -> Int64 {
         if case .upgradeWorkers(let workers, _) = action {
             return Int64(min(workers.machines.count, model.shape.nodes)) * model.environment.operations.timePerWorker

@@ -1,7 +1,7 @@
 import SavedText
 import SystemModel
 
-/// Reads one step of a timeline: when, and one verb.
+/// Reads one step of a timeline: a time and one verb.
 struct StepReader {
     /// The action of a step, named by its key.
     private enum Verb: String, CaseIterable {
@@ -21,7 +21,7 @@ struct StepReader {
     private var names: SystemNames { targets.names }
     private var orders: OrderReader { OrderReader(extent: extent, targets: targets, log: log) }
 
-    /// The step and its label; nil, with errors logged, if it isn't one.
+    /// The step and its label; nil, with errors logged, if it is invalid.
     func read(_ node: YAMLNode) -> (step: Scenario.Step, label: String?)? {
         guard let fields = Fields(node, "a step", log) else { return nil }
         let at = fields.require("at", "a step happens at a time", instead: "add at: 0s")
@@ -308,7 +308,7 @@ struct StepReader {
 
     private var extent: TargetExtent { TargetExtent(model: model, names: names) }
 
-    /// Roles change over time, so a process number implies a role only in the first step.
+    /// Roles change over time, so a server's number implies a role only in the first step.
     private func failover(_ target: Target, _ mode: FailoverMode, _ place: Place) -> Action? {
         var isOfMasters = targets.earlier.isEmpty && extent.isMastersOnly(target)
         switch target {

@@ -2,7 +2,7 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// The names in a model that a scenario may use: pods, nodes or hosts, processes by number.
+/// The names in a model that a scenario may use: pods, workers or hosts, and server numbers.
 struct SystemNames {
     let pods: [String]
     /// Workers, or hosts of bare processes.
@@ -32,14 +32,14 @@ struct SystemNames {
         }
     }
 
-    /// As a node's name: the worker or host of a master that is drawn in each run.
+    /// A special worker name that means the worker or host of a master, chosen at random in each run.
     static let nodeOfMaster = "with-master"
 
     func isNodeOfMaster(_ node: YAMLNode) -> Bool {
         node.text == Self.nodeOfMaster && !nodes.contains(Self.nodeOfMaster)
     }
 
-    /// Workers that take no pods from the beginning.
+    /// Workers that are cordoned from the start.
     var cordoned: [String] { labelled.filter(\.unschedulable).map(\.name) }
 
     @discardableResult

@@ -5,7 +5,7 @@ struct TargetExtent {
     let model: SystemModel
     let names: SystemNames
 
-    /// The processes that a target always selects; nil if that depends on chance or on earlier events.
+    /// The servers that a target always selects; nil if that depends on chance or on earlier events.
     func processes(of target: Target) -> Set<Int>? {
         switch target {
         case .process(let index): return [index]

@@ -2,11 +2,10 @@ import SavedText
 import SystemModel
 
 /// Reads the target of a step.
-///
-/// In a step's own mapping by one of the keys `pod`, `process`, `node`, `role` (with `count`), `shard`, `replicasOf`,
-/// `sameAs`, `successorOf`, `target`, `zone`, `rack`, `topology`; where a target stands alone also as text: `one`,
-/// `all`, `master`, `replica`, `shard`, `pod/NAME`, `node/NAME`, `zone/NAME`, `rack/NAME`, `process/N`; several as a
-/// list.
+/// In a step's own mapping, the target is one of the keys `pod`, `process`, `node`, `role` (with `count`), `shard`,
+/// `replicasOf`, `sameAs`, `successorOf`, `target`, `zone`, `rack`, `topology`. A standalone target may also be a
+/// string (`one`, `all`, `master`, `replica`, `shard`, `pod/NAME`, `node/NAME`, `zone/NAME`, `rack/NAME`, `process/N`)
+/// or a list of targets.
 struct TargetReader {
     private static let keys =
         ["pod", "process", "node", "role", "shard", "replicasOf", "sameAs", "successorOf", "target"] + PlaceReader.keys
@@ -56,7 +55,7 @@ struct TargetReader {
 
     private static let nodeOfMaster = Target.workerOf(.masters(count: 1))
 
-    /// The first step that hit `node: with-master`. Later steps mean the same node.
+    /// The first step that targets `node: with-master`. Later steps refer to the same worker.
     private var stepOnNodeOfMaster: Int? {
         earlier.actions.firstIndex { action in
             action?.targets.contains { if case .workerOf = $0 { true } else { false } } ?? false
@@ -71,7 +70,7 @@ struct TargetReader {
         return stepOnNodeOfMaster.map { .workerOf(.sameAs(step: $0)) } ?? Self.nodeOfMaster
     }
 
-    /// The machines among the keys of a step that hits machines; nil, with an error logged, if there are none.
+    /// The workers or hosts that a step's keys select; nil, with an error logged, if there are none.
     func machines(_ fields: Fields) -> Target? {
         let present = fields.keys.filter { $0 == "node" || PlaceReader.keys.contains($0) }
         guard present.count < 2 else {
@@ -94,7 +93,7 @@ struct TargetReader {
         ).flatMap { names.checkNode($0, log) }.map { .node($0) }
     }
 
-    /// A target that stands alone: text, a mapping with one of the keys, or a list of these.
+    /// A standalone target: a string, a mapping with one of the keys, or a list of these.
     func alone(_ node: YAMLNode) -> Target? {
         if let elements = node.elements {
             let targets = elements.compactMap { alone($0) }
@@ -186,7 +185,7 @@ struct TargetReader {
         return .replicasOf(target)
     }
 
-    /// By role, or, in the first step, by number.
+    /// Whether the target selects replicas, by role or, in the first step, by number.
     func isOfReplicas(_ target: Target, isFirst: Bool) -> Bool {
         switch target {
         case .replicas: true

@@ -41,14 +41,14 @@ extension RedisDirective {
         return !isFollowed || take(&conf, text) ? text : nil
     }
 
-    /// Whether the simulation would see a difference. Of the save points it uses only whether there are any.
+    /// Whether the configurations differ for the simulation, which only checks whether there are any save points.
     func differs(_ one: RedisConf, _ other: RedisConf) -> Bool {
         name == "save" ? one.savePoints != other.savePoints : text(one) != text(other)
     }
 }
 
 extension Array where Element == String {
-    /// The most frequent element; the first one of a tie.
+    /// The most frequent element. The first one wins a tie.
     package var commonest: String? {
         let counts = Dictionary(map { ($0, 1) }, uniquingKeysWith: +)
         let most = counts.values.max()

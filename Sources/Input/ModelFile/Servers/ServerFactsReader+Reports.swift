@@ -173,7 +173,8 @@ extension ServerFactsReader {
         return isFull == nil || cannotSave == nil ? nil : Fact(nil, .server)
     }
 
-    /// `--set`, else the server's own value. A report of differences leaves the other values to redis.conf.
+    /// The value from `--set`, or else the server's own. If a report lists only differences, other values come from
+    /// redis.conf.
     private func memorySetting(_ name: String, _ report: ServerReport) -> String? {
         let written = conf.others.last { $0.name == name }
         let common = written.flatMap {
@@ -184,7 +185,8 @@ extension ServerFactsReader {
         return report.config?[name] ?? (report.listsDifferences ? common ?? reported : reported ?? common)
     }
 
-    /// Where servers were asked, one that runs and gave no configuration is unknown, unless the user names a file.
+    /// If servers were queried, a running server that gave no configuration is marked as unknown, unless the user names
+    /// a file.
     private mutating func markUnasked(_ matched: [Int: [ServerReport]]) {
         let isNamed = directory.redisConf?.isNamed == true || conf.origin == .server
         var (silent, refusing): ([Int], [Int]) = ([], [])
@@ -192,7 +194,7 @@ extension ServerFactsReader {
             let reports = matched[server] ?? []
             if reports.contains(where: { $0.hasWholeConfig || $0.listsDifferences }) { continue }
             if model.servers[server].health.value != .ready {
-                // It can't become a master, so its settings decide nothing.
+                // This server can't become a master, so its settings have no effect.
                 unread[server] = []
                 update(server) { $0.configuration = max($0.configuration, .assumed) }
             } else if !isNamed {

@@ -19,7 +19,7 @@ struct ServerFactsReader {
     private var doubts: [Doubt]
 
     struct Doubt {
-        /// Nil for all.
+        /// Nil means all servers.
         var servers: [Int]?
         var clause: String
     }
@@ -142,12 +142,12 @@ struct ServerFactsReader {
             instead: "save CLUSTER NODES again, or ask every server")
     }
 
-    /// Until a change is rolled out, a pod runs another command than its template has.
+    /// Until a change is rolled out, a pod's command differs from its template's.
     private mutating func readOutdatedPods() {
         guard case .kubernetes(let deployment) = model.deployment else { return }
         for server in servers where model.servers[server].configuration != .server {
             let set = deployment.roster.set(of: server)
-            // Manifests that are laid over a dump describe the pods after their rollout.
+            // Manifests that are applied on top of a dump describe the pods after their rollout.
             if directory.overlay.replacement(ofWorkload: set.name, in: set.namespace)?.changesTemplate == true {
                 continue
             }
@@ -164,7 +164,7 @@ struct ServerFactsReader {
         for server in servers { unread[server, default: []].append(clause) }
     }
 
-    /// A server whose health is in doubt also counts as not having been asked, so that no gate passes.
+    /// A server whose health is in doubt also counts as not queried, so that no gate passes.
     private mutating func recordUnknowns() {
         for doubt in doubts {
             for server in doubt.servers ?? Array(servers) where model.servers[server].health.value == .ready {

@@ -71,7 +71,7 @@ struct ServerLookup {
             if let master = server(at: host, port: report.info["master_port"].flatMap { Int($0) }) {
                 found = found.filter { shape.master(of: $0) == master }
             } else {
-                // Its master has another address by now. INFO was probably asked of the same server as CLUSTER NODES.
+                // The master's address has changed since. INFO probably came from the same server as CLUSTER NODES.
                 found = found.filter { $0 == observer }
             }
         }

@@ -12,14 +12,14 @@ package struct ServerReport: Sendable {
     /// Its own line of CLUSTER NODES, the only one that shows its slot migrations.
     package var node: ClusterView.Node?
     package var info: [String: String] = [:]
-    /// Values as CONFIG GET prints them, by the directives' current names. Nil if it was refused or not asked.
+    /// Values as CONFIG GET prints them, by the directives' current names. Nil if the command was refused or not sent.
     package var config: [String: String]?
     /// `config` has only the values that differ from the model's redis.conf.
     package var listsDifferences = false
-    /// Why the server could not be asked.
+    /// Why the server could not be queried.
     package var error: String?
     var place: Place
-    /// It is a ServerReport document, so every server was meant to be asked.
+    /// The report is a ServerReport document, so every server was meant to be queried.
     var isDocument = true
 
     package init() { place = .start(of: "") }
@@ -39,7 +39,7 @@ package struct ServerReport: Sendable {
     /// The names to ask for. Some servers know a directive only by its older name.
     package static let directiveNames = directives.flatMap { [$0.name] + [$0.alias].compactMap(\.self) }
 
-    /// An answer that lacks one of these was not an answer to all of `directiveNames`.
+    /// A reply that lacks one of these directives does not cover all of `directiveNames`.
     private static let essentialDirectives = [
         "cluster-node-timeout", "cluster-require-full-coverage", "cluster-replica-validity-factor",
         "min-replicas-to-write", "appendonly",
@@ -69,7 +69,7 @@ package struct ServerReport: Sendable {
     /// `config` has the server's whole configuration.
     var hasWholeConfig: Bool { !listsDifferences && Self.essentialDirectives.allSatisfy { config?[$0] != nil } }
 
-    /// Pasted output of CONFIG GET does not say whose it is, and counts for all servers.
+    /// Pasted output of CONFIG GET does not identify its server, so it applies to all servers.
     var isForAllServers: Bool { !isDocument && config != nil }
 
     var version: ServerVersion? {

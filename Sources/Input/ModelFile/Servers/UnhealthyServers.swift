@@ -9,7 +9,7 @@ struct UnhealthyServers {
     private let place: Place
     private(set) var notes = Notes()
 
-    /// - Parameter isExplained: another finding says why servers don't answer.
+    /// - Parameter isExplained: whether another finding explains why servers don't respond.
     init(of model: SystemModel, at place: Place, isExplained: Bool) {
         (self.model, self.place, hindrances) = (model, place, model.hinderedReplicas)
         if !isExplained { describeServersThatAreDown() }

@@ -5,7 +5,7 @@ import Kubernetes
 struct ImpliedClaims {
     private(set) var claims: [PersistentVolumeClaim]
 
-    /// - Parameter command: prints the claims that are there.
+    /// - Parameter command: the command that lists the existing claims.
     init(_ objects: ClusterObjects, _ roster: PodRoster, shownBy command: String, _ notes: inout Notes) {
         claims = objects.persistentVolumeClaims
         bindNamedVolumes(objects.persistentVolumes)
@@ -30,7 +30,7 @@ struct ImpliedClaims {
     }
 
     /// Users who may not list volumes have none in their manifests. A volume that was provisioned where its pod first
-    /// ran can't move, so the claim is bound there again.
+    /// ran can't move, so the claim is bound again at that location.
     private mutating func bindAnewWhereVolumesAreMissing(_ objects: ClusterObjects) {
         let names = Set(objects.persistentVolumes.map(\.name))
         for index in claims.indices where claims[index].phase == .bound {

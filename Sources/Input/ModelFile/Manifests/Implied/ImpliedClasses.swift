@@ -33,7 +33,8 @@ struct ImpliedClasses {
         usual.first { name.lowercased().contains($0.part) }?.provisioner
     }
 
-    /// The missing classes of claims. Volumes wait for the pod, as those of all large clouds do by now.
+    /// The classes that claims name but the manifests lack. Volume binding waits for the pod, as it now does on all
+    /// large clouds.
     func classes(of claims: [PersistentVolumeClaim]) -> [StorageClass] {
         var found: [StorageClass] = []
         for claim in claims where isMissing(claim) {
@@ -79,7 +80,7 @@ struct ImpliedClasses {
             && !objects.persistentVolumes.contains { $0.storageClass == name && $0.claim == nil }
     }
 
-    /// The provisioner of the class's existing volumes; else the only disk driver that the nodes know.
+    /// The provisioner of the class's existing volumes, or else the only disk driver on the workers.
     private func provisioner(of name: String) -> String? {
         let volumes = manifests.sources.lazy.filter { $0.kind == "PersistentVolume" }.map(\.node)
         let made = volumes.first { $0["spec"]?["storageClassName"]?.text == name }
@@ -94,9 +95,9 @@ struct ImpliedClasses {
         let known = objects.nodes.lazy.compactMap { $0.annotations[Self.drivers] }.first ?? ""
         return known.split(separator: "\"").map(String.init).first { VolumeReach(provisioner: $0) != .everywhere }
     }
-    /// Which nodes can mount the volumes of a claim, where that had to be concluded.
+    /// Describes which workers can mount the volumes of a claim, if that had to be inferred.
     ///
-    /// - Parameter objects: with the implied classes.
+    /// - Parameter objects: the objects, including the implied classes.
     func reach(of claim: PersistentVolumeClaim, _ objects: ClusterObjects) -> CheckReport.Line? {
         guard let made = VolumeBinder.storageClass(of: claim, in: objects), made.provisions else { return nil }
         let isShown = self.objects.storageClasses.contains { $0.name == made.name }

@@ -6,9 +6,9 @@ import SavedText
 /// name workers; otherwise as many identical ones are assumed as the pods' rules need.
 struct ImpliedNodes {
     private(set) var nodes: [KubernetesNode] = []
-    /// The number of assumed workers that nothing names.
+    /// The number of assumed workers that are not named in the input.
     private(set) var invented = 0
-    /// Topology labels whose values had to be guessed.
+    /// Topology labels whose values had to be assumed.
     private(set) var guessedKeys: [String] = []
 
     private let objects: ClusterObjects
@@ -19,7 +19,7 @@ struct ImpliedNodes {
     /// The fewest workers that can spread three masters.
     private static let fewest = 3
 
-    /// - Parameter pins: where environment.yaml has pods, by name.
+    /// - Parameter pins: the worker of each pod that environment.yaml pins, by name.
     init(_ objects: ClusterObjects, _ roster: PodRoster, pins: [String: String], _ version: KubernetesVersion) {
         self.objects = objects
         self.roster = roster
@@ -58,12 +58,12 @@ struct ImpliedNodes {
         spread()
     }
 
-    /// The first pod of each set.
+    /// The first pod of each StatefulSet.
     private var firsts: [Pod] {
         roster.sets.indices.filter { roster.sets[$0].replicas > 0 }.map { pods[roster.number(set: $0, ordinal: 0)] }
     }
 
-    /// A pod for each kind of worker that templates ask for.
+    /// One pod for each kind of worker that the templates require.
     private var demands: [Pod] {
         var found: [Pod] = []
         for pod in firsts where !found.contains(where: { Self.asksAlike($0.spec, pod.spec) }) { found.append(pod) }
@@ -74,7 +74,7 @@ struct ImpliedNodes {
         one.nodeSelector == other.nodeSelector && one.affinity.node.required == other.affinity.node.required
     }
 
-    /// Each kind of worker must exist, and several of it if a set's pods avoid each other.
+    /// Each kind of worker must exist, and there must be several if a StatefulSet's pods avoid each other.
     private var neededByPlaces: Int {
         let kinds = demands.count
         guard kinds > 1 else { return 1 }
@@ -84,7 +84,7 @@ struct ImpliedNodes {
 
     /// Workers to which volumes and templates tie pods by name.
     private var namedByRules: [String] {
-        // One step a statement: as one expression they take the compiler eight seconds.
+        // Use one statement per step: a single expression takes 8 s to compile.
         var terms = objects.persistentVolumes.flatMap { $0.nodeAffinity ?? [] }
         for set in roster.sets { terms += set.template.spec.affinity.node.required ?? [] }
         var listed: [String] = []
@@ -157,7 +157,7 @@ struct ImpliedNodes {
                 node.labels[label.key] = node.labels[label.key] ?? value
             }
         }
-        // Drivers have names of their own for the zones that Kubernetes knows.
+        // Drivers use their own label keys for the Kubernetes zones.
         let zone = node.labels.entries.first { $0.key.hasSuffix("/zone") }
         if node.zone == nil, let zone { node.labels["topology.kubernetes.io/zone"] = zone.value }
     }
@@ -186,7 +186,7 @@ struct ImpliedNodes {
 
     // MARK: Rules that need several workers
 
-    /// Labels without which no pod is scheduled.
+    /// Labels that a worker must have for pods to be scheduled.
     private var topologies: [String] {
         var keys = [Self.hostname]
         for spec in roster.sets.map(\.template.spec) {

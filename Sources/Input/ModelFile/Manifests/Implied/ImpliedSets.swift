@@ -6,9 +6,9 @@ import SavedText
 struct ImpliedSets {
     struct Implied {
         var set: StatefulSet
-        /// As its manifest would have it, for what the typed objects don't carry.
+        /// The equivalent manifest, for fields that the typed objects don't carry.
         var node: YAMLNode
-        /// `StatefulSet redis`, of which there is no object.
+        /// The owner for which there is no object, such as `StatefulSet redis`.
         var owner: String
     }
 
@@ -20,7 +20,7 @@ struct ImpliedSets {
         "pod-template-hash",
     ]
 
-    /// - Parameter isServer: whether a Pod, as its manifest has it, runs a server of a cluster.
+    /// - Parameter isServer: whether a Pod manifest runs a cluster server.
     init(_ manifests: ManifestSet, where isServer: (ManifestSet.Source) -> Bool) {
         let nodes = Dictionary(
             manifests.sources.filter { $0.kind == "Pod" && isServer($0) }.map {
@@ -60,7 +60,7 @@ struct ImpliedSets {
         }
     }
 
-    /// A claim that is called after a volume and the pod was made from a template.
+    /// A claim that is named after a volume and the pod was created from a template.
     private static func restoreClaims(of pod: Pod, in set: inout StatefulSet, _ objects: ClusterObjects) {
         for volume in pod.spec.volumes {
             guard case .claim(let name) = volume.source, name == "\(volume.name)-\(pod.name)" else { continue }
@@ -74,7 +74,7 @@ struct ImpliedSets {
         }
     }
 
-    /// The Pod as the template of a workload.
+    /// Converts the Pod to the template of a workload.
     private static func manifest(of pod: YAMLNode) -> YAMLNode {
         func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
             YAMLNode(

@@ -2,7 +2,7 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// The pods of a dump whose manifests have another number of replicas.
+/// Adjusts the pods of a dump if the manifests change the number of replicas.
 extension KubernetesModelReader {
     /// Gives each added pod the scheduler's first choice, and returns the numbers of those that fit somewhere.
     mutating func placeAddedPods(_ nodes: inout [String?], of deployment: KubernetesDeployment) -> Set<Int> {

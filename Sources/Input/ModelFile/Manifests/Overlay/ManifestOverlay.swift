@@ -1,19 +1,19 @@
 import SavedText
 
-/// Manifests laid over a dump, as `kubectl apply` would do it: a written object replaces the live object of the same
-/// kind, namespace and name. Pods, nodes and volumes stay as the dump has them.
+/// Manifests applied on top of a dump, as `kubectl apply` would do: a written object replaces the live object of the
+/// same kind, namespace and name. Pods, nodes and volumes stay as they are in the dump.
 struct ManifestOverlay {
     struct Replacement {
         let key: ObjectKey
         let live: YAMLNode
         let written: YAMLNode
 
-        /// The pods are recreated.
+        /// Whether the pod template changes, so that the pods are recreated.
         var changesTemplate: Bool {
             key.isWorkload && !AppliedForm.isSame("template", in: live["spec"], written["spec"])
         }
 
-        /// Of a Secret only configuration files count: generated passwords differ in each rendering of a chart.
+        /// In a Secret only configuration files count, because generated passwords differ in each rendering of a chart.
         var changesData: Bool {
             guard key.kind == "ConfigMap" || key.kind == "Secret" else { return false }
             return ["data", "binaryData", "stringData"].contains { field in
@@ -35,7 +35,7 @@ struct ManifestOverlay {
             return !fields.allSatisfy { AppliedForm.isSame($0, in: live["spec"], written["spec"]) }
         }
 
-        /// The number of pods before and after; nil if it stays.
+        /// The number of pods before and after; nil if it is unchanged.
         var scaling: (from: Int, to: Int)? {
             guard key.isWorkload, let to = written["spec"]?["replicas"]?.text.flatMap({ Int($0) }) else { return nil }
             let from = live["spec"]?["replicas"]?.text.flatMap { Int($0) } ?? 1
@@ -51,7 +51,7 @@ struct ManifestOverlay {
     /// The pods that a lower number of replicas deletes.
     private(set) var deletedPods: [YAMLNode] = []
 
-    /// Nothing is laid over anything.
+    /// An empty overlay.
     init() {}
 
     /// - Parameter isWritten: overrides the test for a uid or a status, for an object at that place.
@@ -91,7 +91,8 @@ struct ManifestOverlay {
         self.documents = ListedObject.editing(documents, edits)
     }
 
-    /// The namespace of written objects that name none: that of their live twins, else that of the live workloads.
+    /// The namespace for written objects without one: that of their live counterparts, or else that of the live
+    /// workloads.
     private static func namespace(for written: [ListedObject], in live: [ListedObject]) -> String? {
         let homeless = written.filter { $0.key.isNamespaced && $0.key.namespace == nil }
         guard !homeless.isEmpty else { return nil }
@@ -129,7 +130,7 @@ struct ManifestOverlay {
         replacements.first { $0.key.isWorkload && $0.key.name == name && $0.key.namespace ?? namespace == namespace }
     }
 
-    /// Says which objects were replaced.
+    /// Notes that list the replaced objects.
     var notes: Notes {
         var notes = Notes()
         if let first = replacements.first {

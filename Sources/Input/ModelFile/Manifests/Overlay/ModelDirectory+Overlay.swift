@@ -2,7 +2,7 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// Brings the rest of a dump in line with the manifests that are laid over it.
+/// Adjusts the rest of a dump to the manifests that are applied on top of it.
 extension ModelDirectory {
     mutating func applyOverlay(_ log: DiagnosticLog) {
         overlay = ManifestOverlay(context.removing(from: manifests), isWritten: context.isWritten)
@@ -31,7 +31,7 @@ extension ModelDirectory {
         notes.assume("settings", "they are read from the changed manifests, not from the running servers")
     }
 
-    /// Takes the servers of deleted pods out of CLUSTER NODES. A replica takes the place of a deleted master.
+    /// Removes the servers of deleted pods from CLUSTER NODES. A replica takes the place of a deleted master.
     private mutating func removeDeletedServers(_ log: DiagnosticLog) {
         guard !overlay.deletedPods.isEmpty, let listing, let file = listings.winner?.value else { return }
         let deleted = listing.members.indices.filter { isDeleted(listing.members[$0]) }

@@ -31,7 +31,7 @@ struct ObjectKey: Hashable {
     var isState: Bool { Self.state.contains(kind) }
     var isWorkload: Bool { kind == "StatefulSet" || kind == "Deployment" }
 
-    /// As findings name it: `statefulset/redis`.
+    /// The name used in findings: `statefulset/redis`.
     var reference: String { "\(kind.lowercased())/\(PrintableText.line(of: name))" }
 
     /// A key without a namespace matches one with any.
@@ -52,7 +52,7 @@ struct ListedObject {
     let position: Position
     let key: ObjectKey
     let node: YAMLNode
-    /// It was printed by a cluster, not written by a person or a template.
+    /// Whether the object was printed by a cluster, rather than written by a person or a template.
     var isLive: Bool
 
     static func all(in documents: [YAMLNode]) -> [ListedObject] {
@@ -107,7 +107,7 @@ extension YAMLNode {
         return (entries?.map(\.value) ?? elements ?? []).contains { $0.mentions(word) }
     }
 
-    /// It holds nothing but the zero values that the API server omits.
+    /// Whether the node contains only the zero values that the API server omits.
     var isBlank: Bool {
         if let children = entries?.map(\.value) ?? elements { return children.allSatisfy(\.isBlank) }
         return ["", "0", "false"].contains(text ?? "")

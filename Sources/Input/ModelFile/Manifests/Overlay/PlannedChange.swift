@@ -1,7 +1,8 @@
 package import Kubernetes
 package import SavedText
 
-/// Two versions of a cluster's manifests, each laid over the same dump: a pull request before and after it is applied.
+/// Two versions of a cluster's manifests, each applied on top of the same dump: the state before and after a pull
+/// request.
 package struct PlannedChange {
     /// The files of the running cluster.
     package let live: [String]
@@ -16,7 +17,7 @@ package struct PlannedChange {
     private let written: [ObjectKey]
     private let obstacles: [Diagnostic]
 
-    /// Nil if the two sides are to be read one by one: the new one is a dump or a whole model, or there is no dump.
+    /// Nil if the two sides must be read independently: the new one is a dump or a whole model, or there is no dump.
     ///
     /// - Parameter old: manifests, or a dump.
     package init?(live: [String], old: [String], new: [String]) throws(ModelError) {
@@ -60,7 +61,7 @@ package struct PlannedChange {
         return clauses.isEmpty ? nil : "Applying the new manifests \(clauses.joined(separator: "; "))."
     }
 
-    /// A ConfigMap or a Secret has other content.
+    /// Whether the content of a ConfigMap or a Secret changes.
     package var changesConfiguration: Bool { changes.contains(where: \.changesData) }
 
     package func changesTemplate(of set: StatefulSet) -> Bool { change(of: set)?.changesTemplate ?? false }
@@ -90,7 +91,8 @@ package struct PlannedChange {
         }
     }
 
-    /// Whether the new manifests may or may not delete a live object: they lack it, and the old ones are not given.
+    /// Whether it is unknown if the new manifests delete a live object: they lack it, and the old manifests are not
+    /// given.
     package func mayDelete(_ kind: String, _ name: String) -> Bool {
         old.isEmpty && !written.contains { $0.kind == kind && $0.name == name }
     }
@@ -105,7 +107,7 @@ package struct PlannedChange {
         var objects: [ListedObject] = []
         var isFolder = false
         var isDump = false
-        /// It has Kubernetes objects, and nothing that only a running cluster or a whole model has.
+        /// The input has Kubernetes objects, and nothing that only a running cluster or a whole model has.
         var isManifests = false
         /// Why some objects could not be read.
         var obstacles: [Diagnostic] = []

@@ -3,7 +3,7 @@ import SavedText
 
 /// Facts about a model's files that only a comparison of two models knows.
 package struct ReadingContext {
-    /// The files and folders whose objects win over those of the others.
+    /// The files and folders whose objects override those of the others.
     var written: [String] = []
     /// Objects that are deleted from the dump.
     var removed: [ObjectKey] = []
@@ -14,7 +14,7 @@ package struct ReadingContext {
 
     package static func assuming(_ workers: [KubernetesNode]) -> ReadingContext { ReadingContext(workers: workers) }
 
-    /// Nil if it is left to the object's own fields.
+    /// Nil if the object's own fields decide.
     func isWritten(_ place: Place) -> Bool? {
         guard !written.isEmpty, let file = place.file else { return nil }
         return written.contains { word in

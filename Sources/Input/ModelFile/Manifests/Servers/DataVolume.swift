@@ -3,11 +3,11 @@ package import Kubernetes
 package import RedisCluster
 package import SystemModel
 
-/// The volume on which a pod's Redis keeps nodes.conf, and what it is.
+/// The volume on which a pod's server keeps nodes.conf, and its properties.
 package struct DataVolume {
-    /// Nil if the file is on no volume: it then lives and dies with the container.
+    /// Nil if the file is not on a volume, and so is lost with the container.
     package let volume: String?
-    /// The claim template that the volume is made from, if it is.
+    /// The claim template that the volume is created from, if any.
     let template: PersistentVolumeClaim?
     /// The claim and the path of nodes.conf on it, if the template names a claim directly. Pods with the same value
     /// share one file.
@@ -21,7 +21,7 @@ package struct DataVolume {
     package let servers: [String]
     /// Which files survive a restart.
     package let files: ServerFiles
-    /// Where nodes.conf is, as the container names it.
+    /// The path of nodes.conf inside the container.
     package let identityPath: String
 
     var isNFS: Bool { kind == .nfs }
@@ -34,7 +34,8 @@ package struct DataVolume {
         template = set.volumeClaimTemplates.first { $0.name == mounted }
         let volumes = VolumeLookup(set: set, objects: objects)
         let source = volumes.source(mounted)
-        // `subPathExpr: $(POD_NAME)` gives each pod a directory of its own there, and so do names in redis.conf.
+        // `subPathExpr: $(POD_NAME)` gives each pod its own directory on the volume, and so do per-pod names in
+        // redis.conf.
         let place = "\(paths.identityMount?.subPath ?? ""):\(paths.identity)"
         switch source {
         case .claim(let claim) where template == nil && ShellText.isKnown(place):
@@ -77,7 +78,7 @@ package struct DataVolume {
         return isHit(deleted.before) ? min(files.identity, .pod) : files.identity
     }
 
-    /// For one set of the roster, whose file paths may differ from those of the other sets.
+    /// Describes one StatefulSet of the roster, whose file paths may differ from those of the others.
     package init(of set: StatefulSet, in deployment: KubernetesDeployment, _ conf: RedisConf) {
         var conf = conf
         let sets = deployment.roster.sets
@@ -88,7 +89,7 @@ package struct DataVolume {
         self.init(of: set, deployment.objects, conf)
     }
 
-    /// The claims on which several pods have one nodes.conf, with those pods' sets.
+    /// The claims on which several pods share one nodes.conf, with those pods' StatefulSets.
     package static func shared(
         by all: [(set: StatefulSet, data: DataVolume)]
     ) -> [(claim: String, sets: [StatefulSet], pods: Int)] {
@@ -106,7 +107,7 @@ package struct DataVolume {
     }
 }
 
-/// Where a container's server keeps its files, and what is mounted there.
+/// The paths of a server's files in its container, and the volumes mounted there.
 private struct ServerPaths {
     let identity: String
     let dataset: String

@@ -2,7 +2,7 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// Deployment rollouts that hang: the new pod starts first and waits for what the old pod still holds.
+/// Deployment rollouts that hang: the new pod starts first and waits for a resource that the old pod still holds.
 struct DeploymentRollouts {
     /// Names of the Deployments.
     private var stuck: Set<String> = []

@@ -7,7 +7,7 @@ enum OtherTopology: Comparable {
     case replication
     case sentinel
 
-    /// The topology that commands, variables and configuration files point to, if they don't enable cluster mode.
+    /// The topology that commands, variables and configuration files suggest, if they don't enable cluster mode.
     init(suggestedBy texts: [String]) {
         self = Self.lines(of: texts).map(Self.topology(ofLine:)).max() ?? .standalone
     }
@@ -41,8 +41,8 @@ enum OtherTopology: Comparable {
     }
 
     /// - Parameters:
-    ///   - subject: what runs the servers, such as `StatefulSet cache`.
-    ///   - remedy: what to do if they are a cluster after all.
+    ///   - subject: the workload that runs the servers, such as `StatefulSet cache`.
+    ///   - remedy: the advice to give in case the servers are a cluster after all.
     func refusal(of subject: String, servers: Int, at place: Place, remedy: String) -> Diagnostic {
         let name =
             switch self {

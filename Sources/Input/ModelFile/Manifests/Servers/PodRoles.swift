@@ -2,7 +2,7 @@ import Kubernetes
 import SavedText
 
 extension ManifestSet {
-    /// The addresses of each pod that has not ended, by name, in canonical form. A dual-stack pod has two.
+    /// The addresses of each pod that has not terminated, by name, in canonical form. A dual-stack pod has two.
     func podAddresses(in namespace: String) -> [String: [String]] {
         var found: [String: [String]] = [:]
         for pod in objects.pods where pod.namespace == namespace && !pod.isFinished {

@@ -3,7 +3,7 @@ import SavedText
 
 /// Pods of the cluster that are not running, according to their objects.
 struct PodsThatAreDown {
-    /// By number, with the reason: `CrashLoopBackOff`.
+    /// Each pod's number and the reason, such as `CrashLoopBackOff`.
     private(set) var pods: [(number: Int, why: String)] = []
     /// Pods whose server runs and fails its readiness probe.
     private(set) var notReady: [Int] = []

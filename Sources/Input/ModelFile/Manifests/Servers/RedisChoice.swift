@@ -19,7 +19,7 @@ struct RedisChoice {
     func statefulSets(named names: [(name: String, place: Place)]) -> [StatefulSet] {
         if let first = names.first { return statefulSets(listed: names, at: first.place) }
         let all = manifests.objects.statefulSets
-        // Deployments are among them only where they are the servers.
+        // The list includes Deployments only if they run the servers.
         var sets = all.contains { $0.controller == .deployment } ? all.filter { $0.controller == .deployment } : all
         let others = setsOutsideCluster(among: sets)
         sets.removeAll(where: others.contains)
@@ -44,17 +44,18 @@ struct RedisChoice {
         return []
     }
 
-    /// If several sets run Redis, those whose servers are not in cluster mode. A single set is checked when it is read.
+    /// If several StatefulSets run Redis, returns those whose servers are not in cluster mode. A single StatefulSet is
+    /// checked when it is read.
     private func setsOutsideCluster(among sets: [StatefulSet]) -> [StatefulSet] {
         let servers = sets.filter(Self.runsRedis)
-        // So many sets are the shards of an operator.
+        // More StatefulSets than this are assumed to be an operator's shards.
         guard (2...50).contains(servers.count) else { return [] }
         return servers.filter { set in
             isOutsideCluster(set, among: (family(of: set)?.sets ?? [set]).reduce(0) { $0 + $1.replicas })
         }
     }
 
-    /// The sets that form one cluster with this one, and the evidence; nil if there are none.
+    /// The StatefulSets that form one cluster with this one, and the evidence; nil if there are none.
     func family(of set: StatefulSet) -> (sets: [StatefulSet], tie: String)? {
         SetFamily(manifests: manifests).members(
             of: set, among: manifests.objects.statefulSets.filter { likeness($0) > 0 })
@@ -78,7 +79,7 @@ struct RedisChoice {
         return sets
     }
 
-    /// By name, with its namespace before a slash where several have that name.
+    /// Finds a StatefulSet by name, or by NAMESPACE/NAME if several have that name.
     private func statefulSet(named name: String, at place: Place) -> StatefulSet? {
         let sets = manifests.objects.statefulSets
         let found = sets.filter { $0.name == name || "\($0.namespace)/\($0.name)" == name }
@@ -97,7 +98,7 @@ struct RedisChoice {
         return nil
     }
 
-    /// The shortest name that identifies the set.
+    /// The shortest name that identifies the StatefulSet.
     private func spoken(_ set: StatefulSet) -> String {
         let isAlone = manifests.objects.statefulSets.count { $0.name == set.name } == 1
         return isAlone ? set.name : "\(set.namespace)/\(set.name)"
@@ -113,7 +114,7 @@ struct RedisChoice {
         }
     }
 
-    /// How much a StatefulSet looks like Redis Cluster; 0 is not at all.
+    /// Scores how much a StatefulSet looks like Redis Cluster; 0 means not at all.
     private func likeness(_ set: StatefulSet) -> Int {
         var points = 0
         for container in set.template.spec.containers {

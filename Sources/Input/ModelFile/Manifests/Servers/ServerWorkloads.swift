@@ -9,7 +9,7 @@ struct ServerWorkloads {
 
     private static let kinds = OtherWorkload.Kind.allCases.map(\.rawValue)
 
-    /// - Parameter names: those that environment.yaml gives; a StatefulSet of the name is meant first.
+    /// - Parameter names: the names from environment.yaml. A StatefulSet with such a name takes precedence.
     func sources(named names: [String]) -> [ManifestSet.Source] {
         let sets = manifests.objects.statefulSets
         let workloads = manifests.sources.filter { Self.kinds.contains($0.kind) && !isOfDeployment($0.node) }
@@ -23,7 +23,7 @@ struct ServerWorkloads {
         return hasServers ? [] : workloads.filter { isServerOfCluster($0.node["spec"]?["template"], $0.namespace) }
     }
 
-    /// Whether some set that is there can be the servers.
+    /// Whether any existing StatefulSet could run the servers.
     private var hasServers: Bool {
         let family = SetFamily(manifests: manifests)
         return manifests.objects.statefulSets.contains { RedisChoice.runsRedis($0) && family.speaksOfCluster($0) }
@@ -62,12 +62,12 @@ struct ServerWorkloads {
         }
     }
 
-    /// Whether the pods that an object of any kind makes run servers of a cluster.
+    /// Whether the pods that an object of any kind creates run cluster servers.
     func makesServers(_ object: YAMLNode) -> Bool {
         isServerOfCluster(object["spec"]?["template"], object["metadata"]?["namespace"]?.text ?? "default")
     }
 
-    /// - Parameter pod: a Pod, or the template of one.
+    /// - Parameter pod: a Pod or a pod template.
     private func isServerOfCluster(_ pod: YAMLNode?, _ namespace: String) -> Bool {
         let containers = (pod?["spec"]?["containers"]?.elements ?? []).filter(Self.runsServer)
         guard !containers.isEmpty else { return false }
@@ -92,7 +92,7 @@ struct ServerWorkloads {
             && !image.split(whereSeparator: { "-_".contains($0) }).contains { others.contains(String($0)) }
     }
 
-    /// `redis-cluster` of `docker.io/bitnami/redis-cluster:7.0`.
+    /// The image's base name: `redis-cluster` for `docker.io/bitnami/redis-cluster:7.0`.
     private static func imageName(of container: YAMLNode) -> String {
         let path = container["image"]?.text?.split(separator: "@").first?.split(separator: "/").last
         return path?.split(separator: ":").first.map(String.init) ?? ""
@@ -110,7 +110,7 @@ struct ServerWorkloads {
         return words[option + 1].contains("yes")
     }
 
-    /// Whether the pod's ConfigMaps enable cluster mode; nil if none says.
+    /// Whether the pod's ConfigMaps enable cluster mode; nil if none of them sets it.
     private func maps(of pod: YAMLNode?, _ namespace: String) -> Bool? {
         let volumes = pod?["spec"]?["volumes"]?.elements ?? []
         let projected = volumes.flatMap { $0["projected"]?["sources"]?.elements ?? [] }

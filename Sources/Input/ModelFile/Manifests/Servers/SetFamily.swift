@@ -1,15 +1,15 @@
 import Kubernetes
 import SavedText
 
-/// Finds the StatefulSets that run one Redis Cluster together, as operators make them: one of the masters and one of
-/// the replicas, or one for each shard.
+/// Finds the StatefulSets that run one Redis Cluster together, as operators create them: one for the masters and one
+/// for the replicas, or one for each shard.
 struct SetFamily {
     let manifests: ManifestSet
 
-    /// As many pods as the smallest cluster with a replica for each master has.
+    /// The pod count of the smallest cluster that has a replica for each master.
     private static let wholeCluster = 6
 
-    /// The set and the others of its cluster, masters first, with the evidence; nil if there are no others.
+    /// All StatefulSets of this one's cluster, masters first, with the evidence; nil if there are no others.
     func members(of set: StatefulSet, among others: [StatefulSet]) -> (sets: [StatefulSet], tie: String)? {
         guard speaksOfCluster(set) else { return nil }
         let numbers = numbering([set] + others.filter { $0.name != set.name })
@@ -23,14 +23,14 @@ struct SetFamily {
         return (sets, first.tie)
     }
 
-    /// The reason why two sets belong to one cluster; nil if they don't.
+    /// The reason why two StatefulSets belong to one cluster; nil if they don't.
     private func tie(_ one: StatefulSet, _ other: StatefulSet, except numbers: [String]) -> String? {
         guard one.namespace == other.namespace, one.name != other.name, speaksOfCluster(other) else { return nil }
         let isOfServers = one.isOneServer && other.isOneServer
         let owners = [one, other].map(owner)
         if let owner = owners[0] ?? owners[1] {
             if owners[0] == owners[1] { return "\(owner) owns them" }
-            // The valkey operator has an object for each server, too, which owns its set.
+            // valkey-operator also has an object for each server, which owns the server's StatefulSet.
             let kinds = owners.map { $0?.split(separator: "/").first }
             guard isOfServers, kinds[0] == kinds[1] else { return nil }
         }
@@ -46,7 +46,7 @@ struct SetFamily {
 
     private static let alike = "their names are alike"
 
-    /// A single server is not a cluster, so if nothing else links it to others, its pods' application label does.
+    /// A single server is not a cluster, so as a last resort its pods' application label links it to other servers.
     private func application(_ one: StatefulSet, _ other: StatefulSet) -> String? {
         guard one.isOneServer, other.isOneServer, one.namespace == other.namespace, one.name != other.name,
             owner(one) == nil, owner(other) == nil, speaksOfCluster(other)
@@ -72,7 +72,7 @@ struct SetFamily {
         key == "app.kubernetes.io/instance" || key.split(separator: "/").last?.contains("cluster") ?? false
     }
 
-    /// The operator's object that controls the set: `RedisCluster/NAME`.
+    /// The operator's object that controls the StatefulSet: `RedisCluster/NAME`.
     private func owner(_ set: StatefulSet) -> String? {
         let owners = source(set)?["metadata"]?["ownerReferences"]?.elements ?? []
         guard let owner = owners.first(where: { $0["controller"]?.text == "true" }) else { return nil }
@@ -83,8 +83,8 @@ struct SetFamily {
         manifests.source("StatefulSet", set.namespace, set.name)?.node
     }
 
-    /// Whether the mounted configuration enables cluster mode; if it doesn't say, whether any name mentions a cluster.
-    /// Similar names are not enough, since standalone and Sentinel servers have them too.
+    /// Whether the mounted configuration enables cluster mode or, if it doesn't set it, whether any name mentions a
+    /// cluster. Similar names are not enough, since standalone and Sentinel servers have them too.
     func speaksOfCluster(_ set: StatefulSet) -> Bool {
         let mounted = set.template.spec.volumes.flatMap { volume -> [String] in
             guard case .configMap(let name) = volume.source else { return [] }

@@ -1,7 +1,7 @@
 import Kubernetes
 import SystemModel
 
-/// StatefulSets that each run in a zone of their own: a shard has servers in several of them.
+/// StatefulSets that each run in their own zone, so that a shard has servers in several of them.
 extension StatefulSet {
     static func areOfZones(_ sets: [StatefulSet]) -> Bool {
         guard sets.count > 1 else { return false }
@@ -12,7 +12,7 @@ extension StatefulSet {
         return false
     }
 
-    /// The one zone whose nodes its pods may run on.
+    /// The only zone in which its pods may run.
     private var boundZone: String? {
         let spec = template.spec
         for key in KubernetesNode.zoneKeys {

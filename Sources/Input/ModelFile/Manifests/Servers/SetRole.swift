@@ -24,13 +24,13 @@ enum SetRole: Equatable {
     /// A role and its evidence: `role: leader`, or a name.
     typealias Told = (role: SetRole, by: String)
 
-    /// By a label for a role or a component.
+    /// The role according to a role or component label.
     static func told(by labels: Labels) -> Told? {
         labels.entries.lazy.filter { $0.key.contains("role") || $0.key.hasSuffix("component") }
             .compactMap { entry in SetRole(word: entry.value).map { ($0, "\(entry.key): \(entry.value)") } }.first
     }
 
-    /// By the labels of the set's pods, else by its name.
+    /// The role according to the pods' labels, or else the StatefulSet's name.
     static func told(by set: StatefulSet) -> Told? {
         if let told = told(by: set.template.labels) { return told }
         return set.name.split(separator: "-").lazy.compactMap { SetRole(word: $0) }.first.map { ($0, set.name) }
@@ -38,7 +38,8 @@ enum SetRole: Equatable {
 }
 
 extension StatefulSet {
-    /// The words of its name without roles, numbers, letters and words such as "shard". Sets of one cluster share them.
+    /// The words of its name without roles, numbers, letters and words such as "shard". The StatefulSets of one cluster
+    /// share them.
     var stem: [Substring] {
         name.split(separator: "-").filter { word in
             let letters = word.drop { $0.isNumber }
@@ -56,10 +57,11 @@ extension StatefulSet {
             || words.dropLast().last == "shard" && last.allSatisfy(\.isNumber)
     }
 
-    /// A set, or a Deployment, for one server of several.
+    /// Whether the StatefulSet or Deployment runs just one of the cluster's servers.
     var isOneServer: Bool { replicas <= 1 }
 
-    /// The same for sets of one server, which are numbered and lettered in more ways: `redis-node3`, `redis-b`.
+    /// Like `stem`, for single-server StatefulSets, whose names are numbered and lettered in more ways: `redis-node3`,
+    /// `redis-b`.
     var plainStem: [Substring] {
         name.split(separator: "-").compactMap { word in
             let letters = word.drop { $0.isNumber }.reversed().drop { $0.isNumber }.reversed()
@@ -70,6 +72,6 @@ extension StatefulSet {
         }
     }
 
-    /// `shard-2` before `shard-10`.
+    /// Compares names in numeric order: `shard-2` before `shard-10`.
     func precedes(_ other: StatefulSet) -> Bool { name.compare(other.name, options: .numeric) == .orderedAscending }
 }

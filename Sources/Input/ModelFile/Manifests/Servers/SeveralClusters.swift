@@ -2,8 +2,8 @@ import Kubernetes
 import SavedText
 
 extension ModelReader {
-    /// The clusters among the objects of these files, where there are several: the names of each one's workloads, as
-    /// `environment.redis.statefulSet` takes them. Empty for one cluster, and for what can't be read.
+    /// If these files contain several clusters, returns the names of each cluster's workloads, in the form of
+    /// `environment.redis.statefulSet`. Empty if there is one cluster or the files can't be read.
     package static func clusters(in paths: [String]) -> [[String]] {
         let log = DiagnosticLog()
         guard let directory = try? ModelDirectory.read(paths, log), log.errors.isEmpty, directory.hasManifests,

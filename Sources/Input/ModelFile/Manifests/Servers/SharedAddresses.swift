@@ -3,7 +3,7 @@ import SavedText
 import SystemModel
 
 extension KubernetesDeployment {
-    /// Sets whose servers announce the same address and port.
+    /// Findings about StatefulSets whose servers announce the same address and port.
     var sharedAddresses: [Finding] {
         var known: [(address: String, sets: [Int])] = []
         for (index, address) in announced.enumerated() {

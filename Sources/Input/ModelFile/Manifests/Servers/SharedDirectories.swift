@@ -12,7 +12,7 @@ struct SharedDirectories {
         return onWorkers(data) + oneDataset(data)
     }
 
-    /// A hostPath is one directory for all pods that a worker has.
+    /// All pods on a worker share a hostPath directory.
     private func onWorkers(_ all: [(set: StatefulSet, data: DataVolume)]) -> [Finding] {
         let paths = Set(all.compactMap(\.data.hostPath))
         return paths.sorted().compactMap { path in
@@ -33,7 +33,7 @@ struct SharedDirectories {
         }
     }
 
-    /// Nothing locks an AOF: each server appends to it, and reads what all have written.
+    /// An AOF is not locked: each server appends to it, and reads the writes of all servers.
     private func oneDataset(_ all: [(set: StatefulSet, data: DataVolume)]) -> [Finding] {
         guard conf.appendOnly || conf.savePoints else { return [] }
         let claims = Set(all.compactMap(\.data.sharedData))

@@ -4,11 +4,11 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// Tells workloads that run a Redis Cluster from those that run standalone, replicated or Sentinel servers.
+/// Distinguishes workloads that run a Redis Cluster from those that run standalone, replicated or Sentinel servers.
 extension RedisChoice {
     private static let remedy = "write cluster-enabled yes, or name the servers' redis.conf on the command line"
 
-    /// - Parameter workloads: StatefulSets or Deployments, as their manifests have them; at least one.
+    /// - Parameter workloads: the manifests of at least one StatefulSet or Deployment.
     func refusal(of workloads: [ManifestSet.Source], at place: Place? = nil) -> Diagnostic {
         var topology = OtherTopology(suggestedBy: workloads.flatMap(texts(of:)))
         // Sentinels may be a workload of their own.
@@ -44,9 +44,9 @@ extension RedisChoice {
         return texts
     }
 
-    /// Whether the manifests show that a set's servers don't run in cluster mode.
+    /// Whether the manifests show that a StatefulSet's servers don't run in cluster mode.
     ///
-    /// - Parameter count: the number of pods that could form a cluster with its own.
+    /// - Parameter count: the number of pods that could form a cluster with its pods.
     func isOutsideCluster(_ set: StatefulSet, among count: Int) -> Bool {
         guard let container = Self.container(of: set) else { return false }
         let quiet = RedisChoice(manifests: manifests, directory: directory, log: DiagnosticLog())
@@ -84,7 +84,7 @@ extension PodConfigurationReader {
         if conf.origin.isKnown || OtherTopology(suggestedBy: texts) != .standalone { return true }
         let isCreated = ClusterCreation.find(in: choice.directory.manifests) != nil
         guard !isSuggested, !isCreated, choice.directory.environment?["spec"]?["cluster"] == nil else { return false }
-        // redis-cli creates no cluster of fewer than three servers. Six or more pods without any configuration are
+        // redis-cli needs at least three servers to create a cluster. Six or more pods without any configuration are
         // more likely a shortened manifest of a cluster, whose configuration is then unknown.
         return count < 3 || count < 6 && runsPlainImage
     }

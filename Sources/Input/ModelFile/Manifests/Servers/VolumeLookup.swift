@@ -1,7 +1,7 @@
 import Kubernetes
 import SystemModel
 
-/// Finds the storage behind the volumes that a set's template names.
+/// Finds the storage behind the volumes that a StatefulSet's template names.
 struct VolumeLookup {
     let set: StatefulSet
     let objects: ClusterObjects
@@ -13,7 +13,7 @@ struct VolumeLookup {
         set.template.spec.volumes.first { $0.name == name }?.source
     }
 
-    /// The claim of a volume, as its template has it or by name.
+    /// The claim of a volume, from its claim template or by name.
     private func claim(_ name: String?) -> PersistentVolumeClaim? {
         if let template = set.volumeClaimTemplates.first(where: { $0.name == name }) { return template }
         guard case .claim(let claim) = source(name) else { return nil }
@@ -21,13 +21,14 @@ struct VolumeLookup {
             ?? PersistentVolumeClaim(namespace: set.namespace, name: claim, requestBytes: 0, accessModes: [])
     }
 
-    /// The volumes that could serve the claim, or do.
+    /// The volumes that serve the claim or could serve it.
     func behind(_ name: String?) -> [PersistentVolume] {
         guard let claim = claim(name) else { return [] }
         return objects.persistentVolumes.filter { volume in
             if claim.volumeName == volume.name { return true }
             if let owner = volume.claim {
-                // Volumes provisioned on demand carry the class of their claim, and may have more modes than it asks.
+                // Dynamically provisioned volumes have the class of their claim, and may have more access modes than it
+                // requests.
                 guard owner.namespace == set.namespace else { return false }
                 if owner.name == claim.name || owner.name.hasPrefix("\(claim.name)-\(set.name)-") { return true }
             }
@@ -50,7 +51,7 @@ struct VolumeLookup {
         return StorageKind(driver: storage.provisioner, parameters: storage.parameters, isShared: isShared)
     }
 
-    /// How long a file lasts there.
+    /// How long a file on the volume survives.
     func survival(_ name: String?) -> ServerFiles.Survival {
         if set.volumeClaimTemplates.contains(where: { $0.name == name }) { return survivalOfClaim(name) }
         switch source(name) {

@@ -1,6 +1,6 @@
 package import Kubernetes
 
-/// The names that people and kubectl use for the workload behind a set, which may be a Deployment.
+/// The names that people and kubectl use for the servers' workload, which may be a Deployment.
 extension StatefulSet {
     /// `deployment/cache-0`
     package var reference: String { "\(controller.reference)/\(name)" }

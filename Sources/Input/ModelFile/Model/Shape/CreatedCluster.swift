@@ -11,14 +11,14 @@ struct CreatedCluster {
     /// A single command created the whole cluster.
     private(set) var isOfOneStep = true
 
-    /// The masters first.
+    /// The pods in order, masters first.
     let order: [PodRoster.Seat]
     let shape: ClusterShape
 
     /// Nil if the commands are about other servers.
     init?(_ creation: ClusterCreation, _ names: PodNames) {
         var members = Members()
-        // Where several clusters are created, it is the one that names the pods.
+        // If several clusters are created, use the one that names the pods.
         let creations = creation.steps.compactMap { step -> (seats: [PodRoster.Seat], areNamed: Bool, replicas: Int)? in
             guard case .create(let hosts, let replicas) = step else { return nil }
             return names.seats(of: hosts).map { ($0.seats, $0.areNamed, replicas) }
@@ -73,7 +73,7 @@ private struct Members {
     /// The index of a pod's server; nil if it is not in the cluster.
     subscript(seat: PodRoster.Seat) -> Int? { indices[Self.key(seat)] }
 
-    /// - Parameter master: one that has joined before, or joins soon.
+    /// - Parameter master: a server that has already joined or is about to join.
     mutating func add(_ seat: PodRoster.Seat, following master: Int?) {
         indices[Self.key(seat)] = seats.count
         seats.append(seat)
@@ -90,8 +90,8 @@ private struct Members {
         followers[master] += 1
     }
 
-    /// The first of those with the fewest replicas, beginning with the server that was asked
-    /// (clusterManagerNodeWithLeastReplicas; the others come as CLUSTER NODES lists them, by chance).
+    /// The first master with the fewest replicas, starting with the server that was queried
+    /// (clusterManagerNodeWithLeastReplicas). The other servers come in the random order of CLUSTER NODES.
     func leastFollowed(from asked: Int?) -> Int? {
         let others = masters.indices.filter { masters[$0] == nil }
         let first = asked.flatMap { masters[$0] == nil ? [$0] : nil } ?? []
@@ -109,8 +109,8 @@ private struct Members {
 }
 
 extension Members {
-    /// The cluster to which commands only add servers, as a scale-up Job does: all pods that they don't add. Nil if
-    /// nothing says how many of these are masters.
+    /// The existing cluster, if the commands only add servers, as a scale-up Job does. It consists of all pods that
+    /// they don't add. Nil if its number of masters is unknown.
     init?(before creation: ClusterCreation, _ names: PodNames) {
         self.init()
         let additions = creation.steps.compactMap { step -> (new: PodRoster.Seat?, old: PodRoster.Seat?)? in
@@ -133,9 +133,9 @@ extension Members {
     }
 }
 
-/// The names and addresses by which commands mean the pods of a cluster.
+/// The names and addresses by which commands refer to the pods of a cluster.
 struct PodNames {
-    /// All pods, set by set.
+    /// All pods, grouped by StatefulSet.
     let seats: [PodRoster.Seat]
     private var byName: [String: PodRoster.Seat] = [:]
 
@@ -145,7 +145,7 @@ struct PodNames {
         }
         for seat in seats {
             let set = sets[seat.set]
-            // A set of one pod often has a Service of its name.
+            // A single-pod StatefulSet often has a Service with the same name.
             if set.replicas == 1 { byName[set.name] = seat }
             byName[set.podName(ordinal: seat.ordinal)] = seat
         }
@@ -184,7 +184,7 @@ struct PodNames {
         for seat in hosts.flatMap(seats(in:)) where !found.contains(seat) { found.append(seat) }
         if found.count >= min(hosts.count, 3), !found.isEmpty { return (found, true) }
         let areAddresses = hosts.allSatisfy { !ShellText.isKnown($0) || Self.isAddress($0) }
-        // `$POD_0:6379 $POD_1:6379 $POD_2:6379` are three.
+        // `$POD_0:6379 $POD_1:6379 $POD_2:6379` counts as three servers.
         let count = areAddresses && hosts.count > 2 ? min(hosts.count, seats.count) : seats.count
         guard areAddresses || hosts.count == seats.count || !hosts.contains(where: { $0.contains("-") }) else {
             return nil

@@ -19,8 +19,8 @@ struct ListedPods {
     private(set) var isArbitrary = false
 
     /// - Parameters:
-    ///   - addresses: of each pod, by name.
-    ///   - reports: those that name both a pod and a node ID match the two, whatever the addresses are.
+    ///   - addresses: the addresses of each pod, by name.
+    ///   - reports: a report that names both a pod and a node ID matches the two, regardless of addresses.
     init(
         _ listing: ClusterListing, _ sets: [StatefulSet], pods objects: [Pod], addresses: [String: [String]],
         reports: [ServerReport]
@@ -43,7 +43,7 @@ struct ListedPods {
         let known = (names + leftOut).flatMap(pods.seats(in:))
         let others = pods.seats.filter { !known.contains($0) }
         podsWithoutMember = others.count
-        // If one node and one pod are unmatched, that pod has changed its address. A failed master is no such node: its
+        // If one node and one pod are unmatched, that pod has changed its address. This excludes a failed master, whose
         // pod may have come back with a new identity.
         if strangers.count == 1, others.count == 1, !listing.silentMasters.contains(strangers[0]) {
             names[strangers[0]] = sets[others[0].set].podName(ordinal: others[0].ordinal)
@@ -71,13 +71,13 @@ struct ListedPods {
         return completed
     }
 
-    /// A master with slots that certainly runs in none of the pods. An answer would leave its slots out.
+    /// A master with slots that certainly runs in none of the pods. A result would omit its slots.
     var ownerWithoutPod: Int? {
         guard strangers.count < names.count else { return nil }
         return strangers.first { ownsSlots($0) && (podsWithoutMember == 0 || listing.silentMasters.contains($0)) }
     }
 
-    /// Whether the roles can be taken. A single replica elsewhere is left out.
+    /// Whether the listed roles can be used. A single replica outside the pods is ignored.
     var fits: Bool {
         let seats = names.compactMap { pods.seats(in: $0).first }
         let areDistinct = Set(seats.map { [$0.set, $0.ordinal] }).count == seats.count
@@ -96,7 +96,7 @@ struct ListedPods {
             observed: [.create(hosts: masters, replicas: 0)] + replicas, place: listing.place, source: "CLUSTER NODES")
     }
 
-    /// Ids, epochs and slots by pod. Nil if the pods' masters are not the listing's.
+    /// IDs, epochs and slots by pod. Nil if the pods' masters differ from those in the listing.
     func standing(_ roster: PodRoster, _ shape: ClusterShape) -> StandingCluster? {
         let members = members(of: roster)
         let masters = (0..<listing.shape.masters).filter { !isEmptyMaster($0) }
@@ -111,7 +111,7 @@ struct ListedPods {
         return standing
     }
 
-    /// Adds what the listing says of each pod to its record.
+    /// Adds the listing's information about each pod to its record.
     func describe(_ roster: PodRoster, in servers: inout ServerRecords) {
         let leftOut = leftOut.flatMap(pods.seats(in:))
         for (pod, member) in members(of: roster).enumerated() {
@@ -133,7 +133,7 @@ struct ListedPods {
         return Dictionary(uniqueKeysWithValues: listed)
     }
 
-    /// By pod.
+    /// The index of each pod's member.
     private func members(of roster: PodRoster) -> [Int?] {
         var members = [Int?](repeating: nil, count: roster.count)
         for member in names.indices.reversed() {
@@ -147,7 +147,7 @@ struct ListedPods {
         member < listing.shape.masters && !listing.members[member].slots.isEmpty
     }
 
-    /// It was met, and never told whom to follow.
+    /// Whether the member joined with CLUSTER MEET but was never assigned a master.
     private func isEmptyMaster(_ member: Int) -> Bool {
         member < listing.shape.masters && !ownsSlots(member) && !listing.shape.hasReplicas(member)
     }

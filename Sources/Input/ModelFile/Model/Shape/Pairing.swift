@@ -10,7 +10,7 @@ extension ClusterShape {
         self = ClusterShape(masters: masters, servers: servers)
     }
 
-    /// The same for a number of masters.
+    /// The same shape for a given number of masters.
     init(masters: Int, servers: Int) {
         let perMaster = (servers - masters) / masters
         let plain = ClusterShape(masters: masters, replicasPerMaster: max(0, perMaster))
@@ -18,8 +18,8 @@ extension ClusterShape {
         self = plain.nodes == servers ? plain.asCreatedByRedisCLI : plain.with(masterOfEach: attachments)
     }
 
-    /// As `redis-cli --cluster create` attaches replicas to masters where every server has an address of its own: it
-    /// takes them from a list that it has rotated by one.
+    /// Assigns replicas to masters as `redis-cli --cluster create` does if every server has its own address: it takes
+    /// them from a list that it has rotated by one.
     var asCreatedByRedisCLI: ClusterShape {
         let replicas = nodes - masters
         guard replicas > 1, masters > 1 else { return self }
@@ -45,12 +45,12 @@ extension ClusterShape {
             : ClusterShape(masters: masters, attachments: attachments)
     }
 
-    /// `[0, 1, 2]`, as `cluster.follows` has it.
+    /// The master of each replica, in the form of `cluster.follows`: `[0, 1, 2]`.
     var pairing: [Int] { (masters..<nodes).compactMap(master(of:)) }
 }
 
 extension EnvironmentFile {
-    /// The shape of bare processes whose masters have different numbers of replicas, which only `follows` gives.
+    /// The shape of bare processes whose masters have different numbers of replicas. Only `follows` can express that.
     var shapeOfFollows: ClusterShape? {
         guard let masters = masters?.value, let follows, replicasPerMaster == nil, !isResized,
             follows.masters.allSatisfy({ (0..<masters).contains($0) })
@@ -58,7 +58,7 @@ extension EnvironmentFile {
         return ClusterShape(masters: masters, attachments: follows.masters)
     }
 
-    /// The shape with what `cluster.follows` says; nil if that does not fit. `--set cluster.…` overrules it.
+    /// The shape with `cluster.follows` applied; nil if that does not fit. `--set cluster.…` overrides it.
     func paired(_ shape: ClusterShape, _ log: DiagnosticLog) -> ClusterShape? {
         guard let follows, !isResized else { return shape }
         guard follows.masters.count == shape.nodes - shape.masters,

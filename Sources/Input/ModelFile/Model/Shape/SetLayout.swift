@@ -4,9 +4,9 @@ import SystemModel
 /// Maps the nodes of a cluster to the pods of its StatefulSets, masters first as far as the manifests identify them.
 struct SetLayout {
     enum Basis: Equatable {
-        /// Labels or names say of every pod whether it is a master.
+        /// Labels or names give the role of every pod.
         case roles(String)
-        /// Each set is a shard, its first pod the master.
+        /// Each StatefulSet is a shard, and its first pod is the master.
         case shards
         /// Nothing distinguishes the pods.
         case none
@@ -20,12 +20,12 @@ struct SetLayout {
     let pairing: [Int]
     /// An operator's labels on the pods give their current roles.
     private(set) var isOfToday = false
-    /// Sets, labels or names show which pods form a shard.
+    /// StatefulSets, labels or names show which pods form a shard.
     private(set) var knowsShards = false
 
     /// - Parameters:
-    ///   - pods: Pod objects, whose labels may say more than those of their template.
-    ///   - stated: how many masters the user says that there are.
+    ///   - pods: Pod objects, which may have more labels than their template.
+    ///   - stated: the number of masters that the user specified.
     init(_ sets: [StatefulSet], pods: [Pod], stated: Int?) {
         let seats = sets.indices.flatMap { set in
             (0..<sets[set].replicas).map { PodRoster.Seat(set: set, ordinal: $0) }
@@ -56,16 +56,16 @@ struct SetLayout {
         self.isOfToday = isOfToday
     }
 
-    /// By roles alone, else by sets that are shards.
+    /// Uses the roles alone, or else treats the StatefulSets as shards.
     private init(
         _ seats: [PodRoster.Seat], _ sets: [StatefulSet], _ told: [SetRole.Told?], isTold: Bool, stated: Int?
     ) {
-        // An election needs at least three shards. A set of one pod is a server, unless its name says shard.
+        // An election needs at least three shards. A single-pod StatefulSet is a server, unless its name says shard.
         let areShards = sets.allSatisfy { $0.replicas > 1 } || sets.allSatisfy(\.isCalledShard)
         let isZoned = !sets.allSatisfy(\.isCalledShard) && StatefulSet.areOfZones(sets)
         let isSharded = sets.count >= 3 && areShards && !isZoned && sets.count == stated ?? sets.count
         guard isTold || isSharded else {
-            // With one set per zone, masters are assumed to be spread over all zones.
+            // With one StatefulSet per zone, masters are assumed to be spread over all zones.
             let spread = seats.sorted { ($0.ordinal, $0.set) < ($1.ordinal, $1.set) }
             (basis, order, masters, pairing) = (.none, isZoned ? spread : seats, 0, [])
             return
@@ -90,7 +90,7 @@ struct SetLayout {
         masters == shape.masters ? shape.with(masterOfEach: pairing) : shape
     }
 
-    /// By numbered shards: the master of each is the one that is called so, else its first server.
+    /// Uses numbered shards. The master of each is the server that is marked as such, or else its first server.
     private init(_ seats: [PodRoster.Seat], _ numbers: ShardNumbers, _ told: [SetRole.Told?]) {
         let ranked = seats.indices.sorted {
             (numbers.places[$0].node, numbers.places[$0].shard, $0)
@@ -109,8 +109,8 @@ struct SetLayout {
         pairing = others.map { numbers.places[$0].shard }
     }
 
-    /// For one set whose current roles are known: shards are assumed to be as redis-cli created them, possibly with
-    /// another master by now. Nil if the roles don't fit that.
+    /// For a single StatefulSet whose current roles are known. Shards are assumed to be as redis-cli created them,
+    /// possibly with another master by now. Nil if the roles don't fit that.
     private init?(created seats: [PodRoster.Seat], _ told: [SetRole.Told?]) {
         let count = told.count { $0?.role == .master }
         guard seats.count % count == 0 else { return nil }
@@ -149,7 +149,7 @@ struct SetLayout {
         [SetRole.master, .replica].compactMap { role in told.first { $0.role == role }?.by }.joined(separator: " and ")
     }
 
-    /// The sets with as many pods as the shape asks for; nil if nothing says which of them grows.
+    /// The StatefulSets scaled to the shape's pod count; nil if it is unknown which of them grows.
     static func scaled(_ sets: [StatefulSet], to shape: ClusterShape) -> [StatefulSet]? {
         var scaled = sets
         if sets.count == 1 {

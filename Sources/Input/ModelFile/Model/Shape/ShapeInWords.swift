@@ -1,7 +1,7 @@
 import SystemModel
 
 extension ClusterShape {
-    /// As a report says it: "3 masters with 1 replica each".
+    /// The description used in reports: "3 masters with 1 replica each".
     var spoken: String {
         let leading = "\(masters) master\(masters == 1 ? "" : "s")"
         let following = nodes - masters

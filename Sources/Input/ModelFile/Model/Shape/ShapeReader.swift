@@ -12,11 +12,11 @@ struct ShapeReader {
     private let pods: [Pod]
     /// The addresses of each pod, by name.
     private let addresses: [String: [String]]
-    /// Where the first set is described.
+    /// The location of the first StatefulSet.
     private let place: Place
     private let log: DiagnosticLog
     private var notes = Notes()
-    /// How the roles are known.
+    /// The source of the roles.
     private(set) var roles = RoleKnowledge(.assumed)
     /// CLUSTER NODES, if it lists these pods.
     private(set) var listed: ListedPods?
@@ -37,8 +37,8 @@ struct ShapeReader {
         self.log = log
     }
 
-    /// `--set cluster.…` scales the sets, and what it does not name stays as it was; what the files say must agree with
-    /// the sets. Nil, with an error logged, if it doesn't.
+    /// `--set cluster.…` scales the StatefulSets and leaves other values unchanged. The files must agree with the
+    /// StatefulSets; returns nil, with an error logged, if they don't.
     mutating func read(_ sets: [StatefulSet], _ notes: inout Notes) -> (roster: PodRoster, shape: ClusterShape)? {
         defer { notes += self.notes }
         observe(sets)
@@ -98,7 +98,7 @@ struct ShapeReader {
         return RoleKnowledge(.assumed, knowsShards: layout.knowsShards, knowsReplicas: isCounted)
     }
 
-    /// Another size asks about a new cluster. Numbers that fit the existing pods only say how many are masters.
+    /// A different size describes a new cluster. Numbers that fit the existing pods only give the number of masters.
     private func resizedRoles(_ count: Int) -> RoleKnowledge {
         let replicas = file.replicasPerMaster?.value ?? impliedReplicas(count)
         let fitsPods = file.masters.map { $0.value * (1 + replicas) == count } ?? (replicas == impliedReplicas(count))
@@ -176,7 +176,7 @@ struct ShapeReader {
         return agrees ? created : nil
     }
 
-    /// The shape that the files alone give the sets: only the counts, without the pairing.
+    /// The shape according to the files alone: only the counts, without the pairing.
     private func writtenShape(_ count: Int, _ layout: SetLayout, _ created: CreatedCluster?) -> ClusterShape {
         if let created { return created.shape }
         let told = layout.masters > 0 ? layout.pairing.count / layout.masters : nil
@@ -259,7 +259,7 @@ struct ShapeReader {
         return (roster, created.shape)
     }
 
-    /// Warns about what the commands leave open or probably get wrong.
+    /// Warns about what the commands leave unspecified or probably get wrong.
     private mutating func warn(of created: CreatedCluster, _ creation: ClusterCreation, _ roster: PodRoster) {
         let strangers = created.strangers.compactMap { seat in
             roster.seats.firstIndex(of: seat).map(roster.name(of:))
@@ -298,7 +298,7 @@ struct ShapeReader {
                 + "follows: \(shape.pairing.prefix(12)) under cluster, with each one's master")
     }
 
-    /// The manifests don't say which master each replica follows.
+    /// Pairs replicas with masters if the manifests don't specify it.
     private mutating func paired(_ shape: ClusterShape, _ layout: SetLayout, _ roster: PodRoster) -> ClusterShape? {
         if file.follows != nil { return file.paired(shape, log) }
         let isStated = layout.basis != .none || file.masters != nil && file.replicasPerMaster != nil

@@ -3,14 +3,14 @@ import Kubernetes
 /// Each pod's shard and its index in the shard, from operators' labels (`valkey.io/shard-index` and
 /// `valkey.io/node-index`, `shard: "0"`) or from names (`redis-shard0-1`).
 struct ShardNumbers {
-    /// By seat: the shard, in the order of their first pods, and the place in it.
+    /// For each seat: its shard, numbered in the order of the shards' first pods, and its index in the shard.
     private(set) var places: [(shard: Int, node: Int)] = []
     /// The evidence, in words.
     let words: String
 
     var shards: Int { (places.map(\.shard).max() ?? -1) + 1 }
 
-    /// - Parameter labels: of each pod.
+    /// - Parameter labels: the labels of each pod.
     init?(_ sets: [StatefulSet], _ seats: [PodRoster.Seat], _ labels: [Labels]) {
         guard sets.count > 1, let first = labels.first else { return nil }
         let keys = first.entries.map(\.key)

@@ -8,13 +8,14 @@ import SystemModel
 struct StaleAddresses {
     private let set: StatefulSet
     private let pods: [String]
-    /// Of the first pod.
+    /// The address of the first pod.
     private let address: String
     private let place: Place
 
-    /// Nil unless the server that printed the listing reaches no other, and most of their addresses belong to no pod.
+    /// Nil unless the server that printed the listing reaches no other server, and most of their addresses belong to no
+    /// pod.
     ///
-    /// - Parameter addresses: of each pod, by name.
+    /// - Parameter addresses: the addresses of each pod, by name.
     init?(_ listing: ClusterListing, _ sets: [StatefulSet], addresses: [String: [String]]) {
         let pods = sets.flatMap { set in (0..<set.replicas).map { set.podName(ordinal: $0) } }
             .filter { addresses[$0] != nil }
