@@ -122,7 +122,7 @@ package enum Program {
         }
     }
 
-    /// Help and the version are results, and complete or an error like these; everything else is the user's mistake.
+    /// Help and the version are written like results, so incomplete output is an error. Anything else is a usage error.
     private static func end(with error: any Error) -> Never {
         let status = Rehearse.exitCode(for: error)
         let message = Rehearse.fullMessage(for: error)
@@ -138,8 +138,8 @@ package enum Program {
         exit(status.rawValue)
     }
 
-    /// A mistyped command gets the nearest one, where the parser would only call it unexpected; a file or a scenario in
-    /// its place the command that takes them.
+    /// Suggests the nearest command for a mistyped one, which the parser would only call unexpected. For a file or a
+    /// scenario in the command's position, suggests the command that takes it.
     private static func refuseUnknownCommand(_ words: [String]) throws {
         let names = Rehearse.configuration.subcommands.map { $0._commandName } + ["help"]
         guard let word = words.first, !word.hasPrefix("-"), !names.contains(word) else { return }

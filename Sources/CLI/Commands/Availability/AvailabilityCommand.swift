@@ -8,7 +8,7 @@ import SavedText
 import Survival
 import SystemModel
 
-/// Years of failures and maintenance on one cluster.
+/// Simulates years of failures and maintenance on one cluster.
 struct AvailabilityCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "availability",
@@ -107,7 +107,7 @@ struct AvailabilityCommand: ParsableCommand {
         return report
     }
 
-    /// The options that change the result, for the command that repeats it.
+    /// The options that affect the result, for the command that reproduces it.
     private var arguments: [String] {
         let pairs = [("--slo", slo), ("--years", years.map(String.init)), ("--counts", gate.counts)]
         return pairs.flatMap { name, value in value.map { [name, $0] } ?? [] }

@@ -5,7 +5,7 @@ import Survival
 import SystemModel
 import Wording
 
-/// The line of a gate for `availability:99.95%`.
+/// The gate condition for a target such as `availability:99.95%`.
 struct AvailabilityGate {
     static let id = "availability"
 
@@ -59,10 +59,9 @@ struct AvailabilityGate {
 }
 
 extension AvailabilityStudy {
-    /// A figure at the expected rates, within its extremes over all three sets of rates.
-    ///
-    /// The range covers the sampling error too. That of the shorter forecasts is left out at the low end, where it
-    /// would often reach zero.
+    /// A figure at the expected rates, with its extremes over all three sets of rates.
+    /// The range also covers the sampling error. The error of the shorter forecasts is left out at the low end, where
+    /// it would often reach zero.
     func range(decimals: Int, _ figure: (YearForecast) -> Estimate) -> RateRange {
         let (all, middle) = ([low, expected, high].map(figure), figure(expected))
         let lowest = min(all.map(\.value).min() ?? 0, middle.interval.low)

@@ -129,7 +129,7 @@ extension YearSummary {
 }
 
 extension Estimate {
-    /// Of an estimate in seconds.
+    /// Converts an estimate in seconds to minutes.
     fileprivate var inMinutes: Estimate {
         Estimate(value: value / 60, interval: Interval(low: interval.low / 60, high: interval.high / 60))
     }

@@ -7,7 +7,7 @@ import SystemModel
 import Wording
 
 extension EventCounts {
-    /// - Parameter path: the file, or the folder of `watch` that has it.
+    /// - Parameter path: the file, or the `watch` folder that contains it.
     init(readingFrom path: String) throws(ModelError) {
         var isFolder: ObjCBool = false
         _ = FileManager.default.fileExists(atPath: path, isDirectory: &isFolder)
@@ -29,7 +29,7 @@ extension EventCounts {
 }
 
 extension SystemModel {
-    /// With the rates that `watch` has counted, except those that the user has stated.
+    /// Returns the model with the rates that `watch` has counted, except for those that the user has set.
     func withRates(from counts: EventCounts) -> SystemModel {
         // An upgrade drains all workers together, so a quiet week on many workers is still only one week.
         let upgrades = Double(counts.drains) * counts.seconds / max(1, counts.workerSeconds)

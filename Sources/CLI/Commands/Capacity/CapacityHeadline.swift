@@ -4,7 +4,7 @@ import Results
 import SystemModel
 import Wording
 
-/// The first sentences of a capacity report, and the result of `--fail-on full`. Both answer for the time that was asked.
+/// The first sentences of a capacity report, and the result of `--fail-on full`. Both refer to the requested time.
 struct CapacityHeadline {
     let plan: CapacityPlan
     let months: Double
@@ -42,7 +42,7 @@ struct CapacityHeadline {
             let amounts = [limit.use, limit.capacity].map { CapacityPage.amount($0, limit.unit.inResults) }
             return "the \(limit.subject) needs \(amounts[0]) of \(amounts[1])"
         }
-        // The state in brackets is today's, and may be another by then.
+        // The state in brackets is today's, and may have changed by then.
         let subject = limit.subject.replacing(/\s\([a-zA-Z ]+\)$/, with: "")
         let date = forecast.months.map { months in
             let day = demand.asOf.map { " (\($0.adding(months: months)))" } ?? ""
@@ -63,7 +63,7 @@ struct CapacityHeadline {
             + "[{name: \(host), memory: 64GiB, cores: 16, disk: 500GB}])"
     }
 
-    /// The guesses that every size depends on.
+    /// The estimates that every size depends on.
     private var basis: String {
         let isGuess = demand.provenance.contains { $0.path == "keys" && $0.isGuess }
         let values = demand.provenance.first { $0.path == "values" && $0.source == "default" }
@@ -75,7 +75,7 @@ struct CapacityHeadline {
         return guesses.isEmpty ? "" : " Assumed: \(guesses.joined(separator: "; "))."
     }
 
-    /// A failed condition for each limit that is reached. Otherwise one that has passed or is undecided.
+    /// A failed condition for each limit that is reached. If there is none, one passed or undecided condition.
     var conditions: [OverviewResult.Condition] {
         func condition(_ id: String, _ verdict: OverviewResult.Condition.Outcome, _ found: String)
             -> OverviewResult.Condition

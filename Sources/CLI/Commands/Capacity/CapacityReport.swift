@@ -5,16 +5,16 @@ import Results
 import Statistics
 import SystemModel
 
-/// The result of `capacity`, before it is given a format.
+/// The result of `capacity`, before formatting.
 struct CapacityReport {
     let plan: CapacityPlan
-    /// The time that was asked; 0 is today.
+    /// The requested time in months from now; 0 is today.
     let months: Double
     /// Nil without a workload, or if no number of shards is enough.
     let sizing: Sizing?
     let modelPath: [String]
     let overrides: [String]
-    /// What repeats it, and what it was made of.
+    /// The arguments that reproduce the report, and its inputs.
     let arguments: [String]
     let inputs: [InputFile]
     let loaded: LoadedModel
@@ -37,15 +37,15 @@ struct CapacityReport {
         return BestChangeReport(best: change, modelPath: modelPath, overrides: overrides)
     }
 
-    /// The formulas' errors on the server that was measured and is nearest to this engine.
+    /// The formulas' errors on the measured server that is nearest to this engine.
     var checks: (server: String, checks: [FormulaCheck]) {
         FormulaCheck.recorded(for: plan.model.model.engine.version)
     }
 
-    /// What the sizing leaves out; part of every report.
+    /// The limitations of the sizing, which every report lists.
     var notModelled: [String] { ModelBounds.notSized }
 
-    /// Guesses first, then what is stated, then what was published.
+    /// Estimates first, then stated values, then published ones.
     var assumptions: [Assumption] {
         let used = ["nfs.", "disk.", "process."].filter {
             $0 == "process." || ($0 == "nfs.") == plan.model.site.onNFS
@@ -73,7 +73,7 @@ struct CapacityReport {
         return envelope
     }
 
-    /// The sizes for today's workload, whatever time was asked.
+    /// The sizes for today's workload, regardless of the requested time.
     var memoryNeeded: CapacityResult.MemoryNeeded? {
         guard let largest = plan.now.max(by: { $0.largest.resident < $1.largest.resident }) else { return nil }
         let today = months > 0 ? Sizing(plan.model, limits: plan.limitsByDate, months: 0) : sizing
@@ -86,7 +86,7 @@ struct CapacityReport {
 }
 
 extension Assumption {
-    /// A setting with where it comes from; named as `--set` names it.
+    /// A setting and its source, named by its `--set` key.
     fileprivate init(_ part: String, _ line: Environment.Provenance) {
         self.init(
             subject: "\(part).\(line.path)", value: line.value, source: line.source, kind: Kind(source: line.source))

@@ -3,7 +3,7 @@ import Results
 import Statistics
 import SystemModel
 
-/// The sizing as a result.
+/// Converts the sizing to a result.
 extension CapacityReport {
     var result: CapacityResult {
         let envelope = envelope

@@ -15,7 +15,8 @@ struct Resizing {
     /// Nil if nothing has to change.
     init?(_ sizing: Sizing, of model: CapacityModel) {
         (self.sizing, self.model) = (sizing, model)
-        // A pod without a request is evicted first. An unset limit or maxmemory stays unset: the workload is a forecast.
+        // A pod without a request is evicted first. An unset limit or maxmemory stays unset, because the workload is
+        // only a forecast.
         rows = SizeRows(sizing: sizing, model: model).rows.filter {
             $0.isShort || $0.today == nil && $0.resource == Sizing.Resource.memoryRequest.rawValue
         }
@@ -34,7 +35,7 @@ struct Resizing {
 
     var title: String { "Larger sizes: " + Phrase.list(rows.map(Self.words)) }
 
-    /// The servers get the directives last, when their containers have room for them.
+    /// The servers get the directives last, once their containers have room for them.
     var proposal: Proposal {
         let (shell, cli) = (ServerShell(model.model), RedisCLI(model.model))
         let settings = (0..<model.model.shape.nodes).flatMap { server in

@@ -3,9 +3,8 @@ import ModelFile
 import SavedText
 import Wording
 
-/// A Helm chart with its values, as `--chart` and `--values` name them.
-///
-/// The rendered text has passwords, so it stays in memory. Readers find it under `word` among a model's paths.
+/// A Helm chart with its values, from `--chart` and `--values`.
+/// The rendered text contains passwords, so it stays in memory. Readers find it under `word` among a model's paths.
 struct ChartSource: Sendable {
     /// A folder or a packaged chart.
     var chart: String
@@ -19,7 +18,7 @@ struct ChartSource: Sendable {
     /// `ModelReader.read(_:overrides:with:)` takes another rendering.
     var name: String { "<helm template \(PrintableText.line(of: chart))>" }
 
-    /// The options that repeat it, quoted for a shell.
+    /// The options that reproduce this chart source, quoted for a shell.
     var word: String {
         let options = [("--release", release), ("--namespace", namespace)].flatMap { option, value in
             value.map { [option, $0] } ?? []
@@ -64,7 +63,7 @@ struct ChartSource: Sendable {
 
     /// Runs `helm template`.
     ///
-    /// - Parameter extraValues: YAML that wins over the values files.
+    /// - Parameter extraValues: YAML that overrides the values files.
     func render(extraValues: String? = nil) throws -> String {
         let values = try valuesFiles.map(Self.values) + (extraValues.map { [.text($0, name: "the new values")] } ?? [])
         guard FileManager.default.fileExists(atPath: chart) else {

@@ -3,11 +3,11 @@ import Foundation
 import SavedText
 import Synchronization
 
-/// One run of the `helm` in PATH.
+/// Runs the `helm` found in PATH.
 enum Helm {
     enum Values {
         case file(String)
-        /// It reaches Helm through a pipe, because values may hold passwords. `name` is used in messages.
+        /// The text is piped to Helm, because values may hold passwords. `name` is used in messages.
         case text(String, name: String)
     }
 
@@ -22,7 +22,7 @@ enum Helm {
     /// The status of env(1) if there is no such program.
     private static let notFound: Int32 = 127
 
-    /// - Parameter arguments: the subcommand first.
+    /// - Parameter arguments: Helm's arguments, starting with the subcommand.
     static func run(_ arguments: [String], values: [Values]) throws -> Answer {
         var pipes: [(pipe: Pipe, path: String, name: String)] = []
         defer { for piped in pipes { try? piped.pipe.fileHandleForReading.close() } }

@@ -6,7 +6,7 @@ import Dataset
 import ModelFile
 import Survival
 
-/// Which single failure is fatal, and what to change.
+/// Finds the single failures that are fatal, and recommends fixes.
 struct AdviseCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "advise",

@@ -3,14 +3,14 @@ import Foundation
 import ModelFile
 import SavedText
 
-/// The words behind a command's name: a model's files, and the scenario to ask, as in `rehearse run MODEL drain`, or
-/// `rehearse run drain MODEL`.
+/// The positional arguments of a command: a model's files and a scenario, as in `rehearse run MODEL drain` or `rehearse
+/// run drain MODEL`.
 struct AskedWords {
     let paths: [String]
-    /// The last word, or else the first, where it is no file but a name.
+    /// The last word, or else the first, if it is a name rather than a file.
     let scenario: String?
 
-    /// - Parameter model: what is asked where no file is named; without it the first word is one.
+    /// - Parameter model: the model to use if no file is named. If nil, the first word is taken as a file.
     init(_ words: [String], ifNone model: String? = nil) {
         var paths = words
         if paths.count > (model == nil ? 1 : 0), let last = paths.last,
@@ -26,7 +26,7 @@ struct AskedWords {
         self.paths = (paths.isEmpty ? [model].compactMap(\.self) : paths).map(ShippedModels.path)
     }
 
-    /// A name before the last one is no file either.
+    /// Rejects a second scenario name: a word before the last one that is not a file either.
     func refuseSecondScenario() throws {
         guard let scenario, let first = paths.first, let last = paths.last, paths.count > 1,
             let other = [first, last].first(where: AskedWords.isName)
@@ -43,7 +43,7 @@ struct AskedWords {
         word != "-" && !word.contains("/") && !word.contains(".") && GeneratedText.named(word) == nil
     }
 
-    /// The one that is named, among the words or by `--scenario`.
+    /// The scenario named by a positional argument or by `--scenario`.
     func scenario(or option: String?) throws -> String? {
         if let option, let scenario, option != scenario {
             throw ValidationError("both --scenario \(option) and \(scenario) are given: name only one")

@@ -10,7 +10,7 @@ import SavedText
 import SystemModel
 import Wording
 
-/// Says whether a cluster is large enough, and which sizes it needs.
+/// Reports whether a cluster is large enough, and which sizes it needs.
 struct CapacityCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "capacity",
@@ -155,15 +155,15 @@ struct CapacityCommand: ParsableCommand {
         }
     }
 
-    /// The model, and the demand: of the file that is named, of the model's own, or of a live cluster. The latter's
-    /// directives count as if they stood in the model; what the user sets wins over both.
+    /// The model and the workload, which comes from the named file, the model's own file, or a live cluster. A live
+    /// cluster's directives are treated as part of the model. The user's settings override both.
     private func inputs() throws -> (LoadedModel, Demand, files: [InputFile]) {
         let (ofDemand, ofModel) = DemandReader.split(system.overrides)
         // Read the model first, so that typos are reported before a live cluster is queried.
         let loaded = try ModelWithDataset.readToSize(system.paths, overrides: ofModel)
         tellWarnings(of: loaded)
         var files = loaded.inputFiles(scenario: nil)
-        // The model's own is among its files already.
+        // The model's own workload file is already among its files.
         let stated =
             try demand.map { path in try DemandReader.read(path, overrides: ofDemand) { files.append($0) } }
             ?? loaded.demand(changedBy: ofDemand)
@@ -176,7 +176,7 @@ struct CapacityCommand: ParsableCommand {
             return (observed, live.replacing(base), files)
         }
         if let stated { return (loaded, stated, files) }
-        // A number of keys is enough: the rest is guessed, and shown.
+        // A key count is enough: the rest is estimated, and the estimates are shown.
         if !ofDemand.isEmpty {
             let demand = try DemandReader.read(overrides: ofDemand)
             if demand.keys.value > 0 { return (loaded, demand, files) }
@@ -194,7 +194,7 @@ struct CapacityCommand: ParsableCommand {
         for warning in loaded.warnings + waiting { Console.error("warning: \(warning)") }
     }
 
-    /// Everything that reaches the numbers; what only changes their form does not.
+    /// The arguments that affect the numbers. Formatting options are left out.
     private var arguments: [String] {
         let demand = demand.map { ["--demand", $0] } ?? []
         let live = from.flatMap { ["--from", "\($0)"] }

@@ -8,7 +8,7 @@ import SavedText
 import Survival
 import SystemModel
 
-/// How a model was understood, and what a careful engineer would remark.
+/// Shows how a model was interpreted, and reports findings.
 struct CheckCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "check",
@@ -38,7 +38,7 @@ struct CheckCommand: ParsableCommand {
     @Flag(help: "Instead, print an environment.yaml with every known setting that matters to the model.")
     var starter = false
 
-    /// For `kubectl rehearse`, which asks each of these servers.
+    /// For `kubectl rehearse`, which queries each of these servers.
     @Flag(help: .hidden)
     var serversToAsk = false
 
@@ -81,8 +81,8 @@ struct CheckCommand: ParsableCommand {
         try Gate.check(result.gate?.conditions ?? [])
     }
 
-    /// One line each for the namespace, redis-cli's options, the command that logs in, the fields of INFO and the
-    /// directives. Then a line with the pod and container of each server that runs. Empty for bare processes.
+    /// One line each for the namespace, redis-cli's options, the login command, the fields of INFO and the directives.
+    /// Then a line with the pod and container of each running server. Empty for bare processes.
     private static func serversToAsk(in model: SystemModel) -> [String] {
         guard case .kubernetes(let deployment) = model.deployment else { return [] }
         let roster = deployment.roster

@@ -4,7 +4,7 @@ import Clients
 import ModelFile
 import SavedText
 
-/// When the application is back.
+/// Forecasts when the application recovers from a fault.
 struct ClientsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "clients",

@@ -8,7 +8,7 @@ import Replay
 import SystemModel
 import Wording
 
-/// A live cluster beside a forecast, as it unfolds.
+/// Compares a live cluster with a forecast in real time.
 struct CompareCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "compare",
@@ -86,12 +86,12 @@ struct CompareCommand: ParsableCommand {
             Console.error("\(error.description)\(wasThere && !force ? "; --force replaces it" : "")")
             throw ExitCode(ResultStream.writeFailure)
         }
-        // The observations so far are judged, however the recording ended.
+        // The observations so far are evaluated, however the recording ended.
         Interruption.install()
         try judge(loaded, options, writer)
     }
 
-    /// A wrong address or password should not cost the minutes that the forecast can take.
+    /// Checks the address and the password before the forecast, which can take minutes.
     private func greetNode(_ connection: ConnectionOptions) throws {
         try AsynchronousWork.run { [node] in
             _ = try await LiveRecorder.start(seeds: [node], connection: connection).stop()

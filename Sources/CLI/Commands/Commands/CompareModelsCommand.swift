@@ -6,7 +6,7 @@ import Quantities
 import SystemModel
 import Wording
 
-/// Two models side by side.
+/// Compares two models.
 struct CompareModelsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "compare-models",
@@ -76,7 +76,7 @@ struct CompareModelsCommand: ParsableCommand {
         _ one: Side, _ other: Side, _ statistics: [Statistic], _ plan: ReplicationPlan
     ) throws -> ResultEnvelope {
         let names = try scenarioNames(one, other)
-        // Both models' files, each by its path from here.
+        // Both models' files, with paths relative to the working directory.
         let inputs = [one, other].flatMap { side in
             names.reduce(into: [InputFile]()) { files, name in
                 for file in side.loaded.inputFiles(scenario: name).map({ $0.below(side.options.model) })
@@ -102,7 +102,7 @@ struct CompareModelsCommand: ParsableCommand {
         return common.isEmpty ? [one.loaded.firstScenario] : common
     }
 
-    /// One for each model. Rolling restarts and drains are watched until they are over in both, as `run` does it.
+    /// One scenario for each model. Rolling restarts and drains are observed until they finish in both, as in `run`.
     private func scenarios(named name: String, _ sides: [Side]) throws -> [Scenario] {
         var scenarios = try sides.map { try $0.options.scenario(name, of: $0.loaded) }
         guard !sides.contains(where: { $0.loaded.saysHorizon(ofScenario: name) }) else { return scenarios }

@@ -1,8 +1,7 @@
 import ArgumentParser
 import Foundation
 
-/// The parser's own completion scripts, patched so that a key ends with its equals sign: its value follows without a
-/// blank. Fish knows that by itself.
+/// The parser's own completion scripts, patched so that no space follows a key's equals sign. Fish needs no patch.
 enum Completion {
     static func script(for shell: CompletionCommand.Shell) -> String {
         let script = Rehearse.completionScript(for: shell.known)
@@ -13,7 +12,7 @@ enum Completion {
         }
     }
 
-    /// Bash takes the equals sign for the end of a word, and -o filenames puts a backslash before it.
+    /// Bash treats the equals sign as the end of a word, and -o filenames escapes it with a backslash.
     private static let bash = #"""
         _rehearse_keys() {
             if [[ "${COMP_WORDS[COMP_CWORD]}" == = || "${COMP_WORDS[COMP_CWORD-1]}" == = ]]; then

@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// The shell's completion, from the command definitions.
+/// Prints a shell completion script, generated from the command definitions.
 struct CompletionCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "completion",

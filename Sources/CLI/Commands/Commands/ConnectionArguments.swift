@@ -4,7 +4,7 @@ import RedisClient
 import Reports
 import Wording
 
-/// How to reach a live cluster: for every command that does.
+/// The options of every command that connects to a live cluster.
 struct ConnectionArguments: ParsableArguments {
     @Option(help: ArgumentHelp("The user to log in as; by default the user named default.", valueName: "name"))
     var user: String?
@@ -42,7 +42,7 @@ struct ConnectionArguments: ParsableArguments {
         }
     }
 
-    /// Reads the files, asks for the password. Throws ConnectionOptionsError or PasswordError.
+    /// Reads the files and prompts for the password. Throws ConnectionOptionsError or PasswordError.
     func options() throws -> ConnectionOptions {
         var flags = ConnectionFlags()
         flags.tls = tls
@@ -66,10 +66,10 @@ struct ConnectionArguments: ParsableArguments {
         return password + (["redis-cli"] + words).joined(separator: " ")
     }
 
-    /// Variables of the environment that may have the password.
+    /// Environment variables that may hold the password.
     static let secrets = ["REDIS_PASSWORD", "REDISCLI_AUTH"]
 
-    /// The same options for another command of ours. They name files with secrets, and have none.
+    /// The same options for another Rehearse command. They name files with secrets, but contain no secrets.
     var words: [String] {
         let named = [
             ("--user", user), ("--password-file", passwordFile), ("--cacert", cacert), ("--cert", cert), ("--key", key),

@@ -1,8 +1,8 @@
 import Foundation
 
 extension String {
-    /// A help text as a terminal of any width can wrap it: each paragraph one line. What is indented are commands and
-    /// the like, which stay as they are as far as they fit 80 columns; a longer one is broken as a shell continues it.
+    /// The help text with each paragraph on one line, so that a terminal of any width can wrap it. Indented lines, such
+    /// as commands, are kept if they fit in 80 columns; longer ones are split with shell continuations.
     var flowing: String {
         let lines = split(separator: "\n", omittingEmptySubsequences: false)
         var text = ""
@@ -18,7 +18,7 @@ extension String {
 }
 
 enum HelpText {
-    /// A command that can be copied: its comment above it, and broken before an option where it is too long.
+    /// Formats a command for copying: its comment goes above it, and a long line is split before an option.
     static func fitted(_ line: String, width: Int = 79) -> String {
         guard line.count > width else { return line }
         let indent = String(line.prefix { $0 == " " })

@@ -9,7 +9,7 @@ import SavedText
 import SystemModel
 import Wording
 
-/// A model of a cluster that runs, without anything to write by hand.
+/// Creates a model from a running cluster.
 struct ImportCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
@@ -106,7 +106,7 @@ struct ImportCommand: ParsableCommand {
         }
     }
 
-    /// Prints what is known and what is guessed, reading the model as any command would.
+    /// Prints the known and the estimated values, reading the model as any command would.
     private func tell(_ model: LiveModel) throws {
         let loaded = try ModelWithDataset.read([output])
         for warning in loaded.warnings { Console.error(warning.description) }

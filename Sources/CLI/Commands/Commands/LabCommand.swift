@@ -7,7 +7,7 @@ import Synchronization
 import SystemModel
 import Wording
 
-/// Real servers, real signals.
+/// Runs a scenario on real servers, with real signals.
 struct LabCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "lab",
@@ -153,7 +153,7 @@ struct LabCommand: ParsableCommand {
     }
 }
 
-/// A line for each trial, as it ends.
+/// Prints a line for each trial as it ends.
 private final class LabReport: Sendable {
     private let total: Int
     private let lines = Mutex((count: 0, stream: ResultStream()))

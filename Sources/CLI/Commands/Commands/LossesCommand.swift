@@ -3,7 +3,7 @@ import ArgumentParser
 import ModelFile
 import SystemModel
 
-/// Writes that were acknowledged and are gone.
+/// Forecasts the loss of acknowledged writes.
 struct LossesCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "losses",

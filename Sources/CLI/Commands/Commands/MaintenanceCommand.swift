@@ -4,7 +4,7 @@ import ModelFile
 import SavedText
 import SystemModel
 
-/// Rolling restarts and drains.
+/// Forecasts rolling restarts and drains.
 struct MaintenanceCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "maintenance",

@@ -2,7 +2,7 @@ import ArgumentParser
 import Foundation
 import SavedText
 
-/// The manual: commands from their definitions, guides from docs/.
+/// Generates the manual from the command definitions and the guides in docs/.
 struct ManCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "man",

@@ -4,7 +4,7 @@ import Foundation
 import ModelFile
 import SavedText
 
-/// Parts that several machines did, as one answer.
+/// Merges the parts that several machines computed into one result.
 struct MergeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "merge",

@@ -5,9 +5,9 @@ import ModelFile
 import RedisCluster
 import SystemModel
 
-/// Shell completions that depend on a model. It is asked with all that has been typed so far.
+/// Shell completions that depend on a model. Each gets all words typed so far.
 enum ModelCompletion {
-    /// Files, and behind a model the scenarios that it can be asked.
+    /// Completes files and, after a model, its scenarios.
     static let words = CompletionKind.custom { typed, _, prefix in
         let found = files(prefix) + ShippedModels.names
         return found + (model(in: typed)?.scenarioNames ?? [])
@@ -18,7 +18,7 @@ enum ModelCompletion {
     /// Keys of `--set`, up to the equals sign.
     static let settings = CompletionKind.custom { typed, _, _ in
         let loaded = model(in: typed)
-        // Offer the guessed settings: those are the ones that users measure and set.
+        // Offer the estimated settings, because those are the ones that users measure and set.
         let guesses = loaded?.guessed.map(\.subject).filter { $0.contains(".") }.map { "environment.\($0)" } ?? []
         let keys =
             Override.keys + RedisDirective.all.map(\.name)
@@ -34,7 +34,7 @@ enum ModelCompletion {
         return (try? loaded.scenario(named: name))?.parameters.map(\.name) ?? []
     }
 
-    /// All demand settings; each has a default except the number of keys.
+    /// All workload settings. Each has a default, except the number of keys.
     private static var demands: [String] {
         let demand = try? DemandReader.read(overrides: ["demand.keys=1"])
         return demand?.provenance.map(\.path) ?? []

@@ -32,10 +32,10 @@ struct ModelOptions: ParsableArguments {
 
     private var chartWord: String? { chartOptions.source(values: values)?.word }
 
-    /// The directories and files that are named.
+    /// The directories and files on the command line.
     private var files: [String] { parts.paths.filter { $0 != chartWord } }
 
-    /// Directories and files, and last the word of a chart (see `ChartSource`).
+    /// The directories and files, followed by the chart's placeholder word (see `ChartSource`).
     var paths: [String] { files + [chartWord].compactMap(\.self) }
 
     /// The chart as it is rendered, with the release and the namespace of the dump; nil without `--chart`.
@@ -51,10 +51,10 @@ struct ModelOptions: ParsableArguments {
         }
     }
 
-    /// As messages name it.
+    /// The model's name in messages.
     var model: String { paths.joined(separator: " ") }
 
-    /// The command line that repeats a command with only these options.
+    /// The command line that runs a command with only these options.
     func command(_ name: String) -> String { ResultEnvelope.command(name, paths, overrides) }
 
     /// Reads the model from its files and `--set`. Warnings go to standard error.
@@ -66,15 +66,15 @@ struct ModelOptions: ParsableArguments {
         return try teller.read(paths, overrides)
     }
 
-    /// The same for a command that lets the servers run: also warns of pods that never start.
+    /// Loads the model for a command that simulates it, and also warns about pods that never start.
     ///
-    /// - Parameter scenario: what will be asked, where that is known.
+    /// - Parameter scenario: the scenario that will run, if known.
     func loadToRun(toAsk scenario: String? = nil) throws -> LoadedModel {
         try refuseScenario()
         return try loadToAsk(scenario)
     }
 
-    /// The same for one that asks a scenario, which may be named among the words, or by an option.
+    /// Loads the model for a command that runs a scenario, which a positional argument or an option may name.
     func loadToAsk(_ option: String?) throws -> LoadedModel {
         try parts.refuseSecondScenario()
         tellOfTerminal()
@@ -97,7 +97,7 @@ struct ModelOptions: ParsableArguments {
         Console.error("paste the model here, and end it with Ctrl-D")
     }
 
-    /// The scenario that is named, among the words or by `--scenario`; nil if none is.
+    /// The scenario named by a positional argument or by `--scenario`; nil if there is none.
     func named(_ option: String?) throws -> String? { try parts.scenario(or: option) }
 
     /// The scenario on the command line, or else the default one, with a note on standard error.
@@ -140,7 +140,7 @@ struct WarningTeller {
         return loaded
     }
 
-    /// For a command that lets the servers run: also warns of pods that never start.
+    /// Reads a model for a command that simulates it, and also warns about pods that never start.
     mutating func readToRun(
         _ paths: [String], _ overrides: [String], toAsk scenario: String? = nil
     ) throws -> LoadedModel {
@@ -151,7 +151,7 @@ struct WarningTeller {
         return loaded
     }
 
-    /// Warns of `check` problems that only the settings introduce, because they can make results look better.
+    /// Warns about `check` problems that only the settings introduce, because they can make results look better.
     private mutating func tellProblems(of loaded: LoadedModel, in paths: [String]) {
         guard let plain = try? ModelWithDataset.read(paths) else { return }
         for finding in loaded.newProblems(since: plain) {

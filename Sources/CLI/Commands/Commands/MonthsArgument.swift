@@ -1,4 +1,4 @@
-/// How far ahead: `12months`, `2y`, `26w`, `90d`.
+/// A forecast horizon: `12months`, `2y`, `26w`, `90d`.
 struct MonthsArgument {
     let months: Double
 

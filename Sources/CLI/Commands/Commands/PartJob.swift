@@ -1,21 +1,22 @@
 import Reports
 import Wording
 
-/// A file for a queue that does all parts of a sweep, each where there is room.
+/// A job file that makes a batch queue run all parts of a sweep.
 struct PartJob {
     /// The scenario's name.
     let name: String
     /// The command for the whole sweep, without the program's name.
     let command: [String]
     let parts: Int
-    /// Threads of each part, and so the cores that it asks the queue for.
+    /// The threads of each part, which is also the number of cores that it requests.
     let jobs: Int
 
     private var words: [String] { command + ["--quiet", "--jobs", "\(jobs)", "--part", "/\(parts)"] }
 
     private var line: String { (["rehearse"] + words).map(Phrase.shellQuoted).joined(separator: " ") }
 
-    /// An array of jobs in the folder from which it is sent. One that ended early goes on when it is sent again.
+    /// A job array that runs in the folder from which it is submitted. A job that ended early resumes when it is
+    /// submitted again.
     var slurm: String {
         """
         #!/bin/sh
@@ -72,7 +73,7 @@ struct PartJob {
         return "rehearse-" + String(plain.prefix(50)).trimmingDashes
     }
 
-    /// YAML's double quotes take what JSON's do.
+    /// A JSON string is also a valid double-quoted YAML string.
     private static func quoted(_ text: String) -> String {
         "\"" + text.map { "\"\\".contains($0) ? "\\\($0)" : "\($0)" }.joined() + "\""
     }

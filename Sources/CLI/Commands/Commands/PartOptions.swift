@@ -4,7 +4,8 @@ import Foundation
 import SavedText
 import Wording
 
-/// A sweep, or a rare event, on more than one machine: one part here, or the job file that has a queue do them all.
+/// Options that distribute a sweep or a rare event over several machines: run one part here, or print a job file that
+/// runs all parts on a queue.
 struct PartOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
@@ -22,7 +23,7 @@ struct PartOptions: ParsableArguments {
     @Option(help: ArgumentHelp("With --kubernetes: the image that has rehearse in it.", valueName: "image"))
     var image: String?
 
-    /// Parts of which each is a file; more say that one part is too small.
+    /// The limit on parts, each of which is a file. With more, the parts would be too small.
     static let most = 10_000
 
     var isAsked: Bool { part != nil || slurm != nil || kubernetes != nil }
@@ -40,7 +41,7 @@ struct PartOptions: ParsableArguments {
         if let part { _ = try PartOptions.read(part, ProcessInfo.processInfo.environment) }
     }
 
-    /// `3/40`, or `/40` where the queue says which.
+    /// Parses `3/40`, or `/40` if the queue supplies the part number.
     static func read(_ text: String, _ environment: [String: String]) throws -> SweepPart {
         let pieces = text.split(separator: "/", omittingEmptySubsequences: false)
         guard pieces.count == 2, let count = Int(pieces[1]), (1...most).contains(count) else {
@@ -66,12 +67,12 @@ struct PartOptions: ParsableArguments {
         return part
     }
 
-    /// Which part is done here; nil if the whole is asked, or a job file.
+    /// The part to run here; nil if the whole sweep or a job file is requested.
     var chosen: SweepPart? {
         get throws { try part.map { try PartOptions.read($0, ProcessInfo.processInfo.environment) } }
     }
 
-    /// Prints the job file that is asked for; false if none is.
+    /// Prints the requested job file. Returns false if none is requested.
     func printJob(_ name: String, _ command: [String], _ threads: WorkerOptions) -> Bool {
         guard let count = slurm ?? kubernetes else { return false }
         let job = PartJob(name: name, command: command, parts: count, jobs: threads.given ?? 1)
@@ -81,9 +82,9 @@ struct PartOptions: ParsableArguments {
         return true
     }
 
-    /// Does a part under a progress bar, and says where it is.
+    /// Runs a part with a progress bar, and prints where it was saved.
     ///
-    /// - Parameter work: false if it was interrupted.
+    /// - Parameter work: returns false if it was interrupted.
     static func run(
         _ part: SweepPart, into file: String?, isQuiet: Bool,
         _ work: (_ path: String, _ onProgress: @escaping (Int, Int) -> Void) throws -> Bool
@@ -113,7 +114,7 @@ struct PartOptions: ParsableArguments {
 }
 
 extension SweepRequest {
-    /// One part of it, or the job file for all; false if the whole sweep is asked.
+    /// Runs one part, or prints the job file for all parts. Returns false if the whole sweep is requested.
     func share(_ sharing: PartOptions, file: String?, _ replication: ReplicationOptions) throws -> Bool {
         guard sharing.isAsked else { return false }
         try PartOptions.refusePiped([model])

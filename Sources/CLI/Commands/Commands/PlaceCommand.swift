@@ -5,7 +5,7 @@ import Randomness
 import SavedText
 import SystemModel
 
-/// Where the scheduler puts pods.
+/// Shows where the scheduler puts pods.
 struct PlaceCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "place",
@@ -127,7 +127,7 @@ struct PlaceCommand: ParsableCommand {
         try output.give(report.result, isWide: explain)
     }
 
-    /// Warns of missing objects, and of fields that the Kubernetes version ignores.
+    /// Warns about missing objects, and about fields that the Kubernetes version ignores.
     private static func warn(of pod: Pod, in objects: ClusterObjects, _ path: String, _ version: KubernetesVersion) {
         if version == .v117, !pod.spec.topologySpreadConstraints.isEmpty {
             Console.error(
@@ -149,7 +149,7 @@ struct PlaceCommand: ParsableCommand {
         }
     }
 
-    /// The pod that is bound to no node; there must be exactly one.
+    /// The pod that is not bound to a worker. There must be exactly one.
     private static func unboundPod(of objects: ClusterObjects, _ path: String) throws -> Pod {
         let pods = objects.pods.filter { ($0.nodeName ?? "").isEmpty && !$0.isFinished }
         if pods.count == 1 { return pods[0] }

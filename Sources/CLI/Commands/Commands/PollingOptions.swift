@@ -1,7 +1,7 @@
 import ArgumentParser
 import LiveCluster
 
-/// How often a live cluster's nodes are asked.
+/// How often a live cluster's servers are polled.
 struct PollingOptions: ParsableArguments {
     private static let shortest = DurationArgument(RecordingOptions.shortestInterval)
     private static let longest = DurationArgument(RecordingOptions.longestInterval)

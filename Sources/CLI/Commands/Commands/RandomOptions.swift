@@ -1,7 +1,7 @@
 import ArgumentParser
 import Foundation
 
-/// Where the random numbers of a command start.
+/// The random seed of a command.
 struct RandomOptions: ParsableArguments {
     @Option(
         name: .customLong("seed"), parsing: .unconditional,
@@ -15,7 +15,7 @@ struct RandomOptions: ParsableArguments {
     }
 }
 
-/// How many threads a command takes.
+/// The number of threads that a command uses.
 struct WorkerOptions: ParsableArguments {
     static let most = 1024
 
@@ -24,13 +24,13 @@ struct WorkerOptions: ParsableArguments {
         help: ArgumentHelp("Threads, 1 to 1024; one for each core if not given.", valueName: "jobs"))
     var given: Int?
 
-    /// Those that this process may use: a queue may have given it fewer than the machine has.
+    /// The cores that this process may use. A batch queue may have assigned fewer than the machine has.
     static var cores: Int {
         let status = (try? String(contentsOfFile: "/proc/self/status", encoding: .utf8)) ?? ""
         let name = "Cpus_allowed:"
         let mask = status.split(separator: "\n").first { $0.hasPrefix(name) }?.dropFirst(name.count)
         let allowed = mask?.reduce(0) { $0 + ($1.hexDigitValue ?? 0).nonzeroBitCount } ?? 0
-        // The mask names processors that could be plugged in, too.
+        // The mask also includes processors that could be hot-plugged.
         let active = ProcessInfo.processInfo.activeProcessorCount
         return allowed > 0 ? min(allowed, active) : active
     }

@@ -5,7 +5,7 @@ import ModelFile
 import Results
 import SystemModel
 
-/// The probability of what hardly ever happens.
+/// Estimates the probability of a rare event.
 struct RareCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rare",
@@ -69,8 +69,8 @@ struct RareCommand: ParsableCommand {
 
     func run() throws { _ = try answer { try output.give($0) } }
 
-    /// - Parameter parts: what several machines have simulated; nil if this one does it all, or a part.
-    /// - Returns: false if the parts are of another model.
+    /// - Parameter parts: the results from several machines; nil if this machine runs everything, or one part.
+    /// - Returns: false if the parts belong to another model.
     func answer(from parts: RareParts? = nil, give: (RareResult) throws -> Void) throws -> Bool {
         let event = try Expressions.event(event, option: "--event")
         let loaded = try system.loadToAsk(scenario)
@@ -112,11 +112,11 @@ struct RareCommand: ParsableCommand {
 
     // MARK: Parts
 
-    /// One part, or the job file for all; false if the whole is asked.
+    /// Runs one part, or prints the job file for all parts. Returns false if the whole study is requested.
     private func share(_ sampler: RareEventSampler, _ scenario: Scenario, _ digest: String) throws -> Bool {
         guard sharing.isAsked else { return false }
         try PartOptions.refusePiped(system.paths)
-        // As it was named: elsewhere a shipped model may lie at another path.
+        // Use the name as given, because a shipped model may have another path on other machines.
         let command =
             ["rare"] + system.words + options(scenario) + system.overrides.flatMap { ["--set", $0] }
         if sharing.printJob(scenario.name, command, workers) { return true }

@@ -5,7 +5,7 @@ import ModelFile
 import Recording
 import RedisClient
 
-/// Watches a real cluster.
+/// Records a real cluster.
 struct RecordCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "record",

@@ -5,7 +5,7 @@ import Recording
 import RedisClient
 import Wording
 
-/// One run of `record`, from its first question to its summary.
+/// One run of `record`, from its first query to its summary.
 struct RecordSession: Sendable {
     private let seeds: [ServerAddress]
     private let options: RecordingOptions
@@ -34,7 +34,7 @@ struct RecordSession: Sendable {
         case failed(any Error)
     }
 
-    /// Until the task is cancelled, the time is over or the file can't be written.
+    /// Runs until the task is cancelled, the time is up or the file can't be written.
     func run() async throws {
         let observer = LiveObserver(
             entries: { [screen] in screen?.add($0) }, problem: { [screen] in screen?.say($0) ?? Console.error($0) })
@@ -70,7 +70,7 @@ struct RecordSession: Sendable {
         Console.error(sentence(summary, after: ContinuousClock.now - start))
     }
 
-    /// Notes one line after the other, in the order in which they were typed; says so where one can't be written.
+    /// Records the lines in the order in which they were typed, and reports any that can't be written.
     private static func take(_ lines: AsyncStream<String>, to recorder: LiveRecorder) async {
         for await line in lines {
             do { try await recorder.note(line) } catch { recorder.report("the note \"\(line)\" is lost: \(error)") }
@@ -90,15 +90,15 @@ struct RecordSession: Sendable {
     }
 }
 
-/// Lines that are typed, or come from a pipe, while something is recorded.
+/// Lines that are typed or piped in during a recording.
 enum TypedNotes {
-    /// Longer ones are cut.
+    /// Longer lines are truncated.
     private static let longest = 4096
 
-    /// Each line that says something, as it comes; a thread of its own waits for them, and ends with the input.
+    /// Yields each non-blank line as it arrives. A dedicated thread reads the lines until the input ends.
     static func lines() -> AsyncStream<String> {
         let (lines, source) = AsyncStream.makeStream(of: String.self)
-        // In the background a terminal's input would stop us; so it just ends.
+        // Reading from the terminal would stop a background process. With the signal ignored, the input just ends.
         signal(SIGTTIN, SIG_IGN)
         Thread.detachNewThread {
             while let line = readLine() {

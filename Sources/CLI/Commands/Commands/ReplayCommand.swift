@@ -3,7 +3,7 @@ import Recording
 import Replay
 import Wording
 
-/// Recordings compared with the simulation.
+/// Compares recordings with the simulation.
 struct ReplayCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
@@ -124,7 +124,7 @@ struct ReplayCommand: ParsableCommand {
 }
 
 extension RecordingError {
-    /// A line is one JSON object, so that it is the line as a whole that is wrong.
+    /// Each line is one JSON object, so the error refers to the whole line.
     fileprivate var diagnostic: String {
         guard let line else { return description }
         return "\(file):\(line):1: \(what): this is not a line of a recording; name a file that rehearse record or "

@@ -8,12 +8,12 @@ import SystemModel
 
 /// The files that a replay's arguments name.
 struct ReplayInputs {
-    /// Files, in the order of the arguments, those of a directory by name.
+    /// The files in argument order. Those of a directory are sorted by name.
     private(set) var recordings: [String]
     let model: SystemModel
     /// The model's path, or nil for built-in defaults.
     let modelPath: String?
-    /// The `--set` options, and the directives that stay as they have them.
+    /// The `--set` options, and the directives that keep the values which those options give them.
     let overrides: [String]
     let held: Set<String>
     /// The model's files, then the recordings that were read.

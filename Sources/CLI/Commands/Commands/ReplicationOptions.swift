@@ -3,10 +3,10 @@ import Experiments
 import ModelFile
 import SystemModel
 
-/// How many replications a command runs, and how.
+/// Options for the number of runs, and how they are executed.
 struct ReplicationOptions: ParsableArguments {
     static let most = 10_000_000
-    /// Bounds of a precision where none are given.
+    /// The default bounds on the number of runs for a precision goal.
     static let precise = (minimum: 200, maximum: 100_000)
 
     @Option(
@@ -73,7 +73,7 @@ struct ReplicationOptions: ParsableArguments {
 }
 
 extension ReplicationPlan {
-    /// The options that ask for it.
+    /// The options that request this plan.
     var arguments: [String] {
         guard let goal else { return ["--replications", "\(maximum)"] }
         return [

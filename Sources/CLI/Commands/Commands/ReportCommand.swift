@@ -4,7 +4,7 @@ import ModelFile
 import Reports
 import SavedText
 
-/// Reports from results alone.
+/// Builds reports from saved results.
 struct ReportCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "report",
@@ -80,7 +80,7 @@ struct ReportCommand: ParsableCommand {
         }
     }
 
-    /// Larger results are samples, of which a report shows nothing.
+    /// Larger results consist of samples, which a report does not show.
     private static let sizeLimit = 256 << 20
 
     private static func bytes(of path: String, _ name: String) throws -> [UInt8] {

@@ -2,7 +2,7 @@ import ArgumentParser
 import Foundation
 import Reports
 
-/// How a command's answer is given: printed in one of its forms, and as a report for others besides.
+/// The output options of a command: the format to print, and an optional report file.
 struct AnswerOptions<Formats: OutputFormats>: ParsableArguments {
     @Option(name: .shortAndLong, help: "How to print the answer.")
     var output = OutputChoice<Formats>.table
@@ -10,8 +10,8 @@ struct AnswerOptions<Formats: OutputFormats>: ParsableArguments {
     @OptionGroup var reporting: ReportOptions
 
     /// - Parameters:
-    ///   - isWide: people want to read more, whatever the form.
-    ///   - special: writes forms that not every result has, such as rows for a spreadsheet.
+    ///   - isWide: whether to print more detail, in any format.
+    ///   - special: writes formats that only some results support, such as CSV.
     func give(
         _ result: some Reportable, isWide: Bool = false, special: (OutputFormat, ResultStream) -> Void = { _, _ in }
     ) throws {
@@ -26,12 +26,12 @@ struct AnswerOptions<Formats: OutputFormats>: ParsableArguments {
     }
 
     func validate() throws {
-        // A missing gnuplot is better said before the work begins.
+        // Report a missing gnuplot before the work begins.
         _ = try reporting.writer(hasCharts: Formats.haveCharts)
     }
 }
 
-/// `--report`, for every command whose result a report can be made of.
+/// `--report`, for every command that can produce a report.
 struct ReportOptions: ParsableArguments {
     @Option(
         name: .customLong("report"),
@@ -48,13 +48,13 @@ struct ReportOptions: ParsableArguments {
         if withoutFigures, file == nil { throw ValidationError("--no-figures needs --report FILE") }
     }
 
-    /// Nil if no report is wanted; ends with 69 where there is no gnuplot for it, with 74 where it can't be written.
+    /// Nil if no report is requested. Exits with 69 if gnuplot is missing, and with 74 if the report can't be written.
     func writer(hasCharts: Bool = true) throws -> ReportWriter? {
         try file.map { try ReportWriter(path: $0, withoutFigures: withoutFigures || !hasCharts) }
     }
 }
 
-/// Writes reports to a file, in the form that its name asks for.
+/// Writes reports to a file, in the format that its name implies.
 struct ReportWriter {
     enum Form {
         case html, markdown
@@ -94,7 +94,7 @@ struct ReportWriter {
         return ExitCode(noGnuplot)
     }
 
-    /// The report of a result that was not read from a file: the same that its JSON gives.
+    /// Writes the report of an in-memory result. It is identical to the report built from the result's JSON.
     func write(_ result: some Reportable) throws { try write(reports: [result.report(in: .file)]) }
 
     func write(_ results: [ResultFile]) throws { try write(reports: ReportBuilder.reports(of: results)) }
@@ -109,7 +109,7 @@ struct ReportWriter {
         try ReportWriter.replace(path, by: text)
     }
 
-    /// The whole file or none of it: a reader never sees half a report.
+    /// Replaces the file atomically, so that a reader never sees half a report.
     static func replace(_ path: String, by text: String) throws {
         let partial = "\(path).\(getpid()).partial"
         do {
@@ -126,7 +126,7 @@ struct ReportWriter {
         }
     }
 
-    /// Ends with 74 where no report can be written to a path, before anything is simulated for it.
+    /// Exits with 74 if no report can be written to a path. Call it before simulating.
     private static func checkFolder(of path: String) throws {
         let folder = URL(filePath: path).deletingLastPathComponent().path
         if access(folder, W_OK) != 0 { throw unwritable(path) }

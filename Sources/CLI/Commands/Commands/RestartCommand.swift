@@ -4,7 +4,7 @@ import ModelFile
 import RedisCluster
 import SystemModel
 
-/// A server that comes back against the failover that replaces it.
+/// Simulates the race between a server's restart and the failover that replaces it.
 struct RestartCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restart",

@@ -12,7 +12,7 @@ import Statistics
 import SystemModel
 import Wording
 
-/// The main job: a scenario many times over, and what to expect of it.
+/// Runs a scenario many times and prints the forecast.
 struct RunCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "run",
@@ -66,7 +66,7 @@ struct RunCommand: ParsableCommand {
             context: "It happened in scenario \(scenario.name) of \(system.model) with --seed \(seed).")
         let expectations = try Expressions.expectations(expect, option: "--expect")
         let plan = try replication.plan()
-        // Rows for a spreadsheet have no place for what a closer look says.
+        // CSV has no place for the detailed analysis.
         let looks = output.format.isSpecial && writer == nil ? nil : LastLooks(loaded.model, scenario)
         let (table, isComplete) = replicate(loaded.model, scenario, plan, looks)
         guard let forecast = Forecast(table) else { throw ExitCode(Interruption.exitStatus) }
@@ -103,20 +103,20 @@ struct RunCommand: ParsableCommand {
         try ExpectationStatus.check(verdicts)
     }
 
-    /// As many threads as the forecast, and no replication after Ctrl-C.
+    /// Uses as many threads as the forecast, and starts no run after Ctrl-C.
     private var effort: Effort {
         Effort(
             replications: 1, seed: UInt64(seed), workers: replication.workers,
             shouldStop: { Interruption.isRequested })
     }
 
-    /// Replications that a search for what helps looks at: more say nothing new.
+    /// The most runs that the search for a fix examines. More would not change the result.
     private static let looks = 10_000
     /// No picture is drawn for more servers than this.
     private static let mostDrawn = 60
 
-    /// Names what is wrong at the end and looks at two cases, mostly from what was noted; finds what helps most by some
-    /// replications more.
+    /// Finds the problems that remain at the end and examines two runs, mostly from recorded data. Then finds the best
+    /// fix with some additional runs.
     private func lookCloser(
         _ report: inout ForecastReport, _ loaded: LoadedModel, _ scenario: Scenario, _ looks: LastLooks
     ) {
@@ -142,7 +142,7 @@ struct RunCommand: ParsableCommand {
         }
     }
 
-    /// Everything that reaches the numbers: threads and forms of output do not.
+    /// The envelope lists everything that affects the numbers, which excludes threads and output formats.
     private func envelope(of loaded: LoadedModel, _ scenario: Scenario, replications: Int) -> ResultEnvelope {
         let arguments =
             system.paths + [
@@ -153,7 +153,7 @@ struct RunCommand: ParsableCommand {
             loaded: loaded, scenario: scenario.name, settings: system.overrides)
     }
 
-    /// Nil if it is not asked for, or if the replications are too few to compare.
+    /// Nil if it is not requested, or if there are too few runs to compare.
     private func examined(_ table: OutcomeTable, _ scenario: Scenario, of loaded: LoadedModel) throws -> Sensitivity? {
         guard sensitivity, table.count >= 2, !Interruption.isRequested else { return nil }
         let study = SensitivityStudy(

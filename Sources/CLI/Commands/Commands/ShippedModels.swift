@@ -1,8 +1,8 @@
 import Foundation
 
-/// The models that come with the program.
+/// The models that ship with the program.
 enum ShippedModels {
-    /// Whether a word is what a command line calls a shipped model.
+    /// Whether a command-line word names a shipped model.
     static func isOne(_ word: String) -> Bool { path(word) != word }
 
     /// The path if it exists; else the shipped model of that name, with or without `models/` before it. A local
@@ -17,7 +17,7 @@ enum ShippedModels {
         return "\(folder)/\(name.joined(separator: "/"))"
     }
 
-    /// Nil if none came with this program.
+    /// Nil if no models ship with this program.
     private static let folder: String? = ShippedFolder.path(of: "models")
 
     static let names: [String] = {

@@ -54,16 +54,16 @@ struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
         }
     }
 
-    /// The same options, with the default number of replications for a cluster of this size.
+    /// The same options, with the default number of runs for a cluster of this size.
     func suited(to model: SystemModel) -> Self {
         var options = self
         options.suitedReplications = SampleSize(model).replications
         return options
     }
 
-    /// Runs a study under a progress bar, which is gone when the study ends, however that comes.
+    /// Runs a study with a progress bar, which is removed however the study ends.
     ///
-    /// - Parameter total: replications that the study takes, about.
+    /// - Parameter total: the approximate number of runs.
     func study<Study>(total: Int, _ study: (Effort) throws -> Study) rethrows -> Study {
         Interruption.install()
         InvariantFailure.install(context: "It happened with \(system.model) and --seed \(random.seed).")
@@ -79,9 +79,9 @@ struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
     /// The envelope of a study's result.
     ///
     /// - Parameters:
-    ///   - name: the command's, and of its format.
-    ///   - arguments: of this command only, as far as they reach the answer.
-    ///   - scenario: the one whose file was read, if one was.
+    ///   - name: the name of the command and of its result format.
+    ///   - arguments: this command's own arguments that affect the result.
+    ///   - scenario: the scenario whose file was read, if any.
     func envelope(
         _ name: String, _ loaded: LoadedModel, arguments: [String] = [], scenario: String? = nil
     ) -> ResultEnvelope {
@@ -99,7 +99,7 @@ struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
             answer: answer, notes: notes)
     }
 
-    /// Writes the answer, and ends with what the study's end means.
+    /// Writes the result, and exits with the status that matches how the study ended.
     func finish(_ result: some Reportable, _ end: StudyEnd) throws {
         try output.give(result)
 
@@ -115,12 +115,12 @@ struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
     }
 }
 
-/// How a study came to its end.
+/// How a study ended.
 enum StudyEnd {
     case complete
-    /// By Ctrl-C; what is known is whole.
+    /// Interrupted by Ctrl-C. The results so far are valid.
     case interrupted
-    /// Everything was simulated, and some of it says nothing of what was asked.
+    /// Everything was simulated, but some results don't answer the question.
     case withoutSome
 
     init(isComplete: Bool) {
@@ -128,9 +128,9 @@ enum StudyEnd {
     }
 }
 
-/// A progress bar that a study's only waiting thread redraws.
+/// A progress bar that only the study's waiting thread redraws.
 private final class SharedProgress: @unchecked Sendable {
-    // Touched by the thread that runs the command, and by no other: `Effort` reports progress where it waits.
+    // Accessed only by the thread that runs the command: `Effort` reports progress on the waiting thread.
     private var bar: ProgressBar
     private let total: Int
 
@@ -139,7 +139,7 @@ private final class SharedProgress: @unchecked Sendable {
         bar = ProgressBar(total: self.total, isWanted: isWanted)
     }
 
-    /// Totals are estimates: what goes beyond them is not shown.
+    /// Totals are estimates, so progress beyond them is not shown.
     func show(_ done: Int) { bar.show(min(done, total)) }
 
     func clear() { bar.clear() }

@@ -7,7 +7,7 @@ import ModelFile
 import Quantities
 import SystemModel
 
-/// Alternatives side by side.
+/// Compares alternatives.
 struct SweepCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "sweep",
@@ -122,7 +122,7 @@ struct SweepCommand: ParsableCommand {
 
 /// The settings of a sweep, from options and an experiment's file. Options take precedence.
 struct SweepRequest {
-    /// As it was named: where the parts of a sweep are done, a shipped model may lie elsewhere.
+    /// The name as given, because a shipped model may have another path where the parts of a sweep run.
     let model: String
     let modelName: String
     let engine: String
@@ -241,7 +241,7 @@ struct SweepRequest {
         return arguments + sweep.plan.arguments + ["--seed", "\(sweep.seed)"]
     }
 
-    /// The same with the settings, and without the program's name.
+    /// The command line with the settings, and without the program's name.
     var command: [String] { ["sweep"] + arguments + overrides.flatMap { ["--set", $0] } }
 
     var envelope: ResultEnvelope {

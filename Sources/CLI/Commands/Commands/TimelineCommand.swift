@@ -3,7 +3,7 @@ import ClusterModel
 import ModelFile
 import SystemModel
 
-/// One replication as a story.
+/// Shows the timeline of one run.
 struct TimelineCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "timeline",

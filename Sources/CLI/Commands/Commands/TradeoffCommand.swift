@@ -5,7 +5,7 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// Which node timeout.
+/// Helps to choose a node timeout.
 struct TradeoffCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "tradeoff",
@@ -41,7 +41,7 @@ struct TradeoffCommand: ParsableCommand {
     }
 }
 
-/// Durations on the command line, `1s,2s,5s`; kept ascending, each once.
+/// A list of durations such as `1s,2s,5s`, sorted in ascending order and without duplicates.
 struct DurationList: ExpressibleByArgument {
     private(set) var values: [Int64]
     private let text: String

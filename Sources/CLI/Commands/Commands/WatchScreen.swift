@@ -19,7 +19,7 @@ final class WatchScreen: Sendable {
     private static let drawsPerSecond = 5.0
     private static let mostProblems = 5
 
-    /// nil if standard output is no terminal that could show it.
+    /// Nil if standard output is not a terminal that can show the table.
     init?() {
         guard isatty(STDOUT_FILENO) == 1, ProcessInfo.processInfo.environment["TERM"] != "dumb" else { return nil }
     }
@@ -53,7 +53,7 @@ final class WatchScreen: Sendable {
         write("\n")
     }
 
-    /// False once it is closed.
+    /// Returns false once the screen is closed.
     private func draw() -> Bool {
         let (isOpen, lines) = state.withLock { state -> (Bool, [String]?) in
             guard state.isOpen, state.isStale else { return (state.isOpen, nil) }
@@ -74,7 +74,7 @@ final class WatchScreen: Sendable {
         return ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0 ? Int(size.ws_col) : 80
     }
 
-    /// Nowhere to complain if a terminal is gone.
+    /// Ignores errors: if the terminal is gone, there is nowhere to report them.
     private func write(_ text: String) {
         let bytes = Array(text.utf8)
         _ = bytes.withUnsafeBytes { Foundation.write(STDOUT_FILENO, $0.baseAddress, $0.count) }

@@ -4,7 +4,7 @@ import ModelFile
 import SystemModel
 
 extension LoadedModel {
-    /// A rolling restart or a drain is watched until it is over, unless the file says for how long.
+    /// A rolling restart or a drain is observed until it finishes, unless the file sets a horizon.
     func watched(_ scenario: Scenario, seed: Int, workers: Int) -> Scenario {
         guard !saysHorizon(ofScenario: scenario.name) else { return scenario }
         let effort = Effort(

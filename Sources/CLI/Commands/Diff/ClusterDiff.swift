@@ -51,7 +51,7 @@ struct ClusterDiff {
         if findings?.losesBudget == true { discountDrains() }
     }
 
-    /// A drain that was held up to protect the cluster is not improved by removing the protection.
+    /// A drain that was blocked to protect the cluster is not improved by removing the protection.
     private mutating func discountDrains() {
         let drains = [FaultKind.drain, .upgradeWorkers, .spotInterruption].map(\.rawValue)
         func isUnblocked(_ change: DiffResult.Change) -> Bool {

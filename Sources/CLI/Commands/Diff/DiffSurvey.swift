@@ -49,7 +49,7 @@ struct DiffSurvey {
         return comparison
     }
 
-    /// With `--chart` a word is a values file, which wins over those of `--values`.
+    /// With `--chart`, an argument is a values file, which overrides those of `--values`.
     private func path(of word: String, beside live: [String]) throws -> String {
         let system = options.system
         guard let chart = system.chartOptions.source(values: system.values + [word]) else {
@@ -60,7 +60,7 @@ struct DiffSurvey {
     }
 
     private static func pairing(_ old: [DiffSide], _ new: [DiffSide]) -> Comparison {
-        // One on each side is the same cluster, whatever its folder is called.
+        // If each side has one cluster, they are the same cluster, regardless of folder names.
         let isOne = old.count == 1 && new.count == 1
         func twin(of side: DiffSide, in others: [DiffSide]) -> DiffSide? {
             others.first { isOne || $0.overview.name == side.overview.name }
@@ -72,7 +72,7 @@ struct DiffSurvey {
             added: new.filter { twin(of: $0, in: old) == nil }.map(\.overview.name))
     }
 
-    /// A side's own command ends by asking for the overview again, which is another question here.
+    /// A side's own command ends by running the overview again, which does not apply to a diff.
     static func roles(query: String?, use: String) -> RoleSource? {
         query.map { query in
             RoleSource(
@@ -119,7 +119,7 @@ struct DiffSurvey {
         return deployment.objects.nodes
     }
 
-    /// Nil if the file is no result; it may hold Kubernetes objects.
+    /// Nil if the file is not a result; it may hold Kubernetes objects.
     private static func savedOverview(_ path: String) throws -> OverviewResult? {
         guard path.lowercased().hasSuffix(".json"), let bytes = FileManager.default.contents(atPath: path),
             let json = try? JSONValue(parsing: Array(bytes)[...]), let header = try? json.decoded(as: ResultHeader.self)

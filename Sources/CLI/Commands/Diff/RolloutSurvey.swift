@@ -7,8 +7,7 @@ import Survival
 import SystemModel
 import Wording
 
-/// `diff` for manifests that are laid over a dump.
-///
+/// `diff` for manifests that are applied on top of a dump.
 /// If the change recreates pods, both sides are simulated after a rollout, so that the differences come from the
 /// change. The risks of the restart itself are found by comparing the verdicts with today's.
 struct RolloutSurvey {
@@ -92,7 +91,7 @@ struct RolloutSurvey {
         }
     }
 
-    /// The losses that are survived today, and perhaps not after the restart.
+    /// Adds the losses that are survived today but may not be after the restart.
     private func addRisks(of rollout: Rollout, to diff: inout ClusterDiff, since today: LoadedModel) {
         let (now, then) = (ClusterState(today.model), ClusterState(rollout.after.model))
         for (kind, place) in [(FaultKind.loseWorker, "worker"), (.loseZone, "zone")] {

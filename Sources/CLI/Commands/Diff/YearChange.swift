@@ -8,7 +8,7 @@ struct YearChange {
     private let id: DiffResult.YearFigure.Name
     private let value: (YearSummary) -> Double?
     private let estimate: (YearForecast) -> Estimate?
-    /// The estimate's units in one of the value's.
+    /// The number of the estimate's units per unit of the value.
     private let scale: Double
     private let minimum: Double
 

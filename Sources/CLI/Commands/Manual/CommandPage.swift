@@ -16,7 +16,7 @@ struct CommandPage {
         var subcommands: [Command]?
         var arguments: [Argument]?
 
-        /// Without help and the version, which all have.
+        /// The arguments except help and version, which every command has.
         var shown: [Argument] {
             (arguments ?? []).filter { argument in
                 argument.shouldDisplay
@@ -54,7 +54,7 @@ struct CommandPage {
 
     // MARK: Pages
 
-    /// All commands on one page, and where the manual goes on.
+    /// One page with all commands, and references to the rest of the manual.
     func all(_ edition: Manual.Edition) -> Roff {
         var page = Self.page(root, name: root.commandName, edition)
         page.section("Synopsis")
@@ -67,7 +67,7 @@ struct CommandPage {
         return page
     }
 
-    /// A command alone; nil if there is none of that name.
+    /// The page of one command; nil if there is no command of that name.
     func one(named name: String, _ edition: Manual.Edition) -> Roff? {
         guard let command = root.shownSubcommands.first(where: { $0.commandName == name }) else { return nil }
         var page = Self.page(command, name: "\(root.commandName)-\(name)", edition)
@@ -93,7 +93,7 @@ struct CommandPage {
 
     // MARK: Parts
 
-    /// To commands' pages, and to the guides that are pages of their own.
+    /// Adds references to commands' pages, and to the guides that have their own pages.
     private static func addReferences(to commands: [String], _ page: inout Roff) {
         let all = commands.map { ($0, 1) } + Guide.allCases.filter { $0.section != 1 }.map { ($0.page, $0.section) }
         page.section("See also")
@@ -128,7 +128,7 @@ struct CommandPage {
         }
     }
 
-    /// `-o, --output OUTPUT`, or what stands without a name.
+    /// `-o, --output OUTPUT`, or a positional argument.
     private static func term(_ argument: Argument) -> String {
         let value = Roff.italic(Roff.plain(argument.valueName ?? "value"))
         if argument.kind == "positional" { return value }
@@ -136,8 +136,8 @@ struct CommandPage {
         return names.joined(separator: ", ") + (argument.kind == "option" ? " \(value)" : "")
     }
 
-    /// A discussion: indented lines are examples and stay as they are, a line of capitals is a heading, and others are
-    /// paragraphs.
+    /// Adds a command's discussion. Indented lines are verbatim examples, a line in capitals is a heading, and other
+    /// lines are paragraphs.
     private static func add(_ discussion: String?, to page: inout Roff, heading: (inout Roff, String) -> Void) {
         var (indented, words): ([String], [String]) = ([], [])
         for line in (discussion ?? "").components(separatedBy: "\n") + [""] {
@@ -153,7 +153,7 @@ struct CommandPage {
         }
     }
 
-    /// Commands and the like, or names and numbers with what they mean.
+    /// Adds an indented block: commands, or names and numbers with their meanings.
     private static func add(_ indented: inout [String], to page: inout Roff) {
         guard !indented.isEmpty else { return }
         defer { indented = [] }

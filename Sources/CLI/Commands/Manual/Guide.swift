@@ -1,6 +1,6 @@
 import Foundation
 
-/// The pages under docs/ for users, which are pages of the manual, too.
+/// The user guides under docs/, which are also pages of the manual.
 enum Guide: String, CaseIterable {
     case models, scenarios, verdicts, availability, results, recordings, watch, accuracy, fixes, operators
     case design
@@ -20,7 +20,7 @@ enum Guide: String, CaseIterable {
         }
     }
 
-    /// In a line, as apropos lists it.
+    /// A one-line summary, as apropos lists it.
     var summary: String {
         switch self {
         case .models: "what describes a cluster: manifests, redis.conf, environment.yaml, demand.yaml"
@@ -41,7 +41,7 @@ enum Guide: String, CaseIterable {
     var page: String { "rehearse-\(rawValue)" }
     var reference: String { "\(page)(\(section))" }
 
-    /// The text, where it came with this program.
+    /// The guide's text, if it ships with this program.
     func text() throws -> String {
         guard let folder = ShippedFolder.path(of: "docs") else { throw GuideError.missing(self) }
         return try String(contentsOfFile: "\(folder)/\(rawValue).md", encoding: .utf8)

@@ -1,7 +1,7 @@
 import Reports
 
-/// A page under docs/ as a part of the manual. Of Markdown it knows what those pages use: headings, paragraphs, lists,
-/// tables, fenced code, and within a line code, bold and links.
+/// Converts a page under docs/ for the manual. It supports the Markdown that those pages use: headings, paragraphs,
+/// lists, tables, fenced code, and inline code, bold and links.
 struct GuidePage {
     private let lines: [Substring]
     private var next = 0
@@ -10,7 +10,7 @@ struct GuidePage {
     /// The opening text, if the title does not cover it.
     private let opening: String?
 
-    /// Appends the text to a page that has its name already, or to that of a command.
+    /// Appends the text to a page that already has its name, or to a command's page.
     static func append(_ markdown: String, to page: inout Roff, opening: String? = nil) {
         let lines = markdown.split(separator: "\n", omittingEmptySubsequences: false)
         var guide = GuidePage(lines: lines, page: page, opening: opening)
@@ -66,12 +66,12 @@ struct GuidePage {
         page.verbatim(ManualWidth.fitted(block, isShell: isShell), indent: ManualWidth.indent)
     }
 
-    /// The signs before an item's text: "- " or "1. ".
+    /// The marker before an item's text: "- " or "1. ".
     private static func marker(of line: Substring) -> Substring? {
         line.prefixMatch(of: #/- |\d+\. /#)?.output
     }
 
-    /// A list of the page's own headings is for screens on which one can follow it.
+    /// A table of contents is useful only where its links can be followed.
     private mutating func readList() {
         var items: [(sign: String, text: String)] = []
         while next < lines.count, let marker = Self.marker(of: lines[next]) {
@@ -82,7 +82,7 @@ struct GuidePage {
         for item in items { page.listItem(item.sign, MarkedText(item.text).roff) }
     }
 
-    /// The line, and those after it that belong to it.
+    /// Joins the line with its continuation lines.
     private mutating func joined(while belongs: (Substring) -> Bool) -> String {
         var text = String(lines[next])
         next += 1
@@ -113,7 +113,7 @@ struct GuidePage {
         }
     }
 
-    /// Two columns are terms and what they mean; what the columns are is said first.
+    /// Renders a two-column table as terms and definitions, preceded by the column headings.
     private mutating func addTerms(_ header: [String], _ rows: [[String]]) {
         if !header.joined().isEmpty {
             page.item(Roff.italic(MarkedText(header[0]).roff), Roff.italic(MarkedText(header[1]).roff))

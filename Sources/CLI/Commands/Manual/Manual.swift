@@ -1,12 +1,12 @@
 import ArgumentParser
 import Foundation
 
-/// The manual's pages: one for all commands, one for each, and those under docs/ that are for users.
+/// The manual's pages: one for all commands, one for each command, and the user guides under docs/.
 struct Manual {
     /// The footer of each page.
     struct Edition {
         let source = "rehearse \(Rehearse.version)"
-        /// That of the source where a package is built (https://reproducible-builds.org/specs/source-date-epoch/), else
+        /// The source date in a package build (https://reproducible-builds.org/specs/source-date-epoch/), or else
         /// today.
         let date: String
 
@@ -35,7 +35,7 @@ struct Manual {
 
     var overview: Page { Page(name: "rehearse", section: 1, text: commands.all(edition).text) }
 
-    /// Nil if there is none. A command whose name is that of a guide, too, has both on its page.
+    /// Nil if there is no such page. If a command and a guide have the same name, the page has both.
     func page(on topic: String) throws -> Page? {
         let guide = Guide(rawValue: topic)
         if var page = commands.one(named: topic, edition) {
@@ -50,7 +50,7 @@ struct Manual {
         return Page(name: guide.page, section: guide.section, text: page.text)
     }
 
-    /// Below a folder as man wants it: man1/rehearse.1 and so on.
+    /// Writes the pages in the folder layout that man expects: man1/rehearse.1 and so on.
     func write(into folder: String) throws {
         for page in try [overview] + Manual.topics.compactMap(page) {
             let place = URL(filePath: folder).appending(path: "man\(page.section)")

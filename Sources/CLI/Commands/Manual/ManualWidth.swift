@@ -7,8 +7,8 @@ enum ManualWidth {
     /// The indentation of commands and files, beyond that margin.
     static let indent = 2
 
-    /// Lines of commands or of a file: what follows one, as a comment, stands above it where both are too long. What
-    /// says in a second column what the first one is goes on below itself.
+    /// Fits lines of commands or of a file to the width. A trailing comment moves above a line that is too long. A
+    /// description in a second column wraps within that column.
     static func fitted(_ block: [String], isShell: Bool) -> [String] {
         let room = text - indent
         return block.flatMap { line -> [String] in

@@ -1,7 +1,7 @@
 /// Markdown within a line: code, bold and links.
 struct MarkedText {
     let roff: String
-    /// Without its marks.
+    /// The text without markup.
     let plain: String
 
     init(_ text: String) {
@@ -38,8 +38,8 @@ struct MarkedText {
         /`([^`]+)`|\*\*(.+?)\*\*|\[((?:[^\]`]|`[^`]*`)*)\]\(([^)]*)\)/
     }
 
-    /// Another page of the manual is named as manuals do, an address is shown; of a place on the same page, and of
-    /// files beside the manual, the words are enough.
+    /// A link to another manual page becomes a man-style reference, and a URL is shown. Links within the page, and
+    /// links to files outside the manual, keep only their text.
     private static func link(_ words: String, to target: Substring) -> MarkedText {
         let text = MarkedText(words)
         if target.contains("://") {

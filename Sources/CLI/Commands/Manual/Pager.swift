@@ -2,7 +2,7 @@ import Foundation
 
 /// Replaces this process with man.
 enum Pager {
-    /// Comes back only where there is no man. The page has no name in any folder, so that nothing stays behind.
+    /// Returns only if man is not installed. The page is an anonymous file, so nothing is left behind.
     static func show(_ page: String) {
         guard let file = tmpfile() else { return }
         let bytes = Array(page.utf8)

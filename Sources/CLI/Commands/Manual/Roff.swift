@@ -1,7 +1,7 @@
 import Wording
 
-/// A manual page in man(7)'s macros, such as groff and mandoc take without a complaint. Texts are handed over as
-/// `plain`, `bold`, `italic` and `code` make them.
+/// A manual page in man(7) macros, which groff and mandoc accept without warnings. Pass texts as `plain`, `bold`,
+/// `italic` and `code` return them.
 struct Roff {
     private var lines: [String]
     /// False if nothing precedes the next paragraph, which then needs no macro.
@@ -20,7 +20,7 @@ struct Roff {
 
     // MARK: Blocks
 
-    /// Titles are handed over as they are.
+    /// Titles are passed as plain text.
     mutating func section(_ title: String) {
         lines.append(".SH \(Self.plain(title.uppercased()))")
         isOpen = false
@@ -36,7 +36,7 @@ struct Roff {
         fill(text)
     }
 
-    /// A term, and what is said of it. A term of several lines is a paragraph.
+    /// A term and its description. A multi-line term becomes a paragraph.
     mutating func item(_ term: String, _ text: String) {
         if term.count > Self.width {
             paragraph(term)
@@ -54,7 +54,7 @@ struct Roff {
         fill(text)
     }
 
-    /// Lines that stay as they are.
+    /// Lines that are not reformatted.
     mutating func verbatim(_ block: [String], indent: Int = 0) {
         if isOpen { lines.append(".PP") }
         if indent > 0 { lines.append(".RS \(indent)") }

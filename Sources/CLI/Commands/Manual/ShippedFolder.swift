@@ -3,7 +3,7 @@ import Foundation
 /// Finds the files shipped with the program: under PREFIX/share for an installation in PREFIX/bin, or beside .build in
 /// a checkout.
 enum ShippedFolder {
-    /// Nil if none came with this program.
+    /// Nil if no such folder ships with this program.
     static func path(of name: String) -> String? {
         let program = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
         let prefix = program.deletingLastPathComponent().deletingLastPathComponent()

@@ -1,10 +1,10 @@
-/// A result as a tree with ordered keys: what JSON and YAML are written from, so that both say the same and the same
-/// input gives the same bytes.
+/// A result as a tree with ordered keys. JSON and YAML are both written from it, so that they agree and the same input
+/// gives the same bytes.
 enum Document {
     case null
     case boolean(Bool)
     case integer(Int)
-    /// A number written with at most `decimals` digits after the point; not finite is null.
+    /// A number with at most `decimals` decimal places. A non-finite number is written as null.
     case number(Double, decimals: Int)
 
     /// A number that a typed result has already written.
@@ -12,17 +12,17 @@ enum Document {
     case text(String)
     case list([Document])
     case object([(key: String, value: Document)])
-    /// Like a list, but each element is made when it is written: a million of them need no memory.
+    /// Like a list, but each element is created when it is written, so that a million of them need no memory.
     case rows(count: Int, row: (Int) -> Document)
 
-    /// Nanoseconds as milliseconds with microseconds behind the point.
+    /// Nanoseconds as milliseconds with three decimals.
     static func milliseconds(_ nanoseconds: Double) -> Document { .number(nanoseconds / 1e6, decimals: 3) }
 
     static func milliseconds(_ nanoseconds: Int64) -> Document { milliseconds(Double(nanoseconds)) }
 
     static func texts(_ texts: [String]) -> Document { .list(texts.map { .text($0) }) }
 
-    /// True if it fits one line: no objects or lists inside.
+    /// True if it fits on one line, because it contains no objects or lists.
     var isScalar: Bool {
         switch self {
         case .null, .boolean, .integer, .number, .digits, .text: true

@@ -1,6 +1,6 @@
 import Wording
 
-/// Writes a document as JSON (RFC 8259): two blanks a level, short lists and rows on one line.
+/// Writes a document as JSON (RFC 8259), indented by two spaces, with short lists and rows on one line.
 struct JSONWriter {
     let output: any TextOutput
 

@@ -2,17 +2,17 @@ import Experiments
 import Reports
 import Results
 
-/// Expectations and gates as tests, for whatever shows test results: JUnit's XML. How long they took is 0, so that the
-/// same question has the same answer.
+/// Writes expectations and gates as JUnit XML, for test report viewers. Durations are 0, so that the output is
+/// reproducible.
 enum JUnit {
     private struct Test {
         let name: String
-        /// An undecided one is an error.
+        /// An undecided outcome is reported as an error.
         let outcome: OverviewResult.Condition.Outcome
         let text: String
     }
 
-    /// - Parameter suites: what was asked, each with its verdicts.
+    /// - Parameter suites: the name and the verdicts of each suite.
     static func text(_ suites: [(name: String, verdicts: [Verdict])]) -> String {
         document(suites.map { ($0.name, $0.verdicts.map(test)) })
     }

@@ -3,13 +3,13 @@ import Reports
 
 /// How results are written.
 enum OutputFormat: String, ExpressibleByArgument, CaseIterable {
-    /// Text for people; `wide` says more.
+    /// Human-readable text; `wide` has more detail.
     case table, wide
-    /// The same as Markdown, for issues and wikis.
+    /// The same content in Markdown, for issues and wikis.
     case markdown
-    /// For programs.
+    /// Machine-readable formats.
     case json, yaml, csv
-    /// For what shows remarks beside a change, and test results.
+    /// CI formats: code scanning and test reports.
     case sarif, junit
 }
 
@@ -22,7 +22,7 @@ extension OutputFormat {
         }
     }
 
-    /// Not every result has it: the command writes it itself.
+    /// Whether only some results support the format, so that the command must write it itself.
     var isSpecial: Bool {
         switch self {
         case .csv, .sarif, .junit: true
@@ -30,9 +30,9 @@ extension OutputFormat {
         }
     }
 
-    /// Writes a result to standard output: its page for people, or itself for programs.
+    /// Writes a result to standard output, as a readable page or as data.
     ///
-    /// - Parameter isWide: people want to read more, whatever the form.
+    /// - Parameter isWide: whether to print more detail, in any format.
     func print(_ result: some Reportable, isWide: Bool = false) {
         print(Document(result), isWide: isWide, report: result.report(in:))
     }
@@ -51,10 +51,10 @@ extension OutputFormat {
     }
 }
 
-/// Formats that some commands have.
+/// The set of formats that a command supports.
 protocol OutputFormats {
     static var all: [OutputFormat] { get }
-    /// Whether reports of such answers may have charts.
+    /// Whether reports of these results may have charts.
     static var haveCharts: Bool { get }
 }
 
@@ -62,39 +62,39 @@ extension OutputFormats {
     static var haveCharts: Bool { true }
 }
 
-/// For results with expectations, and rows for a spreadsheet.
+/// For results that have expectations and can be written as CSV.
 enum EveryFormat: OutputFormats {
     static let all: [OutputFormat] = [.table, .wide, .markdown, .json, .yaml, .csv, .junit]
 }
 
-/// For results that are not rows.
+/// For results that can't be written as CSV.
 enum AnswerFormats: OutputFormats { static let all: [OutputFormat] = [.table, .markdown, .json, .yaml] }
 
-/// The same where a screen has the answer and `wide` what is behind it.
+/// For results that fit on one screen, with the details in `wide`.
 enum DetailedFormats: OutputFormats { static let all: [OutputFormat] = [.table, .wide, .markdown, .json, .yaml] }
 
-/// The same with the conditions of a gate as test results.
+/// The detailed formats, plus a gate's conditions as test results.
 enum GateFormats: OutputFormats { static let all = DetailedFormats.all + [.junit] }
 
-/// For answers in words and pictures of our own.
+/// For results that consist of text and Rehearse's own pictures.
 enum StoryFormats: OutputFormats {
     static let all = AnswerFormats.all
     static let haveCharts = false
 }
 
-/// The same where there is more to say than most want to read.
+/// For listings that have more detail than most users need.
 enum ListingFormats: OutputFormats {
     static let all: [OutputFormat] = [.table, .wide, .markdown, .json, .yaml]
     static let haveCharts = false
 }
 
-/// The same with findings beside the lines that cause them.
+/// The listing formats, plus findings as source annotations.
 enum FindingFormats: OutputFormats {
     static let all = ListingFormats.all + [.sarif, .junit]
     static let haveCharts = false
 }
 
-/// One of the formats that a command has: its help lists them, and others are refused.
+/// One of the formats that a command supports. Its help lists them, and other formats are refused.
 struct OutputChoice<Formats: OutputFormats>: ExpressibleByArgument {
     let format: OutputFormat
 

@@ -30,7 +30,7 @@ struct Page {
         ]
     }
 
-    /// Without what would show nothing.
+    /// Omits blocks that would show nothing.
     private static func told(_ block: Report.Block) -> [Report.Block] {
         switch block {
         case .figure(let figure): figure.standIn.flatMap(told)
@@ -61,12 +61,12 @@ struct Page {
         }
     }
 
-    /// Whether what stands out in a line is a heading of what follows.
+    /// Whether the emphasized part of a line is a heading for the text that follows.
     private static func leads(_ block: Report.Block) -> Bool {
         if case .line(let lead, _) = block { !lead.isEmpty } else { false }
     }
 
-    /// Whether no blank line stands between two blocks of a part.
+    /// Whether two blocks of a part are printed without a blank line between them.
     private static func areClose(_ one: Report.Block, _ other: Report.Block) -> Bool {
         switch (one, other) {
         case (.line, .line), (.line, .paragraph), (.paragraph, .line), (.line, .table), (.table, .line): true
@@ -85,7 +85,7 @@ struct Page {
         case .answer(let text): wrapped(text, 100).map(Console.heading)
         case .paragraph(let text): wrapped(text)
         case .line(let lead, let text):
-            // A lead has its style: only what is too long is broken, and has none.
+            // A lead is styled, unless the line is too long and has to be wrapped.
             lead.count + text.count <= width
                 ? [(lead.isEmpty ? "" : Console.heading(lead)) + text] : wrapped(lead + text, width)
         case .list(let items): items.flatMap { wrapped("- \($0)", 106, indent: 2) }

@@ -1,18 +1,18 @@
 import Statistics
 import Wording
 
-/// Intervals of statistics, and texts as a terminal and a shell take them.
+/// Formats intervals of statistics, and texts for a terminal or a shell.
 extension Phrase {
-    /// Two durations in ns, with one unit where they share it; an open end says so.
+    /// Formats two durations in ns, with a single unit if they share it. An open end is marked.
     static func interval(_ interval: Interval) -> String { Phrase.interval(low: interval.low, high: interval.high) }
 
     static func percentInterval(_ interval: Interval) -> String {
         percentInterval(low: interval.low, high: interval.high)
     }
 
-    /// Words in lines of at most `width` characters, after `indent` blanks.
+    /// Wraps words to lines of at most `width` characters, after `indent` spaces.
     ///
-    /// - Parameter hanging: how much further the second line and those after it are indented, as far as any are.
+    /// - Parameter hanging: the extra indentation of the second and later lines, if any.
     static func wrapped(_ text: String, width: Int = 110, indent: Int = 0, hanging: Int = 2) -> [String] {
         var lines: [String] = []
         var line = ""

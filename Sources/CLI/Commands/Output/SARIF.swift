@@ -1,7 +1,7 @@
 import ModelFile
 import SavedText
 
-/// Findings for tools that show them beside the lines that cause them (SARIF 2.1.0), as GitHub and GitLab do.
+/// Writes findings as SARIF 2.1.0, for tools that annotate source lines, such as GitHub and GitLab.
 enum SARIF {
     static func document(of findings: [Finding], _ places: FindingPlaces, roles: RoleNotice) -> Document {
         let driver = Document.object([
@@ -32,7 +32,7 @@ enum SARIF {
 
     private static let rolesRule = "assumed-roles"
 
-    /// One for each kind of finding, as viewers group and dismiss them.
+    /// One rule for each kind of finding, because viewers group and dismiss findings by rule.
     private static func rules(of findings: [Finding], _ roles: RoleNotice) -> [Document] {
         let names = (roles.text == nil ? [] : [rolesRule]) + findings.map(\.rule)
         return Set(names).sorted().map { name in

@@ -5,14 +5,14 @@ import SystemModel
 import Wording
 
 extension Estimate {
-    /// Its interval without what an amount, a time or a share can't be: Student's reaches below 0 where few cases have
-    /// any. Differences keep theirs.
+    /// The interval, clamped to the possible values of an amount, a time or a fraction. Student's interval goes below 0
+    /// if few runs have a nonzero value. Intervals of differences are not clamped.
     var possibleInterval: Interval {
         interval.low.isFinite ? Interval(low: max(0, interval.low), high: max(0, interval.high)) : interval
     }
 }
 
-/// Values of statistics as a program reads them.
+/// Machine-readable values of statistics.
 extension Quantity.Kind {
     var unit: StatisticUnit {
         switch self {
@@ -22,7 +22,7 @@ extension Quantity.Kind {
         }
     }
 
-    /// A value as results have it: durations in ms, fractions and amounts as they are. Nil if it is not finite.
+    /// A value in the units of results: durations in ms, fractions and amounts unchanged. Nil if it is not finite.
     func rounded(_ value: Double) -> Double? {
         switch self {
         case .event: value.finite(decimals: 6)

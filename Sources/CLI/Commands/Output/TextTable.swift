@@ -2,10 +2,9 @@ import Reports
 import Wording
 
 extension Report.Table {
-    /// Columns of text, aligned by their widest cell, after `indent` blanks; no line ends with blanks.
-    ///
-    /// If the table is wider than the terminal, its longest texts are wrapped within their columns. Where even that is
-    /// too wide, long names are cut in their middle; what still doesn't fit has each row as a few lines of its own.
+    /// Columns of text, aligned by their widest cell, after `indent` spaces. No line has trailing spaces.
+    /// If the table is wider than the terminal, its longest texts are wrapped within their columns. If it is still too
+    /// wide, long names are shortened in the middle. As a last resort, each row is printed on several lines.
     func lines(indent: Int = 2, width: Int) -> [String] {
         columns(indent: indent, width: width) ?? withShortNames?.columns(indent: indent, width: width)
             ?? stacked(indent: indent, width: width)
@@ -30,7 +29,7 @@ extension Report.Table {
     /// "ip-10-0-101-234..internal"
     private static let longestName = 26
 
-    /// Nil if it is too wide.
+    /// Nil if the table is too wide.
     private func columns(indent: Int, width: Int) -> [String]? {
         let all = (header.isEmpty ? [] : [header]) + rows
         let count = all.map(\.count).max() ?? 0
@@ -49,9 +48,9 @@ extension Report.Table {
 
     private static func longestWord(_ text: String) -> Int { text.split(separator: " ").map(\.count).max() ?? 0 }
 
-    /// Takes from the widest columns of text until all fit; false if they can't.
+    /// Narrows the widest text columns until all fit; false if they can't.
     ///
-    /// - Parameter words: the longest of each column.
+    /// - Parameter words: the length of the longest word of each column.
     private static func narrow(_ widths: inout [Int], to room: Int, _ left: Set<Int>, _ words: [Int]) -> Bool {
         var excess = widths.reduce(0, +) - room
         while excess > 0 {
@@ -79,7 +78,7 @@ extension Report.Table {
         }
     }
 
-    /// The first cell of each row above the others, each with its column's name.
+    /// Prints the first cell of each row above the other cells, each with its column's name.
     private func stacked(indent: Int, width: Int) -> [String] {
         let title =
             header.first.map { $0.isEmpty ? [] : Phrase.wrapped($0, width: width - indent - 2, indent: indent) } ?? []

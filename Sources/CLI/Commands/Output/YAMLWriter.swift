@@ -43,13 +43,13 @@ struct YAMLWriter {
         }
     }
 
-    /// An element's dash stands alone: what belongs to it follows one level deeper.
+    /// An element's dash is on its own line, and its content follows one level deeper.
     private func writeElement(_ element: Document, level: Int) {
         output.write(String(repeating: "  ", count: level) + "-")
         writeValue(element, level: level + 1)
     }
 
-    /// A key is plain where no YAML reader could take it for anything but a text.
+    /// A key is unquoted only if every YAML reader parses it as a string.
     private func key(_ key: String) -> String {
         let isPlain =
             key.first?.isLetter == true && key.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "-") }

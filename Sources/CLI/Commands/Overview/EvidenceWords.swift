@@ -6,7 +6,7 @@ import Survival
 import SystemModel
 import Wording
 
-/// Says which facts the input does not show, and which command adds them.
+/// Describes the facts that the input does not show, and the commands that add them.
 struct EvidenceWords {
     let state: ClusterState
     /// The command that adds CLUSTER NODES; nil if the roles are known.
@@ -22,7 +22,7 @@ struct EvidenceWords {
         EvidenceGap(id: missing.rawValue, text: assumed(missing) ?? unknown(missing), command: command(missing))
     }
 
-    /// The gaps, with those that one command closes joined into one.
+    /// The evidence gaps. Gaps that one command closes are merged.
     func joined(_ needs: [MissingEvidence]) -> [EvidenceGap] {
         var gaps: [EvidenceGap] = []
         for gap in needs.map(gap) {
@@ -121,7 +121,7 @@ struct EvidenceWords {
 }
 
 extension Harm {
-    /// As a clause.
+    /// The description as a clause.
     var words: String {
         switch self {
         case .downAlready: "some slots refuse writes already"

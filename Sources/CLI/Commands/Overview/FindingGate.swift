@@ -10,8 +10,8 @@ enum FindingGate: String, ExpressibleByArgument, CaseIterable {
 
     private var allowed: String { self == .problem ? "no problem" : "no problem or warning" }
 
-    /// A failed condition for each such finding, and an undecided one if the input may hide more. Otherwise one that
-    /// has passed.
+    /// A failed condition for each such finding, and an undecided one if the input may hide more. Otherwise one passed
+    /// condition.
     func conditions(of report: CheckReport, _ evidence: EvidenceWords) -> [OverviewResult.Condition] {
         let failing: [Finding.Severity] = self == .problem ? [.problem] : [.problem, .warning]
         var conditions = report.findings.filter { failing.contains($0.severity) }.map { finding in
@@ -44,6 +44,6 @@ enum FindingGate: String, ExpressibleByArgument, CaseIterable {
 }
 
 extension ClusterState {
-    /// Some server has a configuration that could not be read.
+    /// Whether some server's configuration could not be read.
     var hasUnknownConfiguration: Bool { servers.contains { $0.conf.origin == .unknown } }
 }

@@ -12,7 +12,7 @@ import SystemModel
 struct Gate {
     struct Condition {
         let kind: FaultKind
-        /// ns; nil uses the event's default limit.
+        /// The limit in ns; nil uses the event's default limit.
         let limit: Int64?
     }
 
@@ -90,7 +90,7 @@ struct Gate {
         return Condition(kind: kind, limit: limit)
     }
 
-    /// The kinds of fault whose events show its results, in the overview's order.
+    /// The kinds of fault whose events show the gate's results, in the overview's order.
     func kinds(in state: ClusterState) -> [FaultKind] {
         // If no zone has several workers, losing a zone is the same as losing a worker.
         let asked = conditions.map { $0.kind == .loseZone && state.domains.isEmpty ? .loseWorker : $0.kind }

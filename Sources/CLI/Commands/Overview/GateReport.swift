@@ -7,7 +7,7 @@ import Survival
 import SystemModel
 import Wording
 
-/// The lines of a gate.
+/// The conditions of a gate, as results list them.
 struct GateReport {
     let state: ClusterState
     let cluster: String

@@ -5,7 +5,7 @@ import Clients
 import Reports
 import Results
 
-/// The whole cluster on one screen: what `rehearse CLUSTER` means.
+/// The overview of a cluster on one screen, which `rehearse CLUSTER` runs.
 struct OverviewCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "overview",
@@ -40,7 +40,7 @@ struct OverviewCommand: ParsableCommand {
 
     @OptionGroup var patch: PatchOptions
 
-    /// More replications would take too long to change a figure.
+    /// More runs would take too long to change a figure.
     private static let mostReplications = 25_600
 
     private var width: Double? {

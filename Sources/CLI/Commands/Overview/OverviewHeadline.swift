@@ -14,7 +14,7 @@ struct OverviewHeadline {
 
     private var state: ClusterState { study.assessment.state }
 
-    /// For the title of a ticket.
+    /// A headline that could be the title of a ticket.
     var text: String {
         if let outage = PresentOutage(state) { return outage.clause }
         let unowned = state.model.standing.unownedSlots
@@ -27,7 +27,7 @@ struct OverviewHeadline {
         if first.status == .down {
             return "\(condition(first))if \(first.words), \(scope(first)) \(duration(first))\(extent(first))"
         }
-        // A median that ends says nothing of the other half.
+        // Even if the median run recovers, up to half of the runs may not.
         if let risky = events.max(by: { $0.result.endless < $1.result.endless }), risky.result.endless > 0 {
             return "\(condition(risky))if \(risky.words), \(scope(risky)) \(until(risky)) in "
                 + "\(Phrase.percent(risky.result.endless)) of runs"
@@ -43,7 +43,7 @@ struct OverviewHeadline {
             + "(\(Phrase.duration(first.result.downtime.p50.value)))\(zones)"
     }
 
-    /// The rules find a harm in some of the scheduler's placements that no run has drawn.
+    /// The rules find a harm in some of the scheduler's placements that no run has sampled.
     private func failure(_ event: OverviewEvent, _ harm: Harm) -> String {
         harm.stopsWrites && !state.situations.isKnown ? "\(harm.words) with some placements" : harm.words
     }
@@ -63,7 +63,7 @@ struct OverviewHeadline {
         return isAll ? "all writes stop" : "some slots refuse writes"
     }
 
-    /// Says so if the scheduler may also place the pods safely.
+    /// Mentions it if the scheduler may also place the pods safely.
     private func extent(_ event: OverviewEvent) -> String {
         guard !state.situations.isKnown else { return "" }
         let survival = state.survivalProbability(of: event.result.faults)
@@ -95,7 +95,8 @@ struct OverviewHeadline {
         return restored.map { "its pods are back in sync after \(Phrase.workingTime($0))" }
     }
 
-    /// A verdict that no event shows, as a clause; nil if it is a survival, or follows from that of the workers.
+    /// A verdict that no event shows, as a clause; nil if the fault is survived, or if the verdict follows from that of
+    /// the workers.
     func remark(on kind: FaultKind) -> String? {
         let verdict = study.verdict(of: kind)
         let shown = Verdict.worst(of: study.events.filter { $0.kind == kind }.map(\.verdict))?.severity ?? 0

@@ -14,10 +14,10 @@ import Wording
 /// One cluster as `rehearse CLUSTER` shows it.
 struct OverviewReport {
     let loaded: LoadedModel
-    /// Distinguishes it from other clusters in the same files; nil if it is the only one.
+    /// The name that distinguishes it from other clusters in the same files; nil if it is the only one.
     let name: String?
     let envelope: ResultEnvelope
-    /// The limit that is reached first; nil if no demand is given.
+    /// The limit that is reached first; nil if no workload is given.
     let growth: LimitForecast?
     var study: OverviewStudy
     var applications: [ClientStudy.Row] = []
@@ -44,7 +44,8 @@ struct OverviewReport {
         return roster.namespace == "default" ? names : "\(roster.namespace)/\(names)"
     }
 
-    /// Whether half the interval of each median is within this fraction of it. Below a second any interval will do.
+    /// Whether the half-width of each median's interval is within this fraction of the median. Below 1 s any interval
+    /// is accepted.
     func isKnown(within width: Double) -> Bool {
         study.events.allSatisfy { event in
             let median = event.result.downtime.p50

@@ -25,7 +25,7 @@ struct OverviewSurvey {
     var gate = Gate()
     var isStrict = false
     var counts: EventCounts?
-    /// Names of client presets; empty for some of each kind.
+    /// Names of client presets. If empty, some of each kind are used.
     var clients: [String] = []
 
     private static let usualClients = ["jedis", "go-redis", "lettuce", "node-redis"]
@@ -37,7 +37,7 @@ struct OverviewSurvey {
         return clusters.isEmpty ? [nil] : clusters
     }
 
-    /// The `--set` options, and one that chooses a cluster of several by its workloads.
+    /// The `--set` options, plus one that selects one of several clusters by its workloads.
     func overrides(choosing sets: [String]?) -> [String] {
         let names = sets.map { $0.count == 1 ? $0[0] : "[\($0.joined(separator: ", "))]" }
         return options.system.overrides + (names.map { ["environment.redis.statefulSet=\($0)"] } ?? [])
@@ -50,7 +50,7 @@ struct OverviewSurvey {
         }
     }
 
-    /// - Parameter sets: the workloads of one cluster of several.
+    /// - Parameter sets: the workloads that select one of several clusters.
     func report(of loaded: LoadedModel, sets: [String]?) -> OverviewReport {
         let overrides = overrides(choosing: sets)
         let (limits, model) = (loaded.capacityLimits, loaded.modelWithWorkload)
@@ -104,7 +104,7 @@ struct OverviewSurvey {
             model, ClientFaults(model).ofMaster, clients: chosen, effort.limited(to: size.isHuge ? 1 : size.comparisons)
         )
         guard study.isComplete else { throw Interrupted() }
-        // By the servers' addresses: the Service differs little.
+        // Clients connect to the servers' addresses; going through the Service makes little difference.
         return chosen.compactMap { client in study.rows.first { $0.client.name == client.name } }
     }
 

@@ -10,7 +10,7 @@ extension LoadedModel {
             of: CapacityModel(model, directives: directives, volumeBytes: dataVolumeBytes, demand: demand))
     }
 
-    /// A workload that does not fit into `maxmemory` contradicts the assumption that the servers take writes.
+    /// A workload that does not fit into `maxmemory` contradicts the assumption that the servers accept writes.
     var modelWithWorkload: SystemModel {
         guard (try? sizingDirectives())?.maxMemoryPolicy == "noeviction",
             capacityLimits.contains(where: { $0.limit.name == "memory.maxmemory" && $0.factor < 1 })

@@ -24,7 +24,7 @@ extension ModelOptions {
         }
     }
 
-    /// Tries advice as the owner of the files would apply it.
+    /// Evaluates advice as the owner of the files would apply it.
     func changeReader(of loaded: LoadedModel, overrides: [String]? = nil) -> ChangeReader {
         let (rereader, readings) = (rereader(overrides: overrides), Memo<FileChange, ChangedReading>())
         return { change in readings.value(for: change) { loaded.reading(with: change, rereader) } }
@@ -47,11 +47,11 @@ extension LoadedModel {
         }
     }
 
-    /// Where the servers of each set keep nodes.conf.
+    /// Where the servers of each StatefulSet keep nodes.conf.
     var homes: [ServerHome] { serverHomes.map { ServerHome(directory: $0.directory, volume: $0.volume) } }
 }
 
-/// Remembers the results for a few keys.
+/// Caches the results for a few keys.
 private final class Memo<Key: Equatable & Sendable, Value: Sendable>: Sendable {
     private let known = Mutex<[(key: Key, value: Value)]>([])
 

@@ -4,7 +4,7 @@ import Foundation
 /// Writes the files of a patch: all of them, or none.
 struct PatchFolder {
     struct File {
-        /// Within the folder.
+        /// The path within the folder.
         let path: String
         let text: String
         /// The file that it is a copy of. Its permissions and line endings are kept.

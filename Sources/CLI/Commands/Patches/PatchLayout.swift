@@ -9,7 +9,7 @@ struct PatchLayout {
         let path: String
         let kind: String
         let name: String
-        /// The object as kubectl takes it: `statefulset/redis`.
+        /// The object's name for kubectl: `statefulset/redis`.
         let resource: String
     }
 
@@ -48,7 +48,7 @@ struct PatchLayout {
 
     // MARK: Copies of the user's files
 
-    /// If the user's own files are all there is to change, the others are copied too, so that the folder is a model.
+    /// If only the user's own files change, the unchanged files are copied too, so that the folder is a complete model.
     private mutating func addCopies(_ changed: ChangedFiles) {
         let places = places
         index.isWholeModel = changed.isOfOwnFiles
@@ -70,7 +70,7 @@ struct PatchLayout {
         }
     }
 
-    /// By the files' names; two of the same name have their folders with them.
+    /// Files are placed by name. Two files with the same name keep their folders.
     private var places: [String: String] {
         let files = loaded.fileTexts.map { $0.0 }
         let short = files.map(place)
@@ -81,20 +81,21 @@ struct PatchLayout {
             }, uniquingKeysWith: { first, _ in first })
     }
 
-    /// Below the folder, as it was below the model's; by its name alone if it was named alone.
+    /// The file's path within the patch folder: its path within the model's folder, or just its name if it was named
+    /// individually.
     private func place(of file: String) -> String {
         // Piped input gets a file name that the folder reader recognises.
         if file == "<stdin>" { return loaded.isListing(file) ? "nodes.txt" : "cluster.yaml" }
         if let root = loaded.folder, file.hasPrefix(root + "/") { return String(file.dropFirst(root.count + 1)) }
         let name = file.split(separator: "/").last.map(String.init) ?? "cluster.yaml"
         if ["commands.sh", PatchIndex.fileName].contains(name) { return "original-\(name)" }
-        // In a folder only such a name is read.
+        // In a folder, a listing is read only if it has such a name.
         return loaded.isListing(file) && name.contains(".") && !name.hasSuffix(".txt") ? "\(name).txt" : name
     }
 
     // MARK: Patches
 
-    /// They lie in a subfolder, where `kubectl apply -f FOLDER` does not take them for whole objects.
+    /// Patches go in a subfolder, so that `kubectl apply -f FOLDER` does not treat them as whole objects.
     private mutating func addPatches(_ changed: ChangedFiles) {
         let folder = changed.beyondChart.isEmpty ? PatchIndex.patchesName : "kustomize"
         var names: [String] = []

@@ -21,7 +21,7 @@ struct PatchOptions: ParsableArguments {
         }
     }
 
-    /// Writes all of it or nothing, and says on standard error what there is.
+    /// Writes the whole patch or nothing, and lists its contents on standard error.
     func write(_ proposals: [Proposal], of loaded: LoadedModel, from system: ModelOptions) throws {
         guard let folder else { return }
         guard !proposals.isEmpty else {

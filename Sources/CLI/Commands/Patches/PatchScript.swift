@@ -6,7 +6,7 @@ import Runbook
 import SystemModel
 import Wording
 
-/// commands.sh of a patch: the steps of each fix, and the commands that apply the files.
+/// The commands.sh of a patch: the steps of each fix, and the commands that apply the files.
 struct PatchScript {
     private let proposals: [Proposal]
     private let files: ChangedFiles
@@ -156,7 +156,8 @@ struct PatchScript {
     // MARK: The rollout
 
     private func rollout(restartsPods: Bool, reaching proposal: Proposal) -> [Step] {
-        // A chart may restart its pods for any change of its configuration. A set with new claims replaces no pod.
+        // A chart may restart its pods for any change of its configuration. A StatefulSet with new claims replaces no
+        // pod.
         guard let deployment, restartsPods || files.values != nil, files.recreated.isEmpty else { return [] }
         if case .resource = files.owner { return [.manual("wait until the operator has replaced every pod")] }
         let after = if case .kubernetes(let changed) = proposal.model.deployment { changed } else { deployment }
@@ -179,7 +180,7 @@ struct PatchScript {
             let placement = after.placement, let workers = deployment?.objects.nodes.map(\.name)
         else { return [] }
         let shell = ServerShell(model)
-        // New workers have made-up names. New replicas have got their masters according to where they landed.
+        // New workers have placeholder names. New replicas were assigned masters according to their placement.
         let existing = Set(deployment?.roster.names ?? [])
         let places = placement.enumerated().compactMap { server, worker -> (Int, String)? in
             let matters = server < model.shape.masters || existing.contains(after.roster.name(of: server))

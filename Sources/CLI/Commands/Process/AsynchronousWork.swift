@@ -1,7 +1,7 @@
 import Foundation
 import Synchronization
 
-/// Asynchronous work of a command, whose `run` is synchronous.
+/// Runs asynchronous work for a command whose `run` is synchronous.
 enum AsynchronousWork {
     /// Returns when the work has ended. Signals cancel it first and end the program when repeated.
     static func run<Result: Sendable>(

@@ -2,23 +2,23 @@ import Foundation
 import ModelFile
 import SavedText
 
-/// Standard error: everything that is not a result.
+/// Standard error, for all output that is not a result.
 enum Console {
     static func error(_ text: String) { write(PrintableText.lines(of: text) + "\n") }
 
     /// Writes the text as it is.
     static func write(_ text: String) {
         let bytes = Array(text.utf8)
-        // Nowhere to complain if complaining fails.
+        // A failed write to standard error can't be reported anywhere.
         _ = bytes.withUnsafeBytes { Foundation.write(STDERR_FILENO, $0.baseAddress, $0.count) }
     }
 
-    /// A terminal that can redraw its line.
+    /// Whether standard error is a terminal that can redraw its line.
     static var isInteractive: Bool {
         isatty(STDERR_FILENO) == 1 && ProcessInfo.processInfo.environment["TERM"] != "dumb"
     }
 
-    /// Bold headings: only on a terminal, and not against NO_COLOR (https://no-color.org).
+    /// Headings are bold only on a terminal, and only if NO_COLOR is not set (https://no-color.org).
     static let resultsAreStyled: Bool = {
         let environment = ProcessInfo.processInfo.environment
         let refused = environment["NO_COLOR"].map { !$0.isEmpty } ?? false
@@ -43,7 +43,7 @@ enum Console {
 
     static func heading(_ text: String) -> String { resultsAreStyled ? bold + text + plain : text }
 
-    /// A text with headings in it, and nothing else that would control a terminal.
+    /// Removes all terminal control sequences except those for headings.
     static func printable(_ text: String) -> String {
         guard resultsAreStyled else { return PrintableText.lines(of: text) }
         let parts = text.split(separator: bold, omittingEmptySubsequences: false).map { part in

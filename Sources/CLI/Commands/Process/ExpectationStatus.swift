@@ -6,7 +6,7 @@ enum ExpectationStatus {
     static let missed: Int32 = 2
     static let undecided: Int32 = 3
 
-    /// Ends the command where not all of them are met.
+    /// Ends the command unless all expectations are met.
     static func check(_ verdicts: [Verdict]) throws {
         switch Verdict.joint(verdicts) {
         case .met, nil: return

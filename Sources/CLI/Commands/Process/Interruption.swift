@@ -1,14 +1,14 @@
 import Foundation
 import Synchronization
 
-/// Ctrl-C: the first asks for what is known so far, one more ends the program.
+/// Handles Ctrl-C. The first requests the results so far, and the second ends the program.
 enum Interruption {
     /// As shells report it: 128 + SIGINT.
     static let exitStatus: Int32 = 130
 
     static var isRequested: Bool { firstInterruption.load(ordering: .relaxed) != never }
 
-    /// Seconds since the first; 0 where there was none.
+    /// Seconds since the first interrupt; 0 if there was none.
     static var age: Double {
         let first = firstInterruption.load(ordering: .relaxed)
         return first == never ? 0 : Double(milliseconds - first) / 1000
@@ -47,8 +47,8 @@ enum Interruption {
         pthread_sigmask(SIG_UNBLOCK, &interrupts, nil)
     }
 
-    /// For work that does not ask whether it was interrupted: the next signal ends the program, as signals do. Whether
-    /// there was one before stays known.
+    /// For work that does not check for interruption: the next signal ends the program as usual. An earlier interrupt
+    /// is still remembered.
     static func uninstall(signals: [Int32]) {
         for number in signals { signal(number, SIG_DFL) }
     }

@@ -1,9 +1,10 @@
 import Foundation
 
-/// A broken invariant is a bug of Rehearse's: say so and how to repeat it, with a status of its own.
+/// A broken invariant is a bug in Rehearse. This reports it with instructions to reproduce it, and exits with a
+/// dedicated status.
 enum InvariantFailure {
-    /// Catches what a failed precondition raises, and the main thread's stack when it is full. `context` says how to
-    /// repeat the run.
+    /// Catches the signals of a failed precondition and of a stack overflow on the main thread. `context` describes how
+    /// to reproduce the run.
     static func install(context: String = "") {
         let text = "rehearse: an invariant of the simulator is broken; this is a bug, please report it. \(context)\n"
         let bytes = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: text.utf8.count)
@@ -20,7 +21,7 @@ enum InvariantFailure {
         for number in [SIGILL, SIGTRAP, SIGABRT, SIGSEGV, SIGBUS, SIGFPE] { sigaction(number, &action, nil) }
     }
 
-    /// A handler can't run on a stack that is full. Given to the thread that asks first.
+    /// A signal handler can't run on an overflowed stack. This alternate stack goes to the first thread that uses it.
     private static let spareStack: Void = {
         let size = 1 << 16
         var stack = stack_t()
@@ -30,6 +31,6 @@ enum InvariantFailure {
     }()
 }
 
-/// Bytes that a signal handler may write: set before the run, read when it is too late to make any. Global, because a
-/// signal handler captures nothing.
+/// The message that a signal handler writes. It is prepared before the run, because a handler can't allocate. Global,
+/// because a signal handler captures nothing.
 nonisolated(unsafe) private var lastWords = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: 0)

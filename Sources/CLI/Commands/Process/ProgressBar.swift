@@ -1,6 +1,6 @@
 import Wording
 
-/// One line on a terminal's standard error while replications run, if that takes longer than a second.
+/// A progress line on a terminal's standard error, shown if the runs take longer than 1 s.
 struct ProgressBar {
     var total: Int
     /// The current activity, shown before the bar.
@@ -16,7 +16,7 @@ struct ProgressBar {
     }
 
     mutating func show(_ done: Int) {
-        // A case of a large cluster takes minutes.
+        // One run of a large cluster takes minutes.
         if !hasExplainedDelay, Interruption.age > 1 {
             hasExplainedDelay = true
             clear()
@@ -37,7 +37,7 @@ struct ProgressBar {
         Console.write("\r\(line)\u{1b}[K")
     }
 
-    /// Takes the line away.
+    /// Erases the line.
     mutating func clear() {
         if isShown { Console.write("\r\u{1b}[K") }
         isShown = false

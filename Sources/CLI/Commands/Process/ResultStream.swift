@@ -5,7 +5,7 @@ protocol TextOutput {
     func write(_ text: String)
 }
 
-/// Standard output, for results only: buffered, and complete or an error.
+/// Buffered standard output, for results only. Incomplete output is an error.
 final class ResultStream: TextOutput {
     /// EX_IOERR of sysexits.h.
     static let writeFailure: Int32 = 74
@@ -18,11 +18,11 @@ final class ResultStream: TextOutput {
         if buffer.count >= ResultStream.chunk { flush() }
     }
 
-    /// A line of text for people. Of what would control a terminal only headings are kept.
+    /// Writes a human-readable line. All terminal control sequences except those for headings are removed.
     func line(_ text: String = "") { write(Console.printable(text) + "\n") }
 
-    /// Hands everything to the system. Ends the program where that fails: quietly where the reader has gone, which is
-    /// no error (`rehearse run ... | head`), with a message otherwise.
+    /// Writes the buffered output, and ends the program if that fails. A closed pipe is not an error (`rehearse run ...
+    /// | head`) and ends it silently; other failures print a message.
     func flush() {
         var written = 0
         while written < buffer.count {

@@ -55,7 +55,7 @@ struct AdviceReport {
     }
 }
 
-/// Described in docs/results.md.
+/// The result's fields are described in docs/results.md.
 extension AdviceReport {
     var result: AdviseResult {
         let envelope = options.envelope("advise", loaded)
@@ -81,15 +81,15 @@ extension AdviceReport {
         }
     }
 
-    /// The placement after the change that is advised first. Servers have names only if the change says which one
-    /// goes where.
+    /// The placement after the first recommended change. Servers have names only if the change assigns each of them to
+    /// a worker.
     private var proposed: AdviseResult.Proposed? {
         guard let proposal = best?.proposal else { return nil }
         let servers = servers(of: Situations(proposal.model).likeliest) { proposal.names?[$0] }
         return AdviseResult.Proposed(title: proposal.title, servers: servers)
     }
 
-    /// By the index of their shard.
+    /// The slot ranges, by shard index.
     private var slots: [AssumedPlacement.SlotRange] {
         let parts = model.standing.layout(model.shape).parts
         return (0..<model.shape.masters).compactMap { master in
@@ -101,7 +101,7 @@ extension AdviceReport {
 
     private var placement: AssumedPlacement {
         let situations = table.situations
-        // One of many equally likely placements says little.
+        // One of many equally likely placements is not informative.
         let all = situations.all
         let alike = situations.isKnown ? 1 : all.count { $0.probability > 0.9 * all[0].probability }
         return AssumedPlacement(
@@ -165,10 +165,10 @@ extension AdviceReport {
         return judged.verdict.conditional(onlyIf)
     }
 
-    /// Intervals cover only simulation noise, so a verdict that depends on a guessed value says so.
+    /// Intervals cover only simulation noise, so a verdict that depends on an estimated value says so.
     private func reservation(_ judged: JudgedProposal) -> String? {
-        // Without it the verdict would be another: nothing else is better, or nothing else worse. What harms though
-        // something is better does so for the sake of those that survive.
+        // A measure is decisive if it is the only one that is better, or the only one that is worse. An improvement is
+        // not decisive if the proposal harms anyway, because that verdict is based on survival.
         let decisive = judged.measures.first { measure in
             measure.effect != .none && judged.measures.count { $0.effect == measure.effect } == 1
                 && !(measure.effect == .better && judged.verdict == .harms) && isGuessed(measure.restsOn)

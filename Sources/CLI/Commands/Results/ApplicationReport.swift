@@ -32,7 +32,7 @@ enum ApplicationReport {
 
     /// The simulated downtime of the servers alone. A client adds to it.
     ///
-    /// - Parameter engine: of the lab's servers, which need not be the model's.
+    /// - Parameter engine: the engine of the lab's servers, which may differ from the model's.
     static func forecast(
         _ model: SystemModel, _ scenario: Scenario, on engine: Engine, seed: UInt64, workers: Int
     ) -> String? {

@@ -2,9 +2,9 @@ import Advice
 import Results
 import Statistics
 
-/// The end of an answer: the one change that helps most, with its figure before and after, and where there is more.
+/// The end of a result: the most helpful change, its figure before and after, and where to find more.
 struct BestChangeReport {
-    /// Nil if nothing helps beyond chance.
+    /// Nil if no change helps significantly.
     let best: BestChange?
     let modelPath: [String]
     /// The `--set` options of the model.
@@ -21,7 +21,7 @@ struct BestChangeReport {
 }
 
 extension Measure {
-    /// The unit and the two values as results have them: durations are in ms.
+    /// The unit and the two values in the units of results: durations are in ms.
     var inResults: (unit: AdvisedChange.Unit, before: EstimateValue, after: EstimateValue) {
         switch unit {
         case .duration: (.ms, EstimateValue(before, scale: 1e-6), EstimateValue(after, scale: 1e-6))

@@ -8,24 +8,24 @@ import Statistics
 import SystemModel
 import Wording
 
-/// The answer of `clients`.
+/// The result of `clients`.
 struct ClientsReport {
-    /// One fault, and when each client is back after it.
+    /// One fault, and each client's recovery time after it.
     struct Answer {
         let scenario: Scenario
         let study: ClientStudy
     }
 
-    /// At least one.
+    /// Never empty.
     let answers: [Answer]
-    /// The scenario's, where it is the model's.
+    /// The name of the scenario, if it is one of the model's files.
     let fileName: String?
     let options: StudyOptions
     let loaded: LoadedModel
     /// This command's own arguments, as given.
     let arguments: [String]
 
-    /// For the first fault that a client's settings can do something about.
+    /// The best change for the first fault that a client's settings can mitigate.
     private var ending: BestChangeReport { options.ending(answers.compactMap(\.study.bestChange).first) }
 
     private var notes: [String] {

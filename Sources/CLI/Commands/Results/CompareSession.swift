@@ -15,7 +15,7 @@ struct CompareSession: Sendable {
     let model: SystemModel
     let scenario: Scenario
     let forecast: StageForecast
-    /// ns.
+    /// In ns.
     let interval: Int64
     let connection: ConnectionOptions
     /// redis-cli with this cluster's connection options.
@@ -23,9 +23,9 @@ struct CompareSession: Sendable {
     let output: String
     let replaces: Bool
 
-    /// Between two looks at what was recorded.
+    /// The interval between checks of the recording.
     private static let look = Duration.milliseconds(100)
-    /// Nodes found within this time of the first one are shown the command; ns.
+    /// The command is shown for servers that are found within this time of the first one, in ns.
     private static let gathering: Int64 = 2_000_000_000
 
     /// Throws RecordingError or LiveClusterError.
@@ -39,7 +39,7 @@ struct CompareSession: Sendable {
             observer: LiveObserver(entries: inbox.add, problem: { Console.error($0) }))
         var comparison = LiveComparison(
             header: Recording.Header(startedAt: 0, interval: interval / 1000), base: model)
-        // `stop` reports why it failed.
+        // `stop` reports why the recorder failed.
         let failure = Task { do { try await recorder.wait() } catch { inbox.close() } }
         defer { failure.cancel() }
         let start = ContinuousClock.now
@@ -108,7 +108,7 @@ struct CompareSession: Sendable {
     }
 }
 
-/// Entries on their way from the recorder's thread.
+/// A queue of entries from the recorder's thread.
 private final class EntryInbox: Sendable {
     private let state = Mutex((entries: [Recording.Entry](), isClosed: false))
 
@@ -121,7 +121,7 @@ private final class EntryInbox: Sendable {
         }
     }
 
-    /// Nothing is recorded any more.
+    /// Marks the end of the recording.
     func close() { state.withLock { $0.isClosed = true } }
 
     var isClosed: Bool { state.withLock { $0.isClosed } }

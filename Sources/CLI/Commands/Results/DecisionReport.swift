@@ -6,7 +6,8 @@ struct SchedulerRules {
     let version: KubernetesVersion
     let reason: String
 
-    /// By the newest kubelet among the nodes; that of the reference deployment where none says its version.
+    /// Chooses by the newest kubelet among the workers. If none reports its version, uses that of the reference
+    /// deployment.
     static func nearest(to nodes: [KubernetesNode]) -> SchedulerRules {
         guard let release = KubernetesVersion.release(of: nodes) else {
             return SchedulerRules(
@@ -24,7 +25,7 @@ struct DecisionReport {
     /// Nil if the pod stays pending.
     let chosen: String?
 
-    /// `nodes`, `chosen` and `tied` are a promise; so are the keys of a node.
+    /// `nodes`, `chosen`, `tied` and the keys of a node are a stable interface.
     var result: PodPlacementResult {
         let scored = decision.nodes.first { !$0.scores.isEmpty }
         return PodPlacementResult(

@@ -4,10 +4,10 @@ import RedisCluster
 import Runbook
 import SystemModel
 
-/// How to inflict a scenario's first step on a live cluster, for its owner to run.
+/// The commands that inject a scenario's first step into a live cluster, for its owner to run.
 struct FaultCommand {
     let scenario: Scenario
-    /// Says whether the servers are pods.
+    /// Used to tell whether the servers are pods.
     let model: SystemModel
     let servers: [ObservedServer]
     let masters: [NodeName]
@@ -36,11 +36,12 @@ struct FaultCommand {
         }
     }
 
-    /// Commands for several servers, or for those of another one, would be another fault where they hit only one.
+    /// If a step targets several servers, or the servers of another one, a command that hits only one would be a
+    /// different fault.
     private func isOneServer(_ target: Target) -> Bool {
         switch target {
         case .process, .pod: true
-        // On its worker's network a pod shares its address with others, and can't be found by it.
+        // A pod on the host network shares its address with other pods, so the address does not identify it.
         case .masters(count: 1), .replicas(count: 1): !(pods?.usesHostNetwork ?? false)
         case .masters, .replicas, .shard, .replicasOf, .sameAs, .successorOf, .node, .workerOf, .all, .union: false
         }
@@ -73,7 +74,7 @@ struct FaultCommand {
         }
     }
 
-    /// The server that the target means, or one that it may mean.
+    /// The server that the target selects, or one that it may select.
     private func server(_ target: Target) -> ObservedServer? {
         let owners = masters.compactMap { name in servers.first { $0.id == name } }
         let others = servers.filter { !masters.contains($0.id) }

@@ -4,7 +4,7 @@ import Runbook
 import SystemModel
 import Wording
 
-/// A live server that is to be hit, and the commands that do it.
+/// A live server that a fault targets, and the commands that inject the fault.
 protocol FaultVictim {
     var spoken: String { get }
 
@@ -32,7 +32,7 @@ struct ProcessVictim: FaultVictim {
 struct PodVictim: FaultVictim {
     enum Identity {
         case name(String)
-        /// All that a cluster tells of its pods.
+        /// The pod's address, which is all that a Redis Cluster reports about it.
         case address(String)
     }
 
@@ -61,8 +61,9 @@ struct PodVictim: FaultVictim {
         }
     }
 
-    /// The kernel spares the first process of a container signals from inside, SIGKILL and SIGSTOP too: they must come
-    /// from the pod's worker. The server need not be that first process, but shares its namespaces.
+    /// The kernel protects a container's first process from signals sent inside the container, even SIGKILL and
+    /// SIGSTOP, so they must come from the pod's worker. The server need not be that first process, but shares its
+    /// namespaces.
     private func signalCommands(_ action: Action) -> [String] {
         let (pods, told, label) =
             switch identity {
@@ -78,7 +79,7 @@ struct PodVictim: FaultVictim {
         ]
     }
 
-    /// Manifests that name no namespace were applied to the one that kubectl uses anyway.
+    /// Manifests without a namespace were applied to kubectl's default namespace.
     private var namespace: String {
         let namespace = deployment.roster.namespace
         return namespace == "default" ? "" : " --namespace \(Phrase.shellQuoted(namespace))"

@@ -11,7 +11,8 @@ import Wording
 extension ForecastReport {
     // MARK: Distribution
 
-    /// Where the distribution is written down: dense in the tail, and no further than the replications reach.
+    /// The probabilities at which the distribution is reported: dense in the tail, and only as far as the number of
+    /// runs allows.
     private static let shares: [Double] = {
         var shares: [Double] = [0, 0.01, 0.02]
         for step in 1...18 { shares.append(Double(step) * 0.05) }
@@ -50,7 +51,7 @@ extension ForecastReport {
 
     // MARK: What to ask next
 
-    /// Questions that a reader of this answer has next, with the commands that answer them.
+    /// Likely follow-up questions, with the commands that answer them.
     var related: [RunResult.RelatedQuestion] {
         let deletesPods = scenario.timeline.contains { if case .deletePod = $0.action { true } else { false } }
         guard deletesPods else { return [] }
@@ -61,12 +62,12 @@ extension ForecastReport {
         ]
     }
 
-    /// Those that do not belong to the scenario.
+    /// The overrides that are not scenario parameters.
     var modelOverrides: [String] { overrides.filter { !$0.hasPrefix("scenario.") } }
 
     // MARK: Placement
 
-    /// Where each server begins: as the model pins it, or the likeliest that the scheduler draws.
+    /// Each server's initial placement: as the model pins it, or the scheduler's most likely choice.
     var placement: ServerPlacement? {
         switch model.deployment {
         case .processes(let deployment):

@@ -6,7 +6,7 @@ import RedisCluster
 import Results
 import SystemModel
 
-/// A forecast with everything that repeats it.
+/// A forecast with everything needed to reproduce it.
 struct ForecastReport {
     let model: SystemModel
     let modelPath: [String]
@@ -20,14 +20,14 @@ struct ForecastReport {
     var verdicts: [Verdict] = []
     /// The observations of a real incident, if the scenario's file has any.
     var observed: ObservedReport? { ObservedReport(scenario, in: table) }
-    /// Nil if the number of replications was given.
+    /// Nil if the number of runs was given.
     var precision: ReplicationPlan.Reached?
     let envelope: ResultEnvelope
-    /// Where it was asked for.
+    /// Nil unless it was requested.
     let sensitivity: Sensitivity?
-    /// How many keys there are, where the model's demand says.
+    /// The number of keys, if the model's workload gives it.
     var keys: Double?
-    /// And how many writes a second.
+    /// The writes per second, if the model's workload gives them.
     var writes: Double?
     /// The problems that remain at the end; nil if there are none.
     var remains: EndState?
@@ -40,10 +40,10 @@ struct ForecastReport {
     /// The remedy, if the fault does not end by itself.
     var intervention: Intervention?
     var cases: [ExampleCase] = []
-    /// The picture of the median case.
+    /// The picture of the median run.
     var picture: Scene?
 
-    /// Nil if no two shards are without writes at once.
+    /// Nil if no two shards are ever down at the same time.
     var shards: ShardDowntime? {
         ShardRecovery(table)?.downtime(
             of: model.standing.masters(model.shape).count, needsAll: model.conf.requireFullCoverage)

@@ -7,7 +7,7 @@ import Results
 import Statistics
 import SystemModel
 
-/// The forecast for programs: JSON and YAML, described in docs/results.md. Names and units here are a promise.
+/// The forecast as JSON and YAML, described in docs/results.md. Names and units are a stable interface.
 extension ForecastReport {
     var result: RunResult {
         let probabilities = RunResult.Probabilities(
@@ -56,7 +56,7 @@ extension ForecastReport {
         if case .kubernetes(let deployment) = model.deployment { deployment.placement == nil } else { false }
     }
 
-    /// Nil if the scenario hits servers: the stages are then theirs.
+    /// Nil if the scenario targets servers, because the stages then refer to those.
     private var meaningOfStages: String? {
         scenario.timeline.contains { $0.action.hitsServers } ? nil : scenario.timeline.first?.action.meaningOfStages
     }

@@ -4,7 +4,7 @@ import Results
 import Statistics
 import Wording
 
-/// The answer of `losses`.
+/// The result of `losses`.
 struct LossesReport {
     let study: WriteLossStudy
     let options: StudyOptions
@@ -25,7 +25,7 @@ struct LossesReport {
         ] + (wholeShards.map { [$0] } ?? [])
     }
 
-    /// No setting brings back what was on one machine only.
+    /// No setting can recover data that was on only one worker.
     private var wholeShards: String? {
         let rows = study.rows.filter { $0.protection == .none && $0.wholeShard.count > 0 }
         guard let worst = rows.max(by: { $0.wholeShard.value < $1.wholeShard.value }) else { return nil }

@@ -10,7 +10,7 @@ struct MachineLossesText {
     let losses: MachineLosses
     let table: SafetyTable
 
-    /// The answer of `advise`: what a zone takes with it beside any machine.
+    /// The headline of `advise`: the effects of losing any worker, and of losing a zone.
     var verdict: String {
         let fatal = losses.fatalDomains
         let isProven = (losses.losses + losses.domains).allSatisfy(\.verdict.isSurvival)
@@ -24,7 +24,7 @@ struct MachineLossesText {
             let start = losses.fatal.isEmpty ? "\(zone) is not" : "Other fatal losses"
             return "\(ofMachines) \(start): \(told.joined(separator: "; "))\(more)."
         }
-        // If a machine's loss is fatal, its zone's loss adds nothing.
+        // If a worker's loss is fatal, its zone's loss adds nothing.
         guard losses.fatal.isEmpty else { return ofMachines }
         if isProven {
             return ofMachines.replacing("any one machine", with: "any one machine, or of a whole \(kind),")
@@ -54,7 +54,7 @@ struct MachineLossesText {
     /// The rounding error of sums of probabilities.
     private static let nothing = 1e-9
 
-    /// No machine's loss alone is likelier fatal than not.
+    /// The sentence for when no single worker's loss is more likely fatal than not.
     private var whatever: String {
         let risk = 1 - losses.anySurvived
         // While the roles are assumed, any server may be a master.

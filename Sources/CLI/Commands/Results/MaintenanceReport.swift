@@ -8,7 +8,7 @@ import Statistics
 import SystemModel
 import Wording
 
-/// The answer of `maintenance`.
+/// The result of `maintenance`.
 struct MaintenanceReport {
     let study: MaintenanceStudy
     let options: StudyOptions
@@ -45,7 +45,7 @@ struct MaintenanceReport {
         return notes
     }
 
-    /// An unbudgeted drain that a hand-over lengthens, without and with it.
+    /// A drain without a PDB that a handover makes longer: its results without and with the handover.
     private var handOverInVain: (plain: MaintenanceStudy.Row, slower: MaintenanceStudy.Row)? {
         guard !isBudgeted else { return nil }
         for plain in study.rows where !plain.work.failoverFirst && !plain.work.hasBudget {
@@ -74,7 +74,7 @@ struct MaintenanceReport {
         return ([restart(plain)] + [drains, drift].compactMap(\.self)).joined(separator: " ")
     }
 
-    /// The first operation, as the files have it, that leaves a fatal worker or zone behind.
+    /// The first operation, as configured in the files, that leaves a worker or zone whose loss is fatal.
     private var drift: String? {
         let own = study.rows.filter { !$0.work.failoverFirst && !$0.work.hasBudget && $0.end == .done }
         guard let row = own.first(where: { $0.drift != nil }), let drift = row.drift else { return nil }
@@ -120,7 +120,7 @@ struct MaintenanceReport {
         return "with " + ways.joined(separator: " and ")
     }
 
-    /// The worst and the best of those that are done.
+    /// Describes the worst and the best of the drains that finish.
     private var drains: String? {
         let all = study.rows.filter { row in if case .drain = row.work.work { !row.movesNobody } else { false } }
         let done = all.filter { $0.end == .done }
@@ -131,7 +131,7 @@ struct MaintenanceReport {
                 ? nil : "kubectl drain hangs on every worker: the PodDisruptionBudget blocks an eviction."
         }
         let left = leftBehind(done).map { "\($0) " } ?? ""
-        // Drains as the files have them come before those with a budget that was added here.
+        // Drains as configured in the files come before those with a PDB that was added here.
         let hanging = all.filter { $0.done.count < $0.done.trials }
         let own = hanging.filter { !$0.work.hasBudget }
         let refused = (own.isEmpty ? hanging : own).min { $0.done.value < $1.done.value }
@@ -166,7 +166,7 @@ struct MaintenanceReport {
         return "\(many) \(words(example))\(often) \(initial)\(sentence.dropFirst())"
     }
 
-    /// - Parameter row: of the drain that is done in the fewest cases.
+    /// - Parameter row: the drain that finishes in the fewest runs.
     private func refusal(_ row: MaintenanceStudy.Row) -> String {
         guard !row.work.hasBudget else {
             return " A PodDisruptionBudget with maxUnavailable 1 would make the \(row.work.work.name) hang."

@@ -6,7 +6,7 @@ enum ModelBounds {
     private static let newest = [ServerVersion.Product.valkey, .redis].compactMap { Engine.newest(of: $0)?.version }
         .map { "\($0.product.spoken) \($0.number)" }.joined(separator: " and ")
 
-    /// As docs/accuracy.md has it.
+    /// Matches docs/accuracy.md.
     static let notModelled = [
         "The steps of a resharding, and atomic slot migration: keys take their time, and then all slots change hands "
             + "at once.",

@@ -7,7 +7,7 @@ import Survival
 import SystemModel
 import Wording
 
-/// Where the pods can land, and what that means for masters and replicas.
+/// Where the pods can be scheduled, and the consequences for masters and replicas.
 struct PlacementReport {
     let model: SystemModel
     let version: KubernetesVersion
@@ -67,7 +67,7 @@ struct PlacementReport {
         }
     }
 
-    /// Masters on each node that has one, the most first.
+    /// The master count of each worker that has a master, in descending order.
     private func split(_ assignment: [Placement]) -> [Int] {
         let nodes = assignment.prefix(shape.masters).compactMap(\.node)
         return Set(nodes).map { node in nodes.count { $0 == node } }.sorted(by: >)
@@ -92,7 +92,7 @@ struct PlacementReport {
         return "\(today.joined(separator: " ")) If the pods are recreated, \(future)."
     }
 
-    /// The verdict for workers that hold neither a whole shard nor too many masters, unless it is a survival.
+    /// The verdict for workers that hold neither a whole shard nor too many masters, unless their loss is survived.
     private func otherHarms(_ situation: Situation) -> String? {
         let state = ClusterState(model)
         let others = state.faults(of: .loseWorker).filter { situation.losing(machine: $0.placeName).recovers }
@@ -105,7 +105,7 @@ struct PlacementReport {
         return "That is no proof, because this is unknown: \(needs.map { words.gap($0).text }.joined(separator: "; "))."
     }
 
-    /// Where the files say that the pods are.
+    /// The pods' placement according to the files.
     private var pinned: [String?]? {
         if case .kubernetes(let deployment) = model.deployment { deployment.placement } else { nil }
     }
@@ -156,7 +156,7 @@ struct PlacementReport {
         let zones = (zones?.domains ?? []).map { domain in
             PlaceResult.Zone(kind: domain.kind, label: domain.key, value: domain.name, machines: domain.machines)
         }
-        // The pods of one set are called after it, in the order of their ordinals.
+        // The pods of a single StatefulSet are named after it, in the order of their ordinals.
         let hasUsualNames = roster.names == roster.names.indices.map { "\(sets)-\($0)" }
         let controller = roster.sets[0].controller
         var reasons: [String] = []
@@ -172,7 +172,7 @@ struct PlacementReport {
             pending: reasons.isEmpty ? nil : reasons, provenance: envelope.provenance)
     }
 
-    /// The interval of a share of trials; an exact probability has none.
+    /// The interval of a fraction of trials. An exact probability has none.
     private func interval(_ probability: Double) -> Interval? {
         guard let trials = distribution.trials else { return nil }
         return Proportion(Int((probability * Double(trials)).rounded()), of: trials)?.wilson()

@@ -3,8 +3,8 @@ import Survival
 import SystemModel
 import Wording
 
-/// Downtime that the files show before any fault. It leads every answer: a headline about faults would hide it, or
-/// blame a worker for it.
+/// Downtime that the files show before any fault. It comes first in every result, because a headline about faults would
+/// hide it or blame a worker for it.
 struct PresentOutage {
     /// In lower case, for a headline.
     let clause: String

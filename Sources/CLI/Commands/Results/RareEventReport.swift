@@ -3,7 +3,7 @@ import Results
 import Statistics
 import SystemModel
 
-/// A rare event's probability with everything that repeats it.
+/// A rare event's probability, with everything needed to reproduce it.
 struct RareEventReport {
     let model: SystemModel
     let scenario: Scenario
@@ -13,7 +13,7 @@ struct RareEventReport {
     let estimate: RareEventEstimate
     let envelope: ResultEnvelope
 
-    /// Described in docs/results.md. Names and units here are a promise.
+    /// Described in docs/results.md. Names and units are a stable interface.
     var result: RareResult {
         let causes = estimate.causes.map { cause in
             RareResult.Cause(

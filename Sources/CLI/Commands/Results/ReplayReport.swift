@@ -5,8 +5,8 @@ import Results
 import Statistics
 import SystemModel
 
-/// Recordings beside what the simulation makes of them: JSON and YAML, described in docs/results.md. Names and units
-/// here are a promise.
+/// Recordings compared with their simulation, as JSON and YAML. Described in docs/results.md; names and units are a
+/// stable interface.
 struct ReplayReport {
     let comparison: ReplayComparison
     /// The path of each recording.

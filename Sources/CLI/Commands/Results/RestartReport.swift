@@ -7,7 +7,7 @@ import Statistics
 import SystemModel
 import Wording
 
-/// The answer of `restart`.
+/// The result of `restart`.
 struct RestartReport {
     let race: RestartRace
     let options: StudyOptions
@@ -34,7 +34,7 @@ struct RestartReport {
 
     private var answer: String {
         guard loaded.model.shape.isReplicated else { return answerWithoutReplicas }
-        // One time, as after Ctrl-C, says nothing of all of them.
+        // A single point, as after Ctrl-C, does not describe a curve.
         let curves = race.curves.filter { $0.points.count > 1 }
         let races = curves.map(RestartReport.race)
         guard let first = races.first else { return "Nothing is known yet." }
@@ -45,7 +45,7 @@ struct RestartReport {
             + (asModelled.map { " \($0)" } ?? "")
     }
 
-    /// Shares of the cases that leave no doubt worth a plan.
+    /// Fractions of runs beyond which an outcome is treated as certain for planning.
     private static let (seldom, nearlyAlways) = (0.05, 0.95)
 
     /// "a master that is back within 6 s keeps its slots, one that is away for 8 s loses them to its replica (...)".

@@ -10,15 +10,15 @@ import Wording
 /// and its validation.
 struct ResultEnvelope {
 
-    /// `run` of `rehearse.run/v1`.
+    /// The name in the format identifier: `run` in `rehearse.run/v1`.
     let name: String
-    /// As a shell takes it; without what only changes the form of the answer.
+    /// The shell command, without options that only affect formatting.
     let command: String
-    /// As they were read.
+    /// The input files as they were read.
     let inputs: [InputFile]
     /// The `--set` options.
     let settings: [String]
-    /// Guesses first.
+    /// Estimates come first.
     let assumptions: [Assumption]
     let notModelled: [String]
     let evidence: [String]
@@ -29,7 +29,7 @@ struct ResultEnvelope {
     /// The unverified condition under which the advice was simulated.
     private var advisedOnlyIf: String?
 
-    /// - Parameter arguments: what reaches the result, in a fixed order; `--set` options are added.
+    /// - Parameter arguments: the arguments that affect the result, in a fixed order. `--set` options are appended.
     init(
         _ name: String, arguments: [String], inputs: [InputFile], settings: [String], assumptions: [Assumption],
         notModelled: [String] = ModelBounds.notModelled, evidence: [String]
@@ -43,9 +43,9 @@ struct ResultEnvelope {
         self.evidence = evidence
     }
 
-    /// The shell command that repeats a result.
+    /// The shell command that reproduces a result.
     static func command(_ name: String, _ arguments: [String], _ settings: [String]) -> String {
-        // The word of a chart is its options, which are quoted already.
+        // A chart's word consists of its options, which are already quoted.
         (["rehearse", name] + arguments + settings.flatMap { ["--set", $0] })
             .map { GeneratedText.named($0) == nil ? Phrase.shellQuoted($0) : $0 }.joined(separator: " ")
     }
@@ -57,7 +57,7 @@ struct ResultEnvelope {
 
     /// The envelope for simulations of one model.
     ///
-    /// - Parameter scenario: the one whose file was read, if one was.
+    /// - Parameter scenario: the scenario whose file was read, if any.
     init(_ name: String, arguments: [String], loaded: LoadedModel, scenario: String?, settings: [String]) {
         self.init(
             name, arguments: arguments, inputs: loaded.inputFiles(scenario: scenario), settings: settings,

@@ -11,13 +11,13 @@ struct RoleNotice {
     private let loaded: LoadedModel
     private let state: ClusterState
     private let name: String
-    /// The model's, and then options.
+    /// The model's paths, followed by options.
     private let arguments: [String]
     private let settings: [String]
 
     /// - Parameters:
-    ///   - name: the command's, which is asked again.
-    ///   - arguments: the model's paths, and the options that reach the answer.
+    ///   - name: the name of the command to run again.
+    ///   - arguments: the model's paths, and the options that affect the result.
     init(_ name: String, _ loaded: LoadedModel, arguments: [String], settings: [String]) {
         self.name = name
         self.loaded = loaded
@@ -47,7 +47,7 @@ struct RoleNotice {
 
     private var query: String { ServerShell(loaded.model).redis(0, "CLUSTER NODES") }
 
-    /// In one line; nil if the roles are known.
+    /// The notice in one line; nil if the roles are known.
     var text: String? {
         guard areAssumed else { return nil }
         return
@@ -57,7 +57,8 @@ struct RoleNotice {
             .joined(separator: " ")
     }
 
-    /// No pod runs, and the files don't count replicas. Where pods run, the condition of survival says so.
+    /// Whether no pod runs and the files don't give the replica counts. If pods run, the survival condition states that
+    /// assumption.
     private var assumesReplicasOfManifests: Bool {
         !loaded.model.evidence.roles.knowsReplicas && !state.knowsPlacement
     }
@@ -73,13 +74,13 @@ struct RoleNotice {
             + (assumesReplicasOfManifests ? " Nothing says that the other pods are their replicas." : "")
     }
 
-    /// Asks any server, and then the same question again.
+    /// A command that queries any server and then repeats the analysis.
     private var command: String {
         let paths = Array(arguments.prefix { !$0.hasPrefix("--") })
         guard !paths.contains("-") else {
             return "\(query) > nodes.txt    # and name nodes.txt beside the model"
         }
-        // Leave the replication count and the seed out of the suggested command.
+        // Leave the run count and the seed out of the suggested command.
         var options: [String] = []
         var rest = arguments.dropFirst(paths.count)
         while let option = rest.popFirst() {
@@ -98,7 +99,7 @@ struct RoleCondition {
     private var applies: Bool { !state.knowsRoles && state.knowsPlacement }
     private var mayLackReplicas: Bool { applies && !state.model.evidence.roles.knowsReplicas }
 
-    /// Changes are tried on a cluster whose masters have replicas. Nil if that is known.
+    /// Changes are evaluated on a cluster whose masters have replicas. Nil if that is known to be true.
     var forAdvice: String? { mayLackReplicas ? "every master has a replica" : nil }
 
     /// A sentence that is true for any roles; nil if the roles change nothing.

@@ -5,10 +5,10 @@ import Statistics
 import SystemModel
 import Wording
 
-/// Which guess moves a forecast most: each alone halved and doubled.
+/// Finds the estimate that affects a forecast most, by halving and doubling each one in turn.
 struct Sensitivity {
-    /// Replications compared: enough to tell effects of a tenth of a second, and few, because there are two runs for
-    /// each guess.
+    /// The number of runs compared. It is enough to detect effects of 0.1 s, and is kept low because each estimate
+    /// needs two forecasts.
     static let mostReplications = 200
 
     struct Setting {
@@ -16,16 +16,16 @@ struct Sensitivity {
         var low: SensitivityStudy.Effect?
         var high: SensitivityStudy.Effect?
 
-        /// The larger change of the mean, either way, ns.
+        /// The larger change of the mean in either direction, in ns.
         var reach: Double {
             [low, high].compactMap { $0?.difference.value.magnitude }.max() ?? 0
         }
     }
 
     let study: SensitivityStudy
-    /// The one that moves most first; equals in the environment's order.
+    /// Sorted by effect, largest first. Ties keep the environment's order.
     let settings: [Setting]
-    /// False after Ctrl-C: some guesses were not varied.
+    /// False after Ctrl-C: some estimates were not varied.
     let isComplete: Bool
 
     init(

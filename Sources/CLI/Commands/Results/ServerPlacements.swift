@@ -4,8 +4,8 @@ import SystemModel
 
 extension ServerPlacement {
     /// - Parameters:
-    ///   - machines: all of them, those without a server too.
-    ///   - servers: each one's machine; nil if it has none.
+    ///   - machines: all workers or hosts, including those without a server.
+    ///   - servers: the worker or host of each server; nil if it has none.
     init(_ model: SystemModel, on machines: [String], _ servers: [String?], probability: Double) {
         func server(_ index: Int) -> Server {
             let master = model.shape.master(of: index)

@@ -4,8 +4,8 @@ import Statistics
 
 extension ShardRecovery {
     /// - Parameters:
-    ///   - shards: how many have slots at first.
-    ///   - needsAll: `cluster-require-full-coverage`.
+    ///   - shards: the number of shards that initially have slots.
+    ///   - needsAll: the value of `cluster-require-full-coverage`.
     func downtime(of shards: Int, needsAll: Bool) -> ShardDowntime {
         let moments = moments.enumerated().map { index, time in
             ShardDowntime.Moment(

@@ -2,7 +2,7 @@ import Assessment
 import Statistics
 import Wording
 
-/// Figures of studies as people read them.
+/// Human-readable formats for the figures of studies.
 extension Phrase {
     static func share(_ share: Share) -> String { "\(percent(share.value)) (\(percentInterval(share.interval)))" }
 

@@ -6,7 +6,7 @@ import Statistics
 import SystemModel
 import Wording
 
-/// A sweep with everything that repeats it.
+/// A sweep with everything needed to reproduce it.
 struct SweepReport {
     let request: SweepRequest
     let result: SweepResult
@@ -14,7 +14,7 @@ struct SweepReport {
     var sweep: Sweep { request.sweep }
     var baselineName: String { sweep.alternatives[result.baseline].name }
 
-    /// Described in docs/results.md. Names and units here are a promise.
+    /// Described in docs/results.md. Names and units are a stable interface.
     var table: SweepTable {
         let envelope = request.envelope
         return SweepTable(
@@ -49,7 +49,7 @@ struct SweepReport {
         result.findings.map { ($0.alternative.name, $0.verdicts) }
     }
 
-    /// Expectations have no place in rows, and go to standard error.
+    /// Expectations don't fit into CSV rows, so they go to standard error.
     func writeCSV(to stream: ResultStream) {
         for finding in result.findings {
             VerdictReport.complain(finding.verdicts, about: finding.alternative.name)
@@ -78,7 +78,7 @@ struct SweepReport {
 extension DifferenceValue {
     init(_ difference: SweepResult.Difference, _ kind: Quantity.Kind) {
         let value = kind.rounded(difference.estimate.value)
-        // Only if the value could be taken for no difference in any run.
+        // Needed only if the value could be mistaken for no difference in any run.
         let isMistakable = !difference.isIdentical && value == 0
         self.init(
             value: value, interval: kind.rounded(difference.estimate.interval), visible: difference.isVisible,

@@ -2,7 +2,7 @@ import ClusterModel
 import Results
 import SystemModel
 
-/// A replication's story, line by line.
+/// The timeline of one run, line by line.
 struct TimelineReport {
     let model: SystemModel
     let scenario: Scenario
@@ -12,7 +12,7 @@ struct TimelineReport {
 
     private var story: Story { scene.story }
 
-    /// The pod's or process's name; the world's own events have none.
+    /// The name of the pod or server; empty for events that belong to no server.
     private func name(of process: Int) -> String { process < 0 ? "" : model.name(ofProcess: process) }
 
     var result: TimelineResult {

@@ -7,7 +7,7 @@ import Statistics
 import SystemModel
 import Wording
 
-/// The answer of `tradeoff`.
+/// The result of `tradeoff`.
 struct TradeoffReport {
     let tradeoff: TimeoutTradeoff
     let options: StudyOptions
@@ -43,7 +43,7 @@ struct TradeoffReport {
 
     private func seconds(_ point: TimeoutTradeoff.Point) -> String { Phrase.setting(Double(point.timeout) * 1e6) }
 
-    /// The shortest timeout that a false failover a month is not expected with.
+    /// The shortest timeout with less than one expected false failover per month.
     private var quiet: TimeoutTradeoff.Point? { tradeoff.points.first { $0.falseFailovers.total.value < 1 } }
 
     private var answer: String {

@@ -7,7 +7,7 @@ import SystemModel
 
 /// Expectations with their verdicts.
 enum VerdictReport {
-    /// One line each on standard error, for results that have no room for them.
+    /// Prints one line per verdict on standard error, for formats that can't include them.
     static func complain(_ verdicts: [Verdict], about source: String = "") {
         for verdict in verdicts {
             let cells = VerdictTable.cells(outcome(verdict))

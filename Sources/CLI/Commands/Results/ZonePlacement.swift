@@ -8,7 +8,7 @@ struct ZonePlacement {
     private let name: (Int) -> String
     /// Nil if the scheduler places the pods.
     private let situation: Situation?
-    /// All of one topology.
+    /// The domains, all of the same topology.
     let domains: [FaultDomain]
     private let everyDomain: [FaultDomain]
 
@@ -45,8 +45,8 @@ struct ZonePlacement {
         }
     }
 
-    /// For a known placement: what the loss of a zone takes, and which replicas should follow other masters; nil if it
-    /// takes nothing.
+    /// For a known placement: the effect of losing a zone, and which replicas should move to other masters; nil if the
+    /// loss has no effect.
     var present: String? {
         guard let situation else { return nil }
         let facts = domains.compactMap { domain -> String? in

@@ -1,11 +1,11 @@
 import Foundation
 import JSON
 
-/// A result of this program's, read for a few of its fields.
+/// A Rehearse result file, from which a few fields are read.
 struct AnswerFile {
     private let value: JSONValue
 
-    /// nil if there is none, or it is cut short.
+    /// Nil if the file is missing or truncated.
     init?(_ path: String) {
         guard let data = FileManager.default.contents(atPath: path),
             let value = try? JSONValue(parsing: Array(data)[...])
@@ -15,7 +15,7 @@ struct AnswerFile {
 
     private init(_ value: JSONValue) { self.value = value }
 
-    /// `null` where there is no such field.
+    /// `null` if there is no such field.
     subscript(_ name: String) -> AnswerFile {
         guard case .object(let members) = value else { return AnswerFile(.null) }
         return AnswerFile(members.first { $0.name == name }?.value ?? .null)

@@ -4,10 +4,10 @@ import Recording
 import RedisClient
 import Synchronization
 
-/// Runs the simulations, on a thread of their own: the forecast of the cluster, and the replay of each incident.
+/// Runs the simulations on a dedicated thread: the forecast of the cluster, and the replay of each incident.
 final class ClusterQuestions: Sendable {
     struct Verdict: Sendable {
-        /// Without its folder and ending.
+        /// The file name without its folder and extension.
         var name: String
         /// `agrees`, `disagrees`, `undecided`.
         var word: String
@@ -23,7 +23,7 @@ final class ClusterQuestions: Sendable {
 
     private let folder: String
     private let answers: ForecastFolder
-    /// How `import` reaches the cluster.
+    /// The connection options for `import`.
     private let access: [String]
     private let log: WatchLog
     private let listener: Listener
@@ -63,11 +63,11 @@ final class ClusterQuestions: Sendable {
 
     func add(recording path: String) { agenda.withLock { $0.add(recording: path) } }
 
-    /// Once a second.
+    /// Called once a second.
     ///
     /// - Parameters:
-    ///   - cluster: its `modelText`; nil while it is down or can't be seen.
-    ///   - addresses: of servers that answer.
+    ///   - cluster: the cluster's `modelText`; nil while it is down or can't be observed.
+    ///   - addresses: the addresses of servers that respond.
     func look(_ cluster: String?, addresses: () -> [String]) {
         let time = now
         let next = agenda.withLock { agenda in
@@ -160,7 +160,8 @@ final class ClusterQuestions: Sendable {
         listener.forecast(found)
     }
 
-    /// The import knows today's keys; with those of earlier days the model knows when something is full.
+    /// The import gives today's key count. Combined with earlier counts, it lets the model predict when a limit is
+    /// reached.
     private func growKeys() {
         let (demand, known) = (model + "/demand.yaml", answers.folder + "/keys.txt")
         guard let text = try? String(contentsOfFile: demand, encoding: .utf8),
@@ -212,7 +213,7 @@ final class ClusterQuestions: Sendable {
         return (low / 1000, high / 1000)
     }
 
-    /// Without gnuplot it has no charts, but its story all the same.
+    /// Without gnuplot the page has no charts, but still has its story.
     private func page(of stem: String, _ spent: inout Spending) throws {
         let page = ["report", stem + ".json", "-o", stem + ".html"]
         let words = answers.folder + "/report.txt"

@@ -13,22 +13,22 @@ final class FlightDesk: Sendable {
         var flight: FlightRecorder
         var counter = EventCounter()
         var facts: RecorderFacts
-        /// When the session's loop last turned, and when the recorder last delivered an entry.
+        /// When the session's loop last ran, and when the recorder last delivered an entry.
         var turned: Instant
         var heard: Instant
-        /// False once `--once` has taken its only look.
+        /// False once `--once` has made its only observation.
         var isLive = true
         var zones: [String: String] = [:]
-        /// µs.
+        /// In µs.
         var podsListedAt: Int64?
         /// The inputs of `facts.survival`.
         var judged: (revision: Int, placement: LiveSurvival.Placement)?
         /// The newest first.
         var incidents: [ClusterQuestions.Verdict] = []
-        /// The texts of the last second.
+        /// The texts generated in the last second.
         var texts: [Bool: (made: Instant, bytes: [UInt8])] = [:]
 
-        /// While any server answers, an entry comes every second.
+        /// While any server responds, an entry arrives every second.
         var currentFacts: RecorderFacts {
             let expectsEntries = flight.history.standing.servers.values.contains(where: \.answers)
             let oldest = expectsEntries ? min(heard, turned) : turned
@@ -38,7 +38,7 @@ final class FlightDesk: Sendable {
         }
     }
 
-    /// What all times count from.
+    /// The instant from which all times are measured.
     let origin: Instant
     private let store: IncidentStore
     private let options: RecordingOptions
@@ -46,7 +46,7 @@ final class FlightDesk: Sendable {
     private let pages: PageShelf
     private let state: Mutex<State>
 
-    /// - Parameter hasPods: kubectl is asked for the pods.
+    /// - Parameter hasPods: whether the pods are queried with kubectl.
     init(store: IncidentStore, facts: RecorderFacts, options: RecordingOptions, hasPods: Bool, origin: Instant) {
         (self.options, self.hasPods) = (options, hasPods)
         self.origin = origin
@@ -63,7 +63,7 @@ final class FlightDesk: Sendable {
     private var wallClock: Int64 { Int64(Date().timeIntervalSince1970 * 1e6) - now }
 
     private func perform(_ change: (inout FlightRecorder) -> [FlightRecorder.Write]) {
-        // In the lock, so that what was decided first is written first.
+        // Inside the lock, so that writes happen in the order in which they were decided.
         state.withLock { state in
             let writes = change(&state.flight)
             guard !writes.isEmpty else { return }
@@ -128,7 +128,7 @@ final class FlightDesk: Sendable {
         }
     }
 
-    /// Once a second: the loop turns.
+    /// Called once a second by the session's loop.
     func tick() {
         let time = now
         perform { $0.look(at: time) }
@@ -143,7 +143,7 @@ final class FlightDesk: Sendable {
 
     func save(_ words: String) { perform { $0.save(words) } }
 
-    /// Everything is written; a recording that grows is whole as it is, and goes on with the next recorder.
+    /// Writes everything. An ongoing recording is valid as it is, and the next recorder continues it.
     func finish() {
         state.withLock { $0.isLive = false }
         store.flush()
@@ -209,9 +209,9 @@ final class FlightDesk: Sendable {
         }
     }
 
-    /// For node_exporter's textfile collector, which has metrics of its own process.
+    /// The text for node_exporter's textfile collector, which has its own process metrics.
     ///
-    /// - Parameter isOnce: a single run, in which nothing was counted.
+    /// - Parameter isOnce: whether this is a single run, in which nothing was counted.
     func textfile(isOnce: Bool) -> String {
         let time = now
         return state.withLock { state in
@@ -224,7 +224,7 @@ final class FlightDesk: Sendable {
         }
     }
 
-    /// Made once a second at most, however many ask.
+    /// Generated at most once a second, regardless of the number of requests.
     func metrics(_ text: MetricText) -> [UInt8] {
         let time = now
         return state.withLock { state in
@@ -241,7 +241,7 @@ final class FlightDesk: Sendable {
 }
 
 extension RecorderFacts {
-    /// What the system says of this process.
+    /// Reads this process's resource usage from the system.
     mutating func measureProcess() {
         var usage = rusage()
         getrusage(__rusage_who_t(RUSAGE_SELF.rawValue), &usage)

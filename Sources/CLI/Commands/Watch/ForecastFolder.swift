@@ -9,7 +9,7 @@ struct ForecastFolder {
 
     var overview: String { folder + "/overview.json" }
 
-    /// The state of the cluster that the overview is about.
+    /// The state of the cluster that the overview describes.
     var cluster: String? {
         get { try? String(contentsOfFile: folder + "/cluster.txt", encoding: .utf8) }
         nonmutating set { try? Data((newValue ?? "").utf8).write(to: URL(filePath: folder + "/cluster.txt")) }

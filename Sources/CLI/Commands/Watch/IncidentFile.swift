@@ -1,6 +1,7 @@
 import Foundation
 
-/// A recording that grows while its incident lasts, whole at any moment: what a full disk cuts short is taken back.
+/// A recording that grows while its incident lasts. It is valid at any moment: a write that a full disk cuts short is
+/// rolled back.
 struct IncidentFile: ~Copyable {
     struct Failure: Error, CustomStringConvertible {
         var path: String
@@ -10,10 +11,10 @@ struct IncidentFile: ~Copyable {
 
     let path: String
     private let descriptor: Int32
-    /// Up to here all lines are whole.
+    /// The length up to which all lines are complete.
     private var length: Int64
 
-    /// Throws Failure. A file that is there is continued after its last whole line.
+    /// Throws Failure. An existing file is continued after its last complete line.
     init(path: String) throws(Failure) {
         self.path = path
         descriptor = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0o640)
@@ -28,7 +29,7 @@ struct IncidentFile: ~Copyable {
         close(descriptor)
     }
 
-    /// All of it or nothing. Throws Failure.
+    /// Appends the whole text or nothing. Throws Failure.
     mutating func append(_ text: String) throws(Failure) {
         let bytes = Array(text.utf8)
         var written = 0

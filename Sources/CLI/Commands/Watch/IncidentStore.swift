@@ -3,7 +3,7 @@ import Foundation
 import Recording
 import Synchronization
 
-/// The folder of incidents: writes what the flight recorder wants kept, on a queue of its own, and removes what is old.
+/// The folder of incidents. It writes the flight recorder's output on its own queue, and removes old incidents.
 final class IncidentStore: Sendable {
     struct Failure: Error, CustomStringConvertible { var description: String }
 
@@ -22,19 +22,19 @@ final class IncidentStore: Sendable {
     private let status = Mutex(Status())
     private let writing: Writing
 
-    /// On the queue only.
+    /// Accessed only on the queue.
     private final class Writing: @unchecked Sendable {
         var file: IncidentFile?
         /// The ongoing recording that an earlier recorder left unfinished.
         var interrupted: String?
-        /// What the disk had no room for.
+        /// Text that could not be written because the disk was full.
         var pending = ""
         /// The same for incidents that are over.
         var unwritten: [(name: String, text: String)] = []
         var hasComplained = false
     }
 
-    /// What is kept in memory while the disk is full, bytes.
+    /// The most bytes that are kept in memory while the disk is full.
     private static let mostPending = 16 << 20
 
     init(
@@ -56,8 +56,8 @@ final class IncidentStore: Sendable {
     var current: Status { status.withLock { $0 } }
 
     /// - Parameters:
-    ///   - wallClock: the recorder's time zero, µs since 1970.
-    ///   - interval: between two polls of a node during an incident, µs.
+    ///   - wallClock: the recorder's time zero, in µs since 1970.
+    ///   - interval: the polling interval of a server during an incident, in µs.
     func perform(_ actions: [FlightRecorder.Write], wallClock: Int64, interval: Int64) {
         guard !actions.isEmpty else { return }
         queue.async { [self] in
@@ -65,7 +65,7 @@ final class IncidentStore: Sendable {
         }
     }
 
-    /// Recordings that an earlier recorder had no time to judge, the newest last.
+    /// Recordings that an earlier recorder had no time to evaluate, the newest last.
     static func unjudged(in folder: String) -> [Retention.Kept] {
         kept(in: folder).filter { !FileManager.default.fileExists(atPath: "\(folder)/\($0.name).txt") }
     }
@@ -73,7 +73,7 @@ final class IncidentStore: Sendable {
     /// The next recording continues this one.
     func resume(_ name: String) { queue.async { [self] in writing.interrupted = name } }
 
-    /// Returns when everything that was asked for is written.
+    /// Returns when all requested writes are done.
     func flush() { queue.sync {} }
 
     private func perform(_ action: FlightRecorder.Write, _ wallClock: Int64, _ interval: Int64) {
@@ -112,7 +112,7 @@ final class IncidentStore: Sendable {
             do {
                 try writing.file?.append(text)
             } catch {
-                // Old ones make room for what happens now.
+                // Remove old incidents to make room for the current one.
                 guard clean(needs: Int64(text.utf8.count)) else { throw error }
                 try writing.file?.append(text)
             }
@@ -123,7 +123,7 @@ final class IncidentStore: Sendable {
             if !writing.hasComplained { log.say(.error, "an incident can't be written", ("reason", "\(error)")) }
             writing.hasComplained = true
         }
-        // What happened first matters most.
+        // The start of an incident matters most.
         if text.utf8.count <= IncidentStore.mostPending { writing.pending = text }
     }
 
@@ -146,7 +146,7 @@ final class IncidentStore: Sendable {
 
     // MARK: What is kept
 
-    /// Whether anything was removed.
+    /// Returns whether anything was removed.
     @discardableResult
     private func clean(needs: Int64 = 0) -> Bool {
         var kept = IncidentStore.kept(in: folder)
@@ -163,7 +163,7 @@ final class IncidentStore: Sendable {
         return !old.isEmpty
     }
 
-    /// Now and then.
+    /// Called periodically.
     func tidy() {
         queue.async { [self] in
             writeRest()

@@ -6,7 +6,7 @@ import Synchronization
 final class PageShelf: Sendable {
     private let folder: String
     private let queue = DispatchQueue(label: "rehearse.pages")
-    /// The last ones that were asked for; an empty one is being read.
+    /// The most recently requested pages. An entry without a response is still being read.
     private let pages = Mutex<[(name: String, answer: StatusAnswer?)]>([])
 
     private static let most = 4

@@ -5,7 +5,7 @@ import Synchronization
 final class ProductJob: Sendable {
     struct Result {
         var status: Int32
-        /// What it wrote to standard error first.
+        /// The start of the job's standard error.
         var complaint: String
         /// CPU time, µs.
         var cost: Int64
@@ -16,9 +16,9 @@ final class ProductJob: Sendable {
 
     /// In seconds.
     struct Limits {
-        /// The system enforces it even if the parent is gone.
+        /// The CPU limit, which the system enforces even if the parent is gone.
         var cpu: Int
-        /// It is longer, because a low-priority job may wait.
+        /// The wall-clock limit is longer, because a low-priority job may have to wait.
         var wallClock: TimeInterval
 
         static let forecast = Limits(cpu: 600, wallClock: 3600)
@@ -26,7 +26,7 @@ final class ProductJob: Sendable {
         static let short = Limits(cpu: 180, wallClock: 600)
     }
 
-    /// Beside a busy program of another's, 10 leaves it a tenth of a core.
+    /// With a niceness of 10, the job gets 10 % of a core that it shares with another busy program.
     private let niceness: Int
     private let state = Mutex<(process: Process?, isStopped: Bool)>((nil, false))
 
@@ -39,11 +39,11 @@ final class ProductJob: Sendable {
 
     init(niceness: Int) { self.niceness = niceness }
 
-    /// Runs to the end.
+    /// Runs the job to completion.
     ///
     /// - Parameters:
-    ///   - output: the file for its answer.
-    ///   - mayKnowSecrets: whether it gets the password that the environment has.
+    ///   - output: the file for its result.
+    ///   - mayKnowSecrets: whether the job inherits the password from the environment.
     func run(_ arguments: [String], output: String, limits: Limits, mayKnowSecrets: Bool = false) throws -> Result {
         let process = Process()
         process.executableURL = URL(filePath: "/bin/sh")
@@ -80,7 +80,7 @@ final class ProductJob: Sendable {
             cost: ProductJob.childrensTime - before)
     }
 
-    /// Ends what runs, and starts nothing any more.
+    /// Ends any running job, and prevents new ones from starting.
     func stop() {
         state.withLock { state in
             state.isStopped = true

@@ -10,7 +10,7 @@ final class RecorderSeat: Sendable {
     private struct State {
         var recorder: LiveRecorder?
         var pods: [PodObservation] = []
-        /// When kubectl was asked last; each time it costs a tenth of a second of a core.
+        /// When kubectl was last called. Each call costs 0.1 s of CPU time.
         var asked = Instant.distantPast
     }
 
@@ -42,7 +42,7 @@ final class RecorderSeat: Sendable {
 
     var recorder: LiveRecorder? { state.withLock { $0.recorder } }
 
-    /// - Parameter isCalm: nothing happens to the cluster.
+    /// - Parameter isCalm: whether the cluster is quiet.
     func wantsPods(isCalm: Bool) -> Bool {
         state.withLock { state in
             guard !isCalm || state.pods.isEmpty || Instant.now - state.asked >= RecorderSeat.podInterval else {
@@ -61,9 +61,9 @@ final class RecorderSeat: Sendable {
         recorder?.show(pods)
     }
 
-    /// Starts a recorder on the seeds and on the running pods, or without pods on the members that are remembered.
+    /// Starts a recorder on the seeds and on the running pods or, without pods, on the remembered members.
     ///
-    /// - Throws: LiveClusterError if no server answers.
+    /// - Throws: LiveClusterError if no server responds.
     func start() async throws {
         let port = seeds.first?.port ?? ServerAddress.defaultPort
         let running = state.withLock { $0.pods }.filter { $0.phase == "Running" }.flatMap(\.addresses)

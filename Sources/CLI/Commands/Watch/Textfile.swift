@@ -1,6 +1,6 @@
 import Foundation
 
-/// Metrics as a file of node_exporter's collector, which must never see half of one.
+/// Writes metrics to a file for node_exporter's textfile collector, which must never see a partial file.
 struct Textfile {
     let path: String
 

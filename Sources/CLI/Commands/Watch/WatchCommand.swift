@@ -6,7 +6,7 @@ import ModelFile
 import RedisClient
 import StatusServer
 
-/// Runs beside a cluster for months, and keeps what happened.
+/// Monitors a cluster for months, and records its incidents.
 struct WatchCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "watch",
@@ -106,7 +106,7 @@ struct WatchCommand: ParsableCommand {
         }
     }
 
-    /// How `import` reaches the same cluster.
+    /// The options with which `import` connects to the same cluster.
     var importWords: [String] {
         let kubectl = [("--kubernetes", kubernetes), ("--namespace", namespace)]
         return connection.words + kubectl.flatMap { name, value in value.map { [name, $0] } ?? [] }

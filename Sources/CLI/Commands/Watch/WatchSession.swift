@@ -5,7 +5,7 @@ import RedisClient
 import StatusServer
 import Synchronization
 
-/// One run of `watch`, from its first question to SIGTERM.
+/// One run of `watch`, from its first query to SIGTERM.
 struct WatchSession: Sendable {
     private let seeds: [ServerAddress]
     private let connect: @Sendable () throws -> ConnectionOptions
@@ -25,11 +25,11 @@ struct WatchSession: Sendable {
 
     /// The polling interval while the cluster is quiet.
     private static let rest = Duration.seconds(1)
-    /// Between two moments at which a recording could begin, seconds.
+    /// The interval between the points at which a recording can begin, in seconds.
     private static let wholeInterval = 30
     /// Seconds until every server has answered once; before that, an incident can't be distinguished from startup.
     private static let gathering = 5
-    /// An incident that was cut short goes on if its recorder is back so soon, seconds.
+    /// An interrupted incident is continued if the recorder restarts within this many seconds.
     private static let shortBreak: Int64 = 600
 
     init(_ command: WatchCommand) throws {
@@ -76,7 +76,7 @@ struct WatchSession: Sendable {
             connect: connect)
     }
 
-    /// Until the task is cancelled.
+    /// Runs until the task is cancelled.
     func run() async throws {
         let server = try StatusServer(addresses, access: access, answer: { [desk] in desk.answer($0) })
         defer { server.stop() }
@@ -142,7 +142,7 @@ struct WatchSession: Sendable {
         }
     }
 
-    /// Looks at the cluster once, and returns the text for node_exporter.
+    /// Observes the cluster once, and returns the text for node_exporter.
     func once() async throws -> String {
         listPods(isOnce: true)
         defer { pods?.stop() }
@@ -175,7 +175,7 @@ struct WatchSession: Sendable {
         return desk.textfile(isOnce: true)
     }
 
-    /// Once a second, whether or not any server answers.
+    /// Called once a second, whether or not any server responds.
     private func turn(_ seconds: Int) {
         if desk.judgeSurvival() { members.save(desk.history.standing.members) }
         desk.tick()
@@ -185,11 +185,11 @@ struct WatchSession: Sendable {
         questions.look(desk.importableCluster) { contacts(desk.history.standing) }
     }
 
-    /// Once a second while there is a recorder.
+    /// Called once a second while there is a recorder.
     ///
-    /// - Parameter isResuming: a recording of an earlier recorder is to be continued.
+    /// - Parameter isResuming: whether an earlier recorder's recording must be continued.
     private func record(_ seconds: Int, isResuming: inout Bool) {
-        // Signs count from the first full view on, so the recording that they go into is chosen before it.
+        // Signs of an incident count from the first full view on, so their recording must be chosen before that.
         if seconds == WatchSession.gathering { isResuming = takeUp() }
         if seconds == WatchSession.gathering || seconds % WatchSession.wholeInterval == 0 {
             seat.recorder?.tellWhole()

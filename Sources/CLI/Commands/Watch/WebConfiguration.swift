@@ -84,7 +84,7 @@ struct WebConfiguration {
         return tls
     }
 
-    /// From the configuration's own folder.
+    /// Resolves a path against the configuration file's folder.
     private func resolved(_ file: String) -> String {
         file.hasPrefix("/") ? file : URL(filePath: path).deletingLastPathComponent().appending(path: file).path
     }

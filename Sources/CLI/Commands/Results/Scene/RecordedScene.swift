@@ -5,8 +5,8 @@ import Replay
 import Results
 import SystemModel
 
-/// A recording as a story with its picture, in the fields of `rehearse.timeline/v1`: what servers said of themselves
-/// and each other, which of them answered, and from that which slots took writes.
+/// A recording as a story with its picture, in the fields of `rehearse.timeline/v1`: the servers' views of themselves
+/// and each other, which servers responded, and hence which slots accepted writes.
 struct RecordedScene {
 
     private let names: [NodeName]
@@ -52,7 +52,7 @@ struct RecordedScene {
 
     // MARK: Reading
 
-    /// The lines that an observer shows from now on, each with the one before.
+    /// Takes an observer's new lines, each with its previous version.
     private mutating func take(
         _ entry: Recording.Entry
     ) -> (observer: Int, shown: [(old: ClusterView.Node?, new: ClusterView.Node)])? {

@@ -5,14 +5,15 @@ import Replay
 import Results
 import SystemModel
 
-/// Which slots of a recorded cluster took writes: those whose master answered, and reported cluster_state ok.
+/// Tracks which slots of a recorded cluster accepted writes: those whose master responded and reported cluster_state
+/// ok.
 struct RecordedService {
     struct Reply: Equatable {
         var shard: Int
         var slots: String
-        /// Nil while no server takes writes.
+        /// Nil while no server accepts writes.
         var master: Int?
-        /// As clients' logs have it.
+        /// The reply as a client's log shows it.
         var text: String
     }
 
@@ -22,7 +23,7 @@ struct RecordedService {
     var owners: [Int: Int] = [:]
     private let parts: [(shard: Int, owner: Int, slots: String)]
     private var last: [Reply] = []
-    /// ns after the fault; nil while all slots take writes.
+    /// In ns after the fault; nil while all slots accept writes.
     private var unservedSince: Int64?
     private var unserved: Int64 = 0
 
@@ -37,7 +38,7 @@ struct RecordedService {
         }
     }
 
-    /// All parts of the slots at first, then those that clients hear something else of.
+    /// The replies for all slot ranges at first, and afterwards for those whose reply has changed.
     mutating func replies(_ views: SceneViews, at time: Int64) -> [Reply] {
         let now = parts.map { part in reply(part, views) }
         let changed = now.indices.filter { !last.indices.contains($0) || last[$0] != now[$0] }.map { now[$0] }
@@ -64,7 +65,7 @@ struct RecordedService {
         return Reply(shard: part.shard, slots: part.slots, master: text == "OK" ? owner : nil, text: text)
     }
 
-    /// For how long some slot took no writes, and whether all do at the end.
+    /// How long any slot was down, and whether all slots are served at the end.
     func unserved(until end: Int64) -> (time: Int64, isServed: Bool) {
         (unserved + (unservedSince.map { max(0, end - $0) } ?? 0), unservedSince == nil)
     }
@@ -88,12 +89,12 @@ struct RecordedService {
     }
 }
 
-/// How people call a recorded server, and where it runs.
+/// The display name of a recorded server, and where it runs.
 struct RecordedServer {
     var name: String
     var machine: String
 
-    /// In the order of the ids.
+    /// In the order of the node IDs.
     static func all(of recording: Recording, _ names: [NodeName]) -> [RecordedServer] {
         var found: [NodeName: ObservedServer] = [:]
         for case .server(let server) in recording.entries where found[server.id] == nil { found[server.id] = server }

@@ -2,13 +2,13 @@ import Kubernetes
 import Results
 import SystemModel
 
-/// The machines under the servers: their names and zones, and when the scenario takes one away.
+/// The servers' workers or hosts: their names and zones, and when the scenario takes one down.
 struct SceneMachines {
     struct Outage {
         let machine: Int
         /// ns after the fault.
         let from: Int64
-        /// Nil if it is for good.
+        /// Nil if the loss is permanent.
         let until: Int64?
         let state: SceneChange.MachineState
     }
@@ -23,7 +23,7 @@ struct SceneMachines {
         case .kubernetes(let deployment):
             (names, domains) = (deployment.objects.nodes.map(\.name), deployment.faultDomains)
         }
-        // Use only the first kind of domain: racks and others follow zones, and divide the same machines.
+        // Use only the first kind of domain: racks and others follow zones, and divide the same workers.
         let places = domains.filter { $0.key == domains.first?.key }
         zones = Dictionary(
             places.flatMap { place in place.machines.map { ($0, place) } }, uniquingKeysWith: { first, _ in first })
@@ -33,11 +33,11 @@ struct SceneMachines {
 
     func zone(_ machine: Int) -> FaultDomain? { name(machine).flatMap { zones[$0] } }
 
-    /// Outages of the machines that hold servers at the time.
+    /// The downtimes of the workers or hosts that have servers at the time.
     ///
     /// - Parameters:
     ///   - targets: the servers that each step hit.
-    ///   - machine: where a server is at a moment.
+    ///   - machine: returns the worker or host of a server at a given time.
     static func outages(
         in scenario: Scenario, targets: [[Int]], machine: (_ server: Int, _ time: Int64) -> Int
     ) -> [Outage] {

@@ -22,10 +22,10 @@ struct SceneViews {
         }
     }
 
-    /// From 1, by server: that of the master it follows.
+    /// The one-based shard of each server. A replica is in its master's shard.
     private(set) var shards: [Int]
     private(set) var isMaster: [Bool]
-    /// By observer and subject.
+    /// Indexed by observer and subject.
     private var opinions: [[Opinion]]
     private var servers: [NodeName: Int] = [:]
 
@@ -44,7 +44,7 @@ struct SceneViews {
         opinions.indices.filter { opinions[$0][server] == opinion }
     }
 
-    /// A server as a scene begins, with the role and the flags that these views give it.
+    /// A server at the start of a scene, with the role and the flags that these views give it.
     func server(
         _ server: Int, on machine: String?, _ state: Scene.ServerState, isOk: Bool, naming name: (Int) -> String
     ) -> Scene.Server {

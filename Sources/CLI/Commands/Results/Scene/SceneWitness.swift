@@ -1,10 +1,9 @@
 import ClusterModel
 import RedisCluster
 
-/// Observes a replication at each moment of its story: where the servers are, and the reply to a write to each part of
-/// the slots.
+/// Observes a run at each moment of its story: where the servers are, and the reply to a write to each slot range.
 struct SceneWitness: WorldObserver {
-    /// A server's own cluster_state turned.
+    /// A change of a server's own cluster_state.
     struct StateChange {
         let time: Int64
         let process: Int
@@ -18,37 +17,37 @@ struct SceneWitness: WorldObserver {
     }
 
     struct Reply: Equatable {
-        /// The server that takes the part's writes; -1 for none.
+        /// The server that accepts the range's writes; -1 for none.
         var master = Int.min
         var text = ""
     }
 
-    /// Ascending, the first one before the fault.
+    /// In ascending order. The first is before the fault.
     private let times: [Int64]
     private let states: [StateChange]
     private let serving: [ServingChange]
-    /// As they are at the end: what is yet to be cut off another piece fares as that one does.
+    /// The pieces at the end of the run. Until a piece is split off another, it has the same state as that one.
     private let pieces: [SlotPiece]
     private var looks = 0
     private var statesSeen = 0
     private var servingSeen = 0
-    /// By process, as the story has it by now.
+    /// The current state of each server in the story.
     private var isOk: [Bool] = []
-    /// By piece of the slots.
+    /// The master of each piece of the slots.
     private var masters: [Int] = []
-    /// Where a client writes to each piece: at the server that took its writes last.
+    /// The address to which a client sends each piece's writes: the server that last accepted them.
     private var doors: [Address] = []
     private var machines: [Int] = []
     private var replies: [Reply] = []
-    /// By process, before the fault.
+    /// The state of each server before the fault.
     private(set) var wasOk: [Bool] = []
     /// The changes since the previous observation. The first observation lists everything.
     private(set) var moves: [Move] = []
     private var answers: [(time: Int64, part: Int, reply: Reply)] = []
 
     /// - Parameters:
-    ///   - times: moments of the story, ns after the fault, in any order.
-    ///   - states: in the order of time, as `serving`.
+    ///   - times: moments of the story in ns after the fault, in any order.
+    ///   - states: in chronological order, like `serving`.
     init(at times: [Int64], states: [StateChange], serving: [ServingChange], pieces: [SlotPiece]) {
         self.times = [SceneWitness.beforeFault] + Set(times.filter { $0 >= 0 }).sorted()
         self.states = states
@@ -78,7 +77,7 @@ struct SceneWitness: WorldObserver {
         return looks < times.count ? times[looks] : nil
     }
 
-    /// The story runs ahead of the world by the length of a save.
+    /// The story runs ahead of the simulation by the duration of a save.
     private mutating func catchUp(with time: Int64) {
         while statesSeen < states.count, states[statesSeen].time <= time {
             isOk[states[statesSeen].process] = states[statesSeen].isOk
@@ -93,7 +92,7 @@ struct SceneWitness: WorldObserver {
         }
     }
 
-    /// The piece itself, or what it was cut off where that is yet to come.
+    /// The piece itself or, if it has not been split off yet, the piece that contains it.
     private func ancestor(of piece: Int, at time: Int64) -> Int {
         var ancestor = piece
         while let origin = pieces[ancestor].origin, origin.time > time { ancestor = origin.piece }
@@ -105,7 +104,7 @@ struct SceneWitness: WorldObserver {
             world.write(toPart: 0, at: process, time: SceneWitness.beforeFault) != .refused
         }
         isOk = wasOk
-        // No machine has this number.
+        // No worker or host has this number.
         machines = Array(repeating: .min, count: world.processCount)
         masters = Array(repeating: -1, count: pieces.count)
         doors = Array(repeating: noAddress, count: pieces.count)
@@ -128,7 +127,7 @@ struct SceneWitness: WorldObserver {
         var known = part
         while known >= world.slotPieceCount, let origin = pieces[known].origin { known = origin.piece }
         switch world.write(toPart: known, at: process, time: time) {
-        // It will say so once it has saved what makes it a master.
+        // The server will reply once it has saved its promotion.
         case .done, .silence: return SceneWitness.silence
         case .moved: return "MOVED"
         case .refused:
@@ -141,10 +140,11 @@ struct SceneWitness: WorldObserver {
 
     // MARK: What clients notice
 
-    /// An answer that comes within a second is late, and not missing, ns.
+    /// A reply within this time (1 s, in ns) counts as late rather than missing.
     private static let patience: Int64 = 1_000_000_000
 
-    /// The replies without silences that no client notices: it hears what comes next, or has heard before.
+    /// The replies, with each silence that is too short for a client to notice replaced by the next or the previous
+    /// reply.
     var heard: [(time: Int64, part: Int, reply: Reply)] {
         var heard = answers
         for places in Dictionary(grouping: answers.indices, by: { answers[$0].part }).values {

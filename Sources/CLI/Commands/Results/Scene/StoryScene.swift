@@ -4,10 +4,8 @@ import Results
 import SystemModel
 
 /// The data for a story's picture: the initial placement, and each change with its time.
-///
-/// The replication runs three times with the same random numbers, each time with other questions: what its servers say,
-/// which servers are alive, and what replies clients get at the moments found by the first run. Observing does not
-/// change the run.
+/// The run is simulated three times with the same random numbers, to observe the servers' views, which servers are
+/// alive, and the replies that clients get at the moments found by the first pass. Observing does not change the run.
 struct StoryScene {
     let story: Story
     private let model: SystemModel
@@ -19,10 +17,10 @@ struct StoryScene {
     private let heard: [(time: Int64, part: Int, reply: SceneWitness.Reply)]
     private let outages: [SceneMachines.Outage]
     private let pieces: [SlotPiece]
-    /// Those whose loss alone would take slots for good as it ends.
+    /// Workers that are single points of failure at the end of the run.
     let fatalMachines: [String]
 
-    /// - Parameter names: of the servers, where they are not called as the model says.
+    /// - Parameter names: the servers' names, if they differ from those in the model.
     init(of replication: Int, in simulation: ClusterSimulation, names: [String]? = nil) {
         model = simulation.model
         self.names = names ?? (0..<simulation.model.shape.nodes).map(simulation.model.name(ofProcess:))
@@ -57,7 +55,7 @@ struct StoryScene {
             } ?? []
     }
 
-    /// Servers run ahead of each other by the length of a save.
+    /// Servers can run ahead of each other by the duration of a save.
     private static func inOrder<Element>(_ elements: [Element], _ time: (Element) -> Int64) -> [Element] {
         elements.enumerated().sorted { (time($0.element), $0.offset) < (time($1.element), $1.offset) }.map(\.element)
     }
@@ -90,7 +88,7 @@ extension StoryScene {
             changes: StoryScene.inOrder(all, \.time).map { SceneChange(time: $0.time.inMilliseconds, event: $0.event) })
     }
 
-    /// Enough for pictures of the beginning and of the end: without the servers' changing views.
+    /// The scene without the servers' changing views, which is enough for pictures of the start and the end.
     var picture: Scene {
         var scene = complete
         scene.changes.removeAll { change in
@@ -122,7 +120,7 @@ extension StoryScene {
 
     private func slots(_ views: SceneViews) -> [Scene.SlotRange] {
         pieces.indices.sorted { pieces[$0].slots.lowerBound < pieces[$1].slots.lowerBound }.map { piece in
-            // The first look found one for each.
+            // The first observation has a reply for each piece.
             let reply = heard.first { $0.part == piece }?.reply ?? SceneWitness.Reply()
             return Scene.SlotRange(
                 slots: range(piece), shard: views.shards[pieces[piece].master], master: master(of: reply),
