@@ -10,7 +10,7 @@ package struct Agenda: Sendable {
     /// The average fraction of one core that forecasts may use.
     private let share: Double
     private var verdicts: [String] = []
-    /// The cluster as it is, and as it was when the last forecast was begun.
+    /// The cluster's current state, and its state when the last forecast started.
     private var current: String?
     private var known: String?
     private var currentSince: Int64 = 0
@@ -22,7 +22,7 @@ package struct Agenda: Sendable {
     /// The pause after the last failed forecast; 0 after a success.
     private var pause: Int64 = 0
 
-    /// The wait for roles to settle, µs.
+    /// The time to wait for roles to settle, in µs.
     private static let settling: Int64 = 20_000_000
     /// The age at which a forecast is repeated, µs: the workload grows even if nothing else changes.
     private static let stale: Int64 = 86_400_000_000
@@ -30,8 +30,8 @@ package struct Agenda: Sendable {
     private static let pauses: ClosedRange<Int64> = 30_000_000...600_000_000
 
     /// - Parameters:
-    ///   - known: the cluster that an earlier recorder's forecast is about.
-    ///   - age: of that forecast, µs.
+    ///   - known: the cluster state that an earlier recorder's forecast describes.
+    ///   - age: the age of that forecast, in µs.
     package init(share: Double = 0.1, known: String? = nil, age: Int64 = 0) {
         self.share = share
         self.known = known
@@ -41,19 +41,19 @@ package struct Agenda: Sendable {
     package mutating func add(recording path: String) { verdicts.append(path) }
 
     /// - Parameter cluster: a text that stays the same as long as nothing in the model changes; nil while the cluster
-    ///   is down or can't be seen.
+    ///   is down or can't be observed.
     package mutating func see(_ cluster: String?, at now: Int64) {
         guard cluster != current else { return }
         current = cluster
         currentSince = now
     }
 
-    /// Whether the last forecast is about another state of the cluster, or a day old.
+    /// Whether the last forecast describes another state of the cluster, or is a day old.
     package func needsForecast(at now: Int64) -> Bool {
         current != nil && (current != known || now - forecastAt >= Agenda.stale)
     }
 
-    /// The next question. It counts as running until `end` is called. The present comes before past incidents.
+    /// The next job. It counts as running until `end` is called. The current state takes priority over past incidents.
     package mutating func next(at now: Int64) -> Question? {
         guard running == nil else { return nil }
         if needsForecast(at: now), now >= forecastFreeAt, now - currentSince >= Agenda.settling {
@@ -66,7 +66,7 @@ package struct Agenda: Sendable {
         return running
     }
 
-    /// - Parameter cost: µs of a core.
+    /// - Parameter cost: the CPU time used, in µs.
     package mutating func end(at now: Int64, cost: Int64, hasFailed: Bool) {
         defer { running = nil }
         guard running == .forecast else {
@@ -76,7 +76,7 @@ package struct Agenda: Sendable {
         }
         if hasFailed { known = nil }
         pause = hasFailed ? min(max(2 * pause, Agenda.pauses.lowerBound), Agenda.pauses.upperBound) : 0
-        // Cap the rest: with an unreachable deadline no forecast would ever run again.
+        // Cap the pause: with an unreachable deadline no forecast would ever run again.
         let rest = min(Double(cost) / share, Double(Agenda.stale))
         forecastFreeAt = now + max(Int64(rest) - cost, pause)
     }

@@ -3,21 +3,21 @@ package import RedisCluster
 
 /// The history of a cluster's shards: write downtime and failovers.
 package struct ClusterHistory: Sendable {
-    /// A time in which some of a shard's slots took no writes, µs.
+    /// A period in which some of a shard's slots accepted no writes. Times are in µs.
     package struct Outage: Sendable, Equatable {
         package var shard: Int
-        /// The middle of the interval in which it began.
+        /// The middle of the interval in which the outage began.
         package var from: Int64
-        /// It may have begun this much earlier or later.
+        /// The outage may have begun this much earlier or later.
         package var margin: Int64
         /// The first error of a master that answered but refused writes.
         package var error: WriteError?
-        /// nil while it lasts.
+        /// Nil while the outage lasts.
         package var to: Int64?
 
         package func length(at now: Int64) -> Int64 { max(0, (to ?? now) - from) }
 
-        /// It has certainly lasted longer than it takes to reconnect.
+        /// Whether the outage has certainly lasted longer than a reconnect takes.
         func isEvident(at now: Int64) -> Bool { length(at: now) - margin >= ClusterHistory.shortest }
     }
 
@@ -43,9 +43,9 @@ package struct ClusterHistory: Sendable {
     package private(set) var elections = 0
     package private(set) var orders = 0
 
-    /// When the recorder is cut off, nodes fall silent one by one. This is the time until that is evident, µs.
+    /// When the recorder is cut off, servers stop responding one by one. This is the time until that is evident, in µs.
     private static let blindness: Int64 = 3_000_000
-    /// A shorter outage can't be told from a connection that was lost and made again, µs.
+    /// A shorter outage can't be distinguished from a reconnect. In µs.
     static let shortest: Int64 = 250_000
 
     package init() {}
@@ -64,7 +64,7 @@ package struct ClusterHistory: Sendable {
         compare(before)
     }
 
-    /// Half the interval in which the entry's change happened. A view after a silence says nothing about that.
+    /// Half the interval in which the entry's change happened. A view after a silence gives no information about that.
     private static func margin(of entry: Recording.Entry) -> Int64 {
         switch entry {
         case .silence, .status, .change: min(max(0, entry.time - entry.earliest) / 2, widestMargin)
@@ -72,7 +72,7 @@ package struct ClusterHistory: Sendable {
         }
     }
 
-    /// At rest a server is asked for INFO at least every 2 s. A longer interval is a gap in the observation, µs.
+    /// A quiet server is polled for INFO at least every 2 s. A longer interval is a gap in the observation. In µs.
     private static let widestMargin: Int64 = 1_000_000
 
     private mutating func count(_ entry: Recording.Entry) {
@@ -110,7 +110,7 @@ package struct ClusterHistory: Sendable {
         }
     }
 
-    /// µs without writes so far, of each shard from the first on.
+    /// The write downtime of each shard so far in µs, starting with the first shard.
     package func timeWithoutWrites(at time: Int64) -> [(shard: Int, microseconds: Int64)] {
         standing.shards.map { shard in
             let lasting = open[shard.number].map { $0.isEvident(at: time) ? $0.length(at: time) : 0 } ?? 0
@@ -123,7 +123,7 @@ package struct ClusterHistory: Sendable {
         outages + open.sorted { $0.key < $1.key }.map(\.value)
     }
 
-    /// Drops what has ended and was reported.
+    /// Drops the events that have ended and were reported.
     package mutating func forgetWhatEnded() {
         outages.removeAll()
         failovers.removeAll()
@@ -131,7 +131,7 @@ package struct ClusterHistory: Sendable {
 }
 
 extension Recording.Entry {
-    /// Whether the entry can affect which servers take writes.
+    /// Whether the entry can affect which servers accept writes.
     fileprivate var isTelling: Bool {
         switch self {
         case .view, .change, .silence: true

@@ -1,7 +1,7 @@
 import Recording
 import RedisCluster
 
-/// The table that both texts are made from.
+/// The table of metrics from which both text formats are generated.
 package enum ClusterMetrics {
     /// The cluster size from which per-server series are omitted unless requested.
     private static let many = 100
@@ -22,7 +22,7 @@ package enum ClusterMetrics {
 
     private static func flag(_ isSet: Bool) -> [Metric.Sample] { [Metric.Sample([], isSet ? 1 : 0)] }
 
-    /// These series tell a recorder that sees nothing from a healthy cluster.
+    /// These series distinguish a recorder that sees nothing from a healthy cluster.
     private static func sight(_ standing: ClusterStanding, _ facts: RecorderFacts) -> [Metric] {
         let answering = standing.servers.values.count(where: \.answers)
         let shards = facts.shownShards(of: standing)
@@ -48,7 +48,7 @@ package enum ClusterMetrics {
         let masters = Set(standing.shards.map(\.master))
         let rows = standing.servers.keys.map { (labels: labels(of: $0, standing, facts), id: $0) }
             .sorted { ($0.labels[0].value, $0.id) < ($1.labels[0].value, $1.id) }
-        // Two ids at one address, while one replaces the other, would be one series twice.
+        // While one node replaces another, two IDs at one address would give a duplicate series.
         var known = Set<String>()
         let unique = rows.filter { known.insert($0.labels[0].value).inserted }
         return [

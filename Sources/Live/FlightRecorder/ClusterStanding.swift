@@ -3,17 +3,17 @@ package import RedisCluster
 
 /// The cluster's current state, built by feeding in a recording's entries in order.
 package struct ClusterStanding: Sendable {
-    /// One server, by its own answers.
+    /// One server, according to its own replies.
     package struct Server: Sendable {
         package internal(set) var found: ObservedServer?
         package internal(set) var view: ClusterView?
         /// The latest fields of CLUSTER INFO, ROLE and INFO.
         package internal(set) var fields: [String: String] = [:]
-        /// Why it does not answer; nil if it does, or was never asked.
+        /// Why the server does not respond; nil if it does, or was never polled.
         package internal(set) var silence: ObservedSilence.Kind?
         /// The server is up but rejects the recorder, so its state is unknown.
         var isBarred = false
-        /// When it last answered again, µs.
+        /// When the server last resumed responding, in µs.
         var returned = Int64.min / 2
         /// When its current process was first seen, µs.
         var firstSeen: Int64 = 0
@@ -29,7 +29,7 @@ package struct ClusterStanding: Sendable {
         var mayFailOver: Bool { ownLine?.flags.has(.noFailover) == false }
     }
 
-    /// Whether a shard takes writes.
+    /// Whether a shard accepts writes.
     package enum Writes: Sendable, Equatable {
         case accepted
         /// Its master does not answer, or answers CLUSTERDOWN.
@@ -41,7 +41,7 @@ package struct ClusterStanding: Sendable {
 
     /// Slots that move together, and their owner.
     package struct Shard: Sendable, Equatable {
-        /// From 1, in the order of their lowest slots.
+        /// One-based, in the order of the shards' lowest slots.
         package var number: Int
         package var master: NodeName
         package var slots: [ClosedRange<Int>]
@@ -49,16 +49,16 @@ package struct ClusterStanding: Sendable {
         /// Replicas that could take over.
         package var replicasInSync: Int
 
-        /// Some slot is known to take no writes.
+        /// Whether some slot is known to accept no writes.
         package var isDown: Bool { writes != .accepted && writes != .unknown }
     }
 
     package private(set) var servers: [NodeName: Server] = [:]
-    /// As most servers see it.
+    /// The shards as most servers see them.
     package private(set) var shards: [Shard] = []
     /// The number of distinct views of slot ownership; 1 is healthy, 0 unknown.
     package private(set) var views = 0
-    /// Grows whenever something changes that shards or survival depend on.
+    /// Incremented on every change that affects shards or survival.
     package private(set) var revision = 0
     /// Up to two servers that hold the majority's view.
     private var witnesses: [NodeName] = []
@@ -98,7 +98,7 @@ package struct ClusterStanding: Sendable {
         judge()
     }
 
-    /// Fields that say whether writes are taken, and who could take over.
+    /// The fields that show whether writes are accepted, and which replicas could take over.
     private static let telling: Set = ["cluster_state", "master_link_status", "loading", WriteError.field]
 
     private mutating func show(_ view: ClusterView, by observer: NodeName) {
@@ -133,7 +133,7 @@ package struct ClusterStanding: Sendable {
             votes[server.opinionHash, default: ([], opinion)].holders.append(id)
         }
         views = votes.count
-        // Without any view, the last one is kept and its shards take no writes. On a tie the newer view wins.
+        // Without any view, the last one is kept and its shards accept no writes. On a tie the newer view wins.
         let most = votes.values.max { ($0.holders.count, $0.opinion.epoch) < ($1.holders.count, $1.opinion.epoch) }
         if let most { witnesses = Array(most.holders.sorted().prefix(2)) }
         let claims = most?.opinion.claims ?? shards.map { SlotOpinion.Claim(owner: $0.master, slots: $0.slots) }
@@ -184,7 +184,7 @@ package struct ClusterStanding: Sendable {
 
     // MARK: Members
 
-    /// Every node's line as the majority has it. A node's own line may have an old address, so a peer's is preferred.
+    /// Every node's line in the majority's view. A node's own line may have an old address, so a peer's is preferred.
     package var members: [ClusterView.Node] {
         guard let first = witnesses.first, let view = servers[first]?.view else { return [] }
         return view.nodes.filter { !$0.flags.has(.handshake) }.map { line in
@@ -196,13 +196,13 @@ package struct ClusterStanding: Sendable {
         witnesses.first { $0 != id }.flatMap { servers[$0]?.view?[id] }
     }
 
-    /// The pod's name, or the address, or the id's beginning.
+    /// The pod's name, or else the address, or else the start of the node ID.
     package func name(of id: NodeName) -> String {
         if let pod = servers[id]?.found?.pod { return pod }
         return address(of: id) ?? String(id.text.prefix(8))
     }
 
-    /// `host:port`, as the other servers list it. A seed's name may stand for any server, so it comes last.
+    /// `host:port`, as the other servers list it. A seed's name may resolve to any server, so it is the last resort.
     package func address(of id: NodeName) -> String? {
         let known = [line(of: id)?.address, servers[id]?.found?.address].compactMap(\.self)
         guard let told = known.first(where: { !$0.ip.isEmpty && $0.port > 0 }) else { return nil }

@@ -7,7 +7,7 @@ import RedisCluster
 /// Stops that follow each other within ten minutes form one episode, which is counted when it is over.
 package struct EventCounter: Sendable {
     package struct Tally: Sendable, Equatable {
-        /// The time of observation in µs, and the same summed over the workers and over the servers.
+        /// The observation time in µs, and the same time summed over the workers and over the servers.
         package var time: Int64 = 0
         package var workerTime: Int64 = 0
         package var serverTime: Int64 = 0
@@ -19,14 +19,14 @@ package struct EventCounter: Sendable {
         package init() {}
     }
 
-    /// One server being away.
+    /// A period in which one server is down.
     private struct Stop: Sendable {
         enum Manner {
             /// Its pod was deleted or replaced, or its host shut down after closing the port.
             case planned
-            /// The process ended, and its machine stayed up.
+            /// The process exited, and its host stayed up.
             case exited
-            /// It fell silent without closing its port.
+            /// The server stopped responding without closing its port.
             case vanished
         }
 
@@ -71,7 +71,7 @@ package struct EventCounter: Sendable {
     package mutating func advance(to now: Int64, _ standing: ClusterStanding) {
         defer { lastTick = now }
         guard !standing.isBlind else {
-            // The recorder is cut off, which says nothing about the servers.
+            // The recorder is cut off, so the servers' state is unknown.
             episode.removeAll { $0.manner == .vanished && $0.until == nil }
             return
         }
@@ -90,7 +90,7 @@ package struct EventCounter: Sendable {
 
     /// The counts since the last call.
     ///
-    /// - Parameter endingAt: the time at which the recorder stops; an episode that is not over is counted as it is.
+    /// - Parameter endingAt: the time at which the recorder stops. An unfinished episode is counted as it is.
     package mutating func take(endingAt: Int64? = nil) -> Tally {
         if let endingAt { endEpisode(at: endingAt) }
         defer { tally = Tally() }

@@ -1,14 +1,15 @@
 package import Recording
 import RedisCluster
 
-/// The last minutes, in parts that each begin with the whole view of every server: a recording may begin with any.
+/// A buffer of the last minutes. Each part begins with a full view of every server, so a recording can start at any
+/// part.
 package struct FlightMemory: Sendable {
     struct Part: Sendable {
         /// When the part's first poll was sent.
         var start: Int64
-        /// What every server says at the beginning.
+        /// Every server's full view at the start of the part.
         var whole: [Recording.Entry]
-        /// What changed since.
+        /// The changes since then.
         var news: [Recording.Entry] = []
         var weight: Int
     }
@@ -57,7 +58,7 @@ package struct FlightMemory: Sendable {
         }
     }
 
-    /// Everything from the newest part on that is at least `lead` µs older than `time`; else from the oldest.
+    /// All entries from the newest part that is at least `lead` µs older than `time`, or else from the oldest part.
     func since(_ time: Int64, lead: Int64) -> (start: Int64, entries: [Recording.Entry])? {
         let ripe = parts.lastIndex { $0.start <= time - lead }
         guard let first = ripe ?? parts.indices.first else { return nil }
@@ -78,7 +79,7 @@ extension Recording.Entry {
         }
     }
 
-    /// Its bytes in memory, roughly.
+    /// The approximate size in memory, in bytes.
     var weight: Int {
         switch self {
         case .server(let server): 400 + 64 * server.configuration.count

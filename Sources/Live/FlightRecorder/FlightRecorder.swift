@@ -17,7 +17,7 @@ package struct FlightRecorder: Sendable {
         package var memory = (longest: Int64(60_000_000), heaviest: 64 << 20)
         /// The minimum lead of a recording before the first sign, µs. It reveals the ping phases.
         package var lead: Int64 = 30_000_000
-        /// The quiet time after the last change that ends an incident, µs. It is as far as a replay looks.
+        /// The quiet time after the last change that ends an incident, in µs. A replay looks no further than this.
         package var calm: Int64 = 120_000_000
         /// The maximum length of a recording if the cluster does not recover, µs.
         package var longest: Int64 = 6 * 3_600_000_000
@@ -33,7 +33,7 @@ package struct FlightRecorder: Sendable {
     private struct Incident: Sendable {
         var began: Int64
         var lastChange: Int64
-        /// What times in the recording count from.
+        /// The origin of the recording's times.
         var start: Int64
         /// The total length of the periods between full views in which something changed.
         var activity: Int64 = 0
@@ -73,7 +73,7 @@ package struct FlightRecorder: Sendable {
         return finish() + (isPause ? [] : [begin("the incident continues", at: now)])
     }
 
-    /// µs.
+    /// In µs.
     private static let shortestPause: Int64 = 5_000_000
 
     private var isWell: Bool { !history.standing.shards.contains(where: \.isDown) }
@@ -121,7 +121,7 @@ package struct FlightRecorder: Sendable {
         return .begin(start: start, sign: words, entries.map { $0.counted(from: start) })
     }
 
-    /// Whether an incident is over.
+    /// Checks whether an incident is over.
     package mutating func look(at now: Int64) -> [Write] {
         guard let incident else {
             guard let doubt, now - doubt.time >= ClusterHistory.shortest else { return [] }

@@ -1,8 +1,8 @@
 package import Recording
 
-/// Summarises a recording in a sentence: which shards took no writes, and for how long.
+/// Summarises a recording in a sentence: which shards were down, and for how long.
 package struct IncidentAccount: Sendable, Equatable {
-    /// The total of one shard, µs.
+    /// The total downtime of one shard, in µs.
     package struct Downtime: Sendable, Equatable {
         package var shard: Int
         package var length: Int64 = 0
@@ -16,7 +16,7 @@ package struct IncidentAccount: Sendable, Equatable {
     package private(set) var failovers = 0
     package private(set) var isOver = true
 
-    /// - Parameter recording: complete, or as far as it goes.
+    /// - Parameter recording: a complete or partial recording.
     package init(_ recording: Recording) {
         var history = ClusterHistory()
         for entry in recording.entries { history.add(entry) }
@@ -34,7 +34,7 @@ package struct IncidentAccount: Sendable, Equatable {
         failovers = history.elections + history.orders
     }
 
-    /// - Parameter forecast: from when to when a replica was to be promoted after the fault, seconds.
+    /// - Parameter forecast: the forecast range for a replica's promotion, in seconds after the fault.
     package func sentence(forecast: (low: Double, high: Double)?) -> String {
         guard let worst = outages.first else { return "no shard was seen to refuse writes" }
         func seconds(_ microseconds: Int64) -> String { IncidentAccount.tenths(Double(microseconds) / 1e6) }
@@ -53,7 +53,7 @@ package struct IncidentAccount: Sendable, Equatable {
         return text + "; \(others): up to \(seconds(outages[1].length)) s"
     }
 
-    /// `8.3`.
+    /// Formats seconds with one decimal: `8.3`.
     private static func tenths(_ seconds: Double) -> String {
         let tenths = Int64((min(max(seconds, 0), 1e12) * 10).rounded())
         return "\(tenths / 10).\(tenths % 10)"

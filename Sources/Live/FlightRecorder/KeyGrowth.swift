@@ -1,4 +1,4 @@
-/// How many keys a cluster had on earlier days, and so how fast they grow.
+/// A cluster's key counts on earlier days, from which the growth rate follows.
 package struct KeyGrowth: Sendable, Equatable {
     package struct Day: Sendable, Equatable {
         /// Seconds since 1970.
@@ -21,7 +21,7 @@ package struct KeyGrowth: Sendable, Equatable {
 
     package init() {}
 
-    /// Lines as `text` has them; others are left out.
+    /// Parses lines in the format of `text`, and ignores other lines.
     package init(_ text: String) {
         for line in text.split(separator: "\n") {
             let words = line.split(separator: " ")
@@ -33,7 +33,7 @@ package struct KeyGrowth: Sendable, Equatable {
 
     package var text: String { days.map { "\($0.time) \($0.keys)\n" }.joined() }
 
-    /// One a day is enough.
+    /// Keeps one entry per day.
     package mutating func add(_ new: Day) {
         days.removeAll { $0.time > new.time || new.time - $0.time > KeyGrowth.longest * KeyGrowth.day }
         if let last = days.last, new.time - last.time < KeyGrowth.day { return }

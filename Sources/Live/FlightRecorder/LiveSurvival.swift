@@ -1,15 +1,15 @@
 import Survival
 import SystemModel
 
-/// Which losses of a worker or a zone the cluster survives, by the exact rule and as the recorder sees it now.
+/// Which losses of a worker or a zone the cluster survives, by the exact rule and in its currently observed state.
 package struct LiveSurvival: Sendable, Equatable {
     /// What is known about where the servers run.
     package enum Placement: Sendable, Equatable {
         /// Each address is a host.
         case addresses
         /// - Parameters:
-        ///   - listedAt: when kubectl last listed the pods, µs; nil if it never did.
-        ///   - zones: by worker.
+        ///   - listedAt: when kubectl last listed the pods, in µs; nil if it never did.
+        ///   - zones: the zone of each worker.
         case pods(listedAt: Int64?, zones: [String: String])
     }
 
@@ -24,7 +24,7 @@ package struct LiveSurvival: Sendable, Equatable {
     package init(_ standing: ClusterStanding, _ placement: Placement) {
         do {
             let observed = try ObservedModel(standing, placement)
-            // During an outage the roles are in flux, and no loss makes it better.
+            // During an outage the roles are changing, and a further loss can't improve anything.
             let isDown = standing.shards.contains(where: \.isDown)
             decide(ClusterState(observed.model), isDown: isDown)
         } catch {

@@ -22,7 +22,7 @@ package struct Metric: Sendable, Equatable {
         }
     }
 
-    /// Without `_total` and `_info`; a unit is its last word.
+    /// The name without `_total` and `_info`. A unit is its last word.
     package var name: String
     package var kind: Kind
     package var unit: String?
@@ -42,10 +42,10 @@ package struct Metric: Sendable, Equatable {
 package enum MetricText: Sendable {
     /// OpenMetrics 1.0.
     case openMetrics
-    /// Prometheus's own, version 0.0.4, which is all that node_exporter's textfile collector takes.
+    /// Prometheus's text format 0.0.4, the only one that node_exporter's textfile collector accepts.
     case plain
 
-    /// What a scraper's Accept header asks for.
+    /// The format that a scraper's Accept header requests.
     package init(accepting header: String?) {
         self = header?.contains("application/openmetrics-text") == true ? .openMetrics : .plain
     }
@@ -57,7 +57,7 @@ package enum MetricText: Sendable {
         }
     }
 
-    /// Metrics without samples are left out: what is not known has no series.
+    /// Metrics without samples are left out, so unknown values have no series.
     package func text(of metrics: [Metric]) -> String {
         let body = metrics.filter { !$0.samples.isEmpty }.map(text).joined()
         return self == .openMetrics ? body + "# EOF\n" : body

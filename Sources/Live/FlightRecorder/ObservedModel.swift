@@ -11,7 +11,7 @@ struct ObservedModel {
 
     private(set) var model: SystemModel
     private let standing: ClusterStanding
-    /// The shard number, from 0, of each master.
+    /// The zero-based shard number of each master.
     private let shards: [NodeName: Int]
 
     init(_ standing: ClusterStanding, _ placement: LiveSurvival.Placement) throws(Unknown) {
@@ -39,7 +39,7 @@ struct ObservedModel {
         }
     }
 
-    /// The replicas that run. One that is down, or that follows no slot owner, does as little as none.
+    /// The running replicas. A replica that is down, or whose master owns no slots, has no effect.
     private static func replicas(
         of standing: ClusterStanding, _ shards: [NodeName: Int]
     ) throws(Unknown) -> [(id: NodeName, shard: Int)] {

@@ -1,8 +1,8 @@
-/// What is known beside the cluster's own answers.
+/// The recorder's knowledge besides the cluster's own replies.
 package struct RecorderFacts: Sendable {
     package var version = ""
     package var revision = ""
-    /// By their verdict: `agrees`, `disagrees`, `undecided`.
+    /// Incident counts by verdict: `agrees`, `disagrees`, `undecided`.
     package var incidents: [String: Int] = [:]
     package var recordingsBytes: Int64 = 0
     package var recordingErrors = 0
@@ -27,7 +27,7 @@ package struct RecorderFacts: Sendable {
 
     package init() {}
 
-    /// The forecast, if it is about the cluster as it is now.
+    /// The forecast, if it describes the cluster's current state.
     package var currentForecast: SimulatedForecast? {
         forecast.flatMap { !isBehind && $0.cluster == cluster ? $0 : nil }
     }
@@ -88,10 +88,10 @@ package struct SimulatedForecast: Sendable {
     /// The losses that were not survived.
     package var workers: [LossSurvival] = []
     package var zones: [LossSurvival] = []
-    /// For how long writes stop when a master dies, seconds: 5 % are shorter, 5 % longer.
+    /// The write downtime when a master dies, in seconds: the 5th and 95th percentiles.
     package var failover: (low: Double, high: Double)?
     package var exhaustion: [Exhaustion] = []
-    /// In a sentence.
+    /// A one-sentence summary.
     package var headline = ""
     /// In order of priority.
     package var fixes: [String] = []

@@ -1,6 +1,6 @@
 /// Selects the incidents to delete: oldest first, by age or total size, whichever limit is reached first.
 package struct Retention: Sendable {
-    /// One incident's files together.
+    /// All files of one incident.
     package struct Kept: Sendable, Equatable {
         package var name: String
         package var bytes: Int64
@@ -18,14 +18,14 @@ package struct Retention: Sendable {
     package var largest: Int64
 
     /// - Parameters:
-    ///   - longest: seconds.
-    ///   - largest: bytes of all together.
+    ///   - longest: the maximum age in seconds.
+    ///   - largest: the maximum total size in bytes.
     package init(longest: Int64, largest: Int64) {
         self.longest = longest
         self.largest = largest
     }
 
-    /// - Parameter growing: the one that is being written; it stays.
+    /// - Parameter growing: the incident that is being written, which is never deleted.
     package func outdated(_ all: [Kept], now: Int64, growing: String?) -> [Kept] {
         var bytes = all.reduce(0) { $0 + $1.bytes }
         return all.sorted { ($0.time, $0.name) < ($1.time, $1.name) }.filter { kept in

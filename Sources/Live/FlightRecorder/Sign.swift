@@ -1,14 +1,14 @@
 import Recording
 import RedisCluster
 
-/// The first sign of an incident: what a healthy cluster does not do.
+/// The first sign of an incident: an event that does not occur in a healthy cluster.
 enum Sign {
     /// A returning server catches up on the cluster for this long, µs. Those changes are not a new incident.
     private static let returning: Int64 = 30_000_000
 
     /// Describes the sign, or returns nil if the entry is not one.
     ///
-    /// - Parameter standing: as it was before.
+    /// - Parameter standing: the cluster's state before the entry.
     static func of(_ entry: Recording.Entry, _ standing: ClusterStanding) -> String? {
         guard let observer = entry.observer, let known = standing.servers[observer] else { return nil }
         let name = standing.name(of: observer)

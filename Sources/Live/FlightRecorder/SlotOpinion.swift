@@ -16,9 +16,9 @@ struct SlotOpinion: Sendable {
         }
     }
 
-    /// By their lowest slots, so that a shard keeps its number when its master changes.
+    /// Sorted by lowest slot, so that a shard keeps its number when its master changes.
     var claims: [Claim]
-    /// The newest configuration among them.
+    /// The highest config epoch among the claims.
     var epoch: UInt64
 
     init(_ view: ClusterView) {

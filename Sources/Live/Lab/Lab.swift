@@ -6,7 +6,7 @@ import RedisCluster
 import Synchronization
 package import SystemModel
 
-/// Trials of one scenario on real clusters: each on a fresh one, several side by side.
+/// Runs trials of one scenario on real clusters. Each trial gets a fresh cluster, and several run in parallel.
 package struct Lab: Sendable {
     package let binary: ServerBinary
     package let model: SystemModel
@@ -91,9 +91,9 @@ package struct Lab: Sendable {
         return false
     }
 
-    /// On a cluster of its own, which is gone when this returns or throws.
+    /// Runs a trial on its own cluster, which is removed before this returns or throws.
     private func attemptTrial(_ number: Int, _ writer: TrialWriter) async throws -> TrialLine {
-        // Addresses differ each time, so that two labs of the same seed do not meet.
+        // Addresses differ each time, so that two labs with the same seed don't collide.
         var places = RandomStream(key: UInt64(bitPattern: Moment.now.wall) &* 1_000_003 &+ UInt64(number))
         let cluster = try await LabCluster(binary, model, hosts: options.hosts, storage, dice: &places)
         do {
@@ -134,7 +134,7 @@ package struct Lab: Sendable {
             seeds: await cluster.addresses, options: RecordingOptions(interval: .nanoseconds(options.interval)),
             to: LiveRecorder.Destination(path: path, mode: .replace))
         do {
-            // The fault's instant must not be in step with anything the servers do.
+            // The time of the fault must not be in phase with any periodic activity of the servers.
             let phase = dice.uniform() * Double(model.conf.nodeTimeout) * 1e6
             try await Task.sleep(for: .nanoseconds(Lab.recordedBefore + Int64(phase)))
             let trial = Trial(scenario, on: cluster, dice: dice) { action in

@@ -1,13 +1,13 @@
 import Glibc
 
-/// Why a lab can't do what was asked: what, why, and what would help.
+/// An error of a lab: the problem, its cause and a remedy.
 package struct LabError: Error, Equatable, CustomStringConvertible {
     package var what: String
     package var why: String
     package var instead: String
     /// The results can't be written; neither the cluster nor the input is at fault.
     package private(set) var isOutput = false
-    /// The user's own program is to blame: another trial would end like this one.
+    /// The user's own program is at fault, so another trial would fail the same way.
     private(set) var isApplication = false
 
     package init(_ what: String, _ why: String, instead: String) {

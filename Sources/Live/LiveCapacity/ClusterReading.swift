@@ -3,7 +3,7 @@ package import LiveCluster
 package import RedisClient
 package import RedisCluster
 
-/// The replies of a live cluster's servers. Reading it changes nothing there.
+/// The replies of a live cluster's servers. Collecting them does not change the cluster.
 package struct ClusterReading: Sendable {
     package var servers: [ServerReading]
     /// Describes what could not be read.
@@ -37,9 +37,10 @@ package struct ClusterReading: Sendable {
         }
     }
 
-    /// Asks every node that the first seed to answer knows, looks again after `watch`, and samples the masters' keys.
+    /// Queries every server known to the first seed that responds, queries them again after `watch`, and samples the
+    /// masters' keys.
     ///
-    /// - Parameter sample: random keys of each master, bounded by the caller.
+    /// - Parameter sample: the number of random keys per master, bounded by the caller.
     package static func read(
         _ seeds: [ServerAddress], options: ConnectionOptions, watch: Duration, sample: Int
     ) async throws -> ClusterReading {
@@ -51,7 +52,7 @@ package struct ClusterReading: Sendable {
         return reading
     }
 
-    /// The same for already known nodes, with the given directives and each node's own line of CLUSTER NODES.
+    /// Reads servers that are already known, with the given directives and each server's own line of CLUSTER NODES.
     package static func read(
         of contact: ClusterContact, directives: [String], options: ConnectionOptions, watch: Duration, sample: Int
     ) async throws -> ClusterReading {
@@ -81,7 +82,7 @@ package struct ClusterReading: Sendable {
         try await Task.sleep(for: watch)
         for entry in open {
             do {
-                // Counted before the sample, which would count itself.
+                // Read the counters before sampling, so that they exclude the sample's commands.
                 let after = try await entry.questions.info()
                 let seconds = (ContinuousClock.now - entry.start) / .seconds(1)
                 var server = ServerReading(
@@ -121,7 +122,7 @@ package struct ClusterReading: Sendable {
         if let refusal { problems.append("\(server.address): \(refusal)") }
     }
 
-    /// A server after the first look.
+    /// A server after the first reading.
     private struct Opened {
         var address: ServerAddress
         var questions: ServerQuestions

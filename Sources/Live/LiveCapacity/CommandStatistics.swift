@@ -1,8 +1,8 @@
 import RedisClient
 
 extension InfoReply {
-    /// Calls and their time in us of every command, by name; a subcommand counts as its command. Modules' names may be
-    /// in capitals.
+    /// The calls and total time in µs of every command, by name. A subcommand counts as its command. Module commands
+    /// may be in capitals.
     var commands: [String: (calls: Double, microseconds: Double)] {
         var commands: [String: (calls: Double, microseconds: Double)] = [:]
         for name in names where name.hasPrefix("cmdstat_") {

@@ -1,7 +1,7 @@
 import ModelFile
 import SystemModel
 
-/// A demand in which numbers are replaced one by one, except for those that the user has set.
+/// A workload whose numbers are replaced one by one, except for those that the user has set.
 struct DemandDraft {
     private var demand: Demand
     private var told: [Environment.Provenance] = []
@@ -13,10 +13,10 @@ struct DemandDraft {
         self.source = source
     }
 
-    /// The share of keys that expire, as known so far.
+    /// The fraction of keys that expire, as known so far.
     var expiring: Double { demand.expiring }
 
-    /// Whether the user has set one of these, or something below them.
+    /// Whether the user has set one of these paths, or a path below them.
     func isSet(_ paths: String...) -> Bool {
         demand.provenance.contains { line in
             line.source == "--set" && paths.contains { line.path == $0 || line.path.hasPrefix("\($0)[") }
@@ -39,7 +39,7 @@ struct DemandDraft {
         told.append(.init(path: path, value: text, source: other ?? source))
     }
 
-    /// Each number has the source that it came from last.
+    /// The workload, with the latest source of each number.
     var finished: Demand {
         var finished = demand
         finished.provenance.removeAll { line in

@@ -5,7 +5,7 @@ import RedisClient
 import RedisCluster
 package import SystemModel
 
-/// A live cluster's numbers in place of a demand's.
+/// Replaces a workload's numbers with those of a live cluster.
 package struct LiveDemand: Sendable {
     package let reading: ClusterReading
     private let source: String
@@ -31,15 +31,15 @@ package struct LiveDemand: Sendable {
         }
     }
 
-    /// The first server's value; for memory the smallest, which fills first.
+    /// The first server's value. For memory it is the smallest value, because that server fills first.
     private func setting(_ name: String) -> String? {
         let values = reading.servers.compactMap { $0.configuration[name] }
         guard name == "maxmemory" else { return values.first }
         return values.filter { $0 != "0" }.min { (Double($0) ?? 0) < (Double($1) ?? 0) } ?? values.first
     }
 
-    /// The demand with everything replaced that the servers reported and the user has not set; growth, expectations and
-    /// machines stay.
+    /// The workload with every value that the servers reported, unless the user has set it. Growth, expectations and
+    /// hardware are unchanged.
     package func replacing(_ base: Demand) -> Demand {
         var draft = DemandDraft(base, source: source)
         readKeys(&draft)
@@ -74,7 +74,7 @@ package struct LiveDemand: Sendable {
         }
     }
 
-    /// The largest over the mean.
+    /// The ratio of the largest value to the mean.
     private static func busiest(_ values: [Double]) -> Double {
         let sum = values.reduce(0, +)
         return sum > 0 ? max(1, (values.max() ?? 0) / sum * Double(values.count)) : 1
@@ -125,7 +125,7 @@ package struct LiveDemand: Sendable {
         draft.tell("writes", \.writes.value, perSecond(CommandNames.writes))
         let connections = reading.servers.compactMap { $0.after.number("connected_clients") }
         if !connections.isEmpty {
-            // One of them is this reading's own.
+            // Subtract this reading's own connection.
             let others = connections.reduce(0, +) / Double(connections.count) - 1
             draft.tell("connections", \.connections.value, max(0, others))
         }
@@ -165,7 +165,7 @@ package struct LiveDemand: Sendable {
     private static let program = 5.8e6
 
     private func readServers(_ draft: inout DemandDraft) {
-        // In smaller servers the program itself is most of it.
+        // In smaller servers, the program itself accounts for most of the memory.
         let large = reading.servers.map(\.after).filter { ($0.number("used_memory") ?? 0) > 10e6 }
         let used = large.reduce(0) { $0 + ($1.number("used_memory") ?? 0) }
         let resident = large.reduce(0) { $0 + max(0, ($1.number("used_memory_rss") ?? 0) - Self.program) }
@@ -240,7 +240,7 @@ package struct LiveDemand: Sendable {
             return value
         }
         if values.isEmpty { values = [Demand.ValueClass()] }
-        // Types that are not modelled count as the first.
+        // Types that are not modelled are counted as the first type.
         values[0].share += 1 - values.reduce(0) { $0 + $1.share }
         return values
     }

@@ -38,7 +38,7 @@ struct SampledElements {
         value.elements = max(1, key.elements ?? 1)
         let bytes = key.bytes - memory.name(key.nameLength)
         var (least, most) = (0.0, max(1, bytes / value.elements))
-        // To a byte, or a thousandth.
+        // Search to a precision of 1 byte or 0.1 %.
         while most - least > max(1, most / 1000) {
             let middle = (least + most) / 2
             value.size = ByteSizes(constant: middle)

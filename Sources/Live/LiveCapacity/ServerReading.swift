@@ -7,16 +7,16 @@ package struct ServerReading: Sendable {
     package var address: ServerAddress
     package var before: InfoReply
     package var after: InfoReply
-    /// Seconds between the two.
+    /// Seconds between the two readings.
     package var seconds: Double
-    /// By name; empty if the user lacks permission.
+    /// The directives by name; empty if the user lacks permission.
     package var configuration: [String: String]
     package var keys: [SampledKey]
     /// Whether it uses the allocator bundled with Redis; nil if not asked or not permitted.
     package var hasBundledAllocator: Bool?
 
     package struct SampledKey: Sendable, Equatable {
-        /// Bytes of its name.
+        /// The length of the key's name in bytes.
         package var nameLength: Double
         package var type: String
         /// From MEMORY USAGE, including the name and its entry.
@@ -53,7 +53,7 @@ package struct ServerReading: Sendable {
         return (max(0, received - ofReplication.received), max(0, sent - ofReplication.sent - own))
     }
 
-    /// How much a field has grown in a second.
+    /// A field's increase per second.
     package func rate(_ name: String) -> Double? {
         guard let first = before.number(name), let last = after.number(name), last >= first, seconds > 0 else {
             return nil
@@ -61,7 +61,7 @@ package struct ServerReading: Sendable {
         return (last - first) / seconds
     }
 
-    /// The calls and us of the given commands between the two readings.
+    /// The calls and total time in µs of the given commands between the two readings.
     package func calls(of names: Set<String>) -> (calls: Double, microseconds: Double) {
         let (first, last) = (before.commands, after.commands)
         // Sorted: sums of floating point numbers depend on their order.
@@ -72,7 +72,7 @@ package struct ServerReading: Sendable {
     }
 }
 
-/// The questions to one server. Only reads.
+/// The read-only queries to one server.
 struct ServerQuestions {
     /// Keys per pipeline: a server needs less than a millisecond for one batch.
     private static let batch = 20
@@ -105,9 +105,9 @@ struct ServerQuestions {
         return found
     }
 
-    /// Whether its allocator has the size classes of the jemalloc that is built with Redis, which is configured with a
-    /// quantum of 8 bytes (deps/Makefile). Its version does not tell it from a distribution's. nil if the user may not
-    /// ask. A server is busy with it for some milliseconds.
+    /// Whether the allocator has the size classes of the jemalloc bundled with Redis, which is configured with a
+    /// quantum of 8 bytes (deps/Makefile). Its version does not distinguish it from a distribution's jemalloc. Nil if
+    /// the user lacks permission. The query keeps a server busy for a few milliseconds.
     func hasBundledAllocator() async throws(RedisError) -> Bool? {
         let reply = try await connection.pipeline([["MEMORY", "MALLOC-STATS"]])[0]
         return reply.text?.split(whereSeparator: \.isNewline).contains("Quantum size: 8")

@@ -6,13 +6,13 @@ package struct ClusterContact: Sendable {
     /// A node that is not gone.
     package struct Member: Sendable {
         package var id: NodeName
-        /// As the cluster knows it.
+        /// The IP address as the cluster knows it.
         package var ip: String
         /// The address to connect to: the one that the user gave, if this node is a seed.
         package var address: ServerAddress
     }
 
-    /// As the nodes see the cluster together, with the current epoch as nodes.conf has it.
+    /// The nodes' combined view of the cluster, with the current epoch as in nodes.conf.
     package var view: ClusterView
     /// The node whose view `view` is mostly based on.
     package var observer: ServerAddress
@@ -27,9 +27,9 @@ package struct ClusterContact: Sendable {
         return owners.isEmpty ? nil : Set(owners.map(\.address))
     }
 
-    /// Asks the seeds, and the nodes that they know, for the cluster's members, and reconciles the answers.
+    /// Asks the seeds, and the nodes that they know, for the cluster's members, and reconciles the replies.
     ///
-    /// - Parameter asksEpoch: false for users without a right to CLUSTER INFO.
+    /// - Parameter asksEpoch: false for users without permission for CLUSTER INFO.
     /// - Throws: LiveClusterError if no seed gives a view or leads to a node that does.
     package static func make(
         _ seeds: [ServerAddress], _ options: ConnectionOptions, asksEpoch: Bool = true

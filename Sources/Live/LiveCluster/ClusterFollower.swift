@@ -21,17 +21,17 @@ struct ClusterFollower {
         var actions: [Request] = []
         /// The answering node's view or role has changed, so its other facts may have changed too.
         var isNews = false
-        /// Something happens to the cluster.
+        /// There is unusual activity in the cluster.
         var isStir = false
         /// Describes a reply that could not be understood.
         var problem: String?
     }
 
-    /// An address that is asked.
+    /// An address that is polled.
     struct AskedAddress {
         var address: ServerAddress
         var isSeed: Bool
-        /// Only an earlier recorder knew it, so it may belong to another cluster by now.
+        /// The address is known only from an earlier recorder, so it may belong to another cluster by now.
         var isFormer = false
         /// The node that last answered at this address.
         var id: NodeName?
@@ -152,7 +152,7 @@ struct ClusterFollower {
         follow(&output)
     }
 
-    /// Node `id` answers at `place`. False if it is asked elsewhere already, under another of its addresses.
+    /// Records that node `id` responds at `place`. Returns false if it is already polled at another of its addresses.
     private mutating func settle(_ id: NodeName, at place: PlaceID, _ output: inout Output) -> Bool {
         if let other = nodes[id]?.place, other != place, let there = places[other], there.answers, there.id == id {
             if there.identity?.runID == places[place]?.identity?.runID {
@@ -190,8 +190,8 @@ struct ClusterFollower {
     // MARK: Failures
 
     /// - Parameters:
-    ///   - asked: when the question was sent or the connection tried that failed.
-    ///   - failed: when that was known.
+    ///   - asked: when the failed query was sent, or the failed connection was attempted.
+    ///   - failed: when the failure was detected.
     mutating func failed(_ place: PlaceID, _ failure: PollFailure, asked: Int64, failed: Int64) -> Output {
         var output = Output()
         guard let found = places[place] else { return output }
@@ -214,7 +214,7 @@ struct ClusterFollower {
         return output
     }
 
-    /// A question that was sent at `asked` has not been answered for long, and may yet be.
+    /// Handles a query that was sent at `asked` and is long overdue, but may still be answered.
     mutating func overdue(_ place: PlaceID, asked: Int64, at time: Int64) -> Output {
         var output = Output()
         guard places[place]?.answers == true else {
@@ -299,7 +299,7 @@ struct ClusterFollower {
 
     // MARK: Places
 
-    /// Starts and stops asking, after something has changed.
+    /// Starts and stops polling after a change.
     private mutating func follow(_ output: inout Output) {
         var wanted: Set<ServerAddress> = []
         var known: Set<NodeName> = []
@@ -369,7 +369,7 @@ struct ClusterFollower {
 }
 
 extension ServerAddress {
-    /// Where the cluster says that a node is; nil if it does not know.
+    /// A node's address according to the cluster; nil if it is unknown.
     init?(of line: ClusterView.Node) {
         guard !line.address.ip.isEmpty, line.address.port > 0 else { return nil }
         self.init(host: line.address.ip, port: line.address.port, announcedName: line.address.hostname)
@@ -377,6 +377,6 @@ extension ServerAddress {
 }
 
 extension ObservedInterval {
-    /// Clocks of different calls may cross by a µs.
+    /// Timestamps from different calls may be out of order by 1 µs.
     fileprivate var ordered: ObservedInterval { ObservedInterval(after: min(after, before), before: before) }
 }

@@ -16,7 +16,7 @@ struct ClusterInquiry {
         var greeting: Greeting
     }
 
-    /// In the order of the user's nodes, then of the others' ids.
+    /// The seeds' replies in the user's order, then the other replies by node ID.
     private(set) var answers: [Answer] = []
     /// The errors of the seeds that failed, by index.
     private(set) var failures: [(seed: Int, error: any Error)] = []
@@ -29,7 +29,7 @@ struct ClusterInquiry {
     /// In a large cluster this many views are enough. Ids are random, so the first ones are a fair sample.
     private static let mostWitnesses = 50
 
-    /// - Parameter asksEpoch: needs the right to CLUSTER INFO.
+    /// - Parameter asksEpoch: whether to query the epoch, which needs permission for CLUSTER INFO.
     init(_ seeds: [ServerAddress], _ options: ConnectionOptions, asksEpoch: Bool) async {
         (self.options, self.asksEpoch) = (options, asksEpoch)
         let first = await ask(seeds.map { (nil, $0) })
@@ -71,7 +71,7 @@ struct ClusterInquiry {
         return found.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
     }
 
-    /// All at once; the answers in the order of the addresses.
+    /// Queries all nodes concurrently, and returns the replies in the order of the addresses.
     private mutating func ask(_ nodes: [(id: NodeName?, address: ServerAddress)]) async -> [Result<Answer, any Error>] {
         asked.formUnion(nodes.map(\.address))
         return await withTaskGroup(of: (Int, Result<Answer, any Error>).self) { [options, asksEpoch] group in
@@ -79,7 +79,7 @@ struct ClusterInquiry {
                 group.addTask {
                     do {
                         let answer = try await Self.answer(of: node.address, options, asksEpoch: asksEpoch)
-                        // Another cluster's node may live there by now.
+                        // The address may belong to another cluster's node by now.
                         guard node.id == nil || node.id == answer.view.myself else { throw RedisError.refused }
                         return (number, .success(answer))
                     } catch {

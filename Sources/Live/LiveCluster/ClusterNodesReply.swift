@@ -1,7 +1,7 @@
-/// The bytes of a CLUSTER NODES reply, compared without parsing: almost all replies differ from the one before in
-/// nothing but pings and pongs, and at 5 ms there are 200 a second from each node.
+/// Compares CLUSTER NODES replies without parsing them. Almost every reply differs from the previous one only in its
+/// ping and pong times, and at a 5 ms interval each node sends 200 replies per second.
 enum ClusterNodesReply {
-    /// Whether two replies are the same but for the fifth and sixth word of each line (ping sent, pong received).
+    /// Whether two replies are the same except for the fifth and sixth word of each line (ping sent, pong received).
     static func areSame(_ a: [UInt8], _ b: [UInt8]) -> Bool {
         a.withUnsafeBufferPointer { a in
             b.withUnsafeBufferPointer { b in

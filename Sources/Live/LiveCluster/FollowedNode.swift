@@ -3,35 +3,35 @@ import RedisCluster
 
 /// The state of one server, from its own replies.
 struct FollowedNode {
-    /// Where it answers, or answered last.
+    /// The address at which the server responds, or last responded.
     var place: ClusterFollower.PlaceID?
-    /// As recorded last.
+    /// The last recorded view.
     var view: ClusterView?
-    /// The last answer, whose pings and pongs are newer.
+    /// The last reply, which has newer ping and pong times.
     var reply: [UInt8] = []
-    /// The last CLUSTER NODES that it answered: when it was sent, and answered.
+    /// The send and reply times of the last CLUSTER NODES that the server answered.
     var lastPoll: ObservedInterval?
     /// Why and since when (at the latest) it has been silent; nil if it answers.
     var silence: (kind: ObservedSilence.Kind, isRefusal: Bool, before: Int64)?
-    /// When the last question was sent that it did not answer.
+    /// When the last unanswered query was sent.
     var lastFailure: Int64 = 0
-    /// As recorded last.
+    /// The last recorded description of the server.
     var server: ObservedServer?
-    /// Fields as recorded last.
+    /// The last recorded status fields.
     private(set) var status: [String: String] = [:]
     private var statusAnswered: [StatusSource: Int64] = [:]
     private var restlessRecorded: [StatusSource: Int64] = [:]
 
     var silenceKind: ObservedSilence.Kind? { silence?.kind }
 
-    /// Between the last answer of that kind and this one; remembers this one.
+    /// The interval between the previous reply from that source and this one, which is then remembered.
     mutating func interval(of source: StatusSource, _ sent: Int64, _ received: Int64) -> ObservedInterval {
         let after = statusAnswered[source] ?? sent
         statusAnswered[source] = sent
         return ObservedInterval(after: min(after, received), before: received)
     }
 
-    /// The fields that differ from what was recorded; nil if there are none worth recording.
+    /// The fields that differ from the recorded ones; nil if none is worth recording.
     mutating func changed(
         _ fields: [ObservedServer.Setting], from source: StatusSource, _ interval: ObservedInterval, _ id: NodeName
     ) -> ObservedStatus? {

@@ -17,7 +17,7 @@ package enum Kubectl {
     /// Returns kubectl's standard output.
     ///
     /// - Parameters:
-    ///   - command: its path, or its name along PATH, and the arguments.
+    ///   - command: kubectl's path or its name in PATH, and the arguments.
     ///   - timeout: kubectl is killed after this time.
     ///   - start: starts the process that it is given.
     package static func answer(

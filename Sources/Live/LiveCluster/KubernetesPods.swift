@@ -1,26 +1,26 @@
 import Foundation
 import Synchronization
 
-/// Asks kubectl for the pods of a selector, once a second or as often as is wanted, on a thread of its own.
+/// Polls kubectl for the pods of a selector on a dedicated thread, once a second or when requested.
 package final class KubernetesPods: Sendable {
     private let arguments: [String]
     private let state = Mutex<(isStopped: Bool, kubectl: Process?)>((false, nil))
 
-    /// Between two questions.
+    /// The interval between two queries.
     private static let interval: TimeInterval = 1
     /// The first run also discovers the API, which takes a while if the cluster has many custom resources.
     private static let timeout = Duration.seconds(20)
 
-    /// - Parameter kubectl: its path, or its name along PATH.
+    /// - Parameter kubectl: its path, or its name in PATH.
     package init(selector: String, namespace: String?, kubectl: String = "kubectl") {
         var arguments = [kubectl, "get", "pods", "--selector", selector, "--output", "json"]
         if let namespace { arguments += ["--namespace", namespace] }
         self.arguments = arguments
     }
 
-    /// All are called on a thread of this object's. A kubectl that fails is asked again.
+    /// All callbacks run on this object's thread. A failed kubectl call is retried.
     ///
-    /// - Parameter isDue: asked once a second.
+    /// - Parameter isDue: called once a second.
     package func watch(
         isDue: @escaping @Sendable () -> Bool = { true },
         pods: @escaping @Sendable ([PodObservation]) -> Void, problem: @escaping @Sendable (String) -> Void
@@ -55,7 +55,7 @@ package final class KubernetesPods: Sendable {
             })
     }
 
-    /// Asks no more, and ends a kubectl that runs.
+    /// Stops polling, and ends a running kubectl.
     package func stop() {
         state.withLock { state in
             state.isStopped = true

@@ -50,7 +50,7 @@ package struct RecordingSummary: Sendable, Equatable {
     package var nodes: Set<NodeName> = []
     /// Addresses that never answered, although the cluster lists a healthy node there.
     package var missing = 0
-    /// Replies to CLUSTER NODES.
+    /// The number of replies to CLUSTER NODES.
     package var polls = 0
     package var changes = 0
     package var notes = 0
@@ -98,13 +98,13 @@ package final class LiveRecorder: Sendable {
         }
     }
 
-    /// Begins, and returns when the first node has answered.
+    /// Starts recording, and returns when the first server has responded.
     ///
     /// - Parameters:
-    ///   - seeds: one or more nodes; all others are found through them.
+    ///   - seeds: one or more servers; all others are found through them.
     ///   - destination: the file; without one, only the observer gets the entries.
-    ///   - origin: what times count from.
-    /// - Throws: LiveClusterError if no seed answers, RecordingError if the file can't be written.
+    ///   - origin: the origin of all times.
+    /// - Throws: LiveClusterError if no seed responds, RecordingError if the file can't be written.
     package static func start(
         seeds: [ServerAddress], options: RecordingOptions = RecordingOptions(),
         connection: ConnectionOptions = ConnectionOptions(), to destination: Destination? = nil,
@@ -136,12 +136,12 @@ package final class LiveRecorder: Sendable {
         }
     }
 
-    /// Records what was done to the cluster.
+    /// Records an action on the cluster.
     ///
     /// - Parameters:
-    ///   - action: for an automated action, the step's name (`kill`, `freeze`, ...), and `targets` the nodes that it
+    ///   - action: for an automated action, the step's name (`kill`, `freeze`, ...). `targets` are the nodes that it
     ///     hit.
-    ///   - instant: when, on CLOCK_MONOTONIC in ns; now if not given.
+    ///   - instant: the time on CLOCK_MONOTONIC in ns; now by default.
     package func note(
         _ text: String, action: String? = nil, targets: [NodeName] = [], mode: String? = nil, at instant: UInt64? = nil
     ) async throws {

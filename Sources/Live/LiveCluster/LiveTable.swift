@@ -65,7 +65,7 @@ package struct LiveTable {
 
     // MARK: Display names
 
-    /// The pod's name, or the address, or the id's beginning.
+    /// The pod's name, or else the address, or else the start of the node ID.
     private func name(_ id: NodeName) -> String {
         if let pod = servers[id]?.pod { return pod }
         if let address = servers[id]?.address ?? views.values.lazy.compactMap({ $0[id]?.address }).first,
@@ -115,7 +115,7 @@ package struct LiveTable {
 
     // MARK: Lines
 
-    /// The table as it stands, no line longer than `width` characters.
+    /// The current table, with no line longer than `width` characters.
     package func lines(width: Int) -> [String] {
         var rows = [["NODE", "ID", "ROLE", "SLOTS", "EPOCH", "ANSWERS", "STATE", "OTHERS SAY", "WORKER"]]
         rows += order.map(row)

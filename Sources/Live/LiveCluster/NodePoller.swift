@@ -9,15 +9,15 @@ final class NodePoller {
     private unowned let core: RecorderCore
     private let queue: EventQueue
     private var connection: RedisConnection?
-    /// When the connection began to be made.
+    /// When the connection attempt started.
     private var connecting: Instant?
-    /// When the poll was sent that is not answered yet.
+    /// When the outstanding poll was sent.
     private var asked: Instant?
     private var ticks: QueueTimer?
     private var stateDue = Instant.distantPast
     private var statusDue = Instant.distantPast
     private var configurationDue = Instant.distantPast
-    /// The phase of its ticks, as a share of the interval.
+    /// The phase of its ticks, as a fraction of the interval.
     private let phase: Double
     private var reconnectDelay: Duration
     private var isStopped = false
@@ -27,7 +27,7 @@ final class NodePoller {
     private var writeCheck = WriteCheck()
     /// CONFIG GET has been answered or refused on this connection.
     private var hasSettings = false
-    /// Since when an answer has been awaited, by the core's running time and across reconnections.
+    /// When the wait for a reply began, in the core's running time. It is kept across reconnections.
     private var awaitedSince: Duration?
     /// Before Redis 7.0, CONFIG GET takes only one directive.
     private var asksDirectivesSingly = false
@@ -46,7 +46,7 @@ final class NodePoller {
         keepPace()
     }
 
-    /// Asks at the core's interval from now on.
+    /// Polls at the core's interval from now on.
     func keepPace() {
         guard !isStopped else { return }
         ticks?.cancel()
@@ -97,7 +97,7 @@ final class NodePoller {
         (isLoading, hasSettings, asksDirectivesSingly) = (false, false, false)
         reconnectDelay = .zero
         let bound = Bound(self, to: queue)
-        // A connection that ends while nothing waits for an answer ends unnoticed otherwise.
+        // Otherwise a connection that closes while no reply is pending would go unnoticed.
         connection.onClose {
             guard let current = bound.value.connection, current === connection else { return }
             bound.value.failed(.reset, asked: .now)
@@ -116,7 +116,7 @@ final class NodePoller {
         guard !isStopped else { return }
         drop()
         connecting = nil
-        // The recorder itself did not run for much of the time limit, so the timeout says nothing about the server.
+        // The recorder itself did not run for much of the time limit, so the timeout is no evidence about the server.
         if case .timeout(_, let limit) = error, waited < min(limit, core.silenceAfter) / 2 { return connect() }
         awaitedSince = nil
         let failure = PollFailure(error)
@@ -149,7 +149,7 @@ final class NodePoller {
 
     // MARK: Questions
 
-    /// CLUSTER INFO costs a server as much as CLUSTER NODES does: it goes through all slots.
+    /// CLUSTER INFO costs a server as much as CLUSTER NODES does, because it iterates over all slots.
     private static let shortestStateInterval = Duration.milliseconds(20)
 
     private func poll(_ now: Instant) {
@@ -224,7 +224,7 @@ final class NodePoller {
             if question == .nodes { (asked, awaitedSince) = (nil, nil) }
             take(reply, to: question)
         case .failure(let error):
-            // The other questions of this connection fail with it.
+            // The other queries on this connection fail too.
             if connection != nil, error != .closed { failed(error, asked: asked ?? .now) }
         }
     }
@@ -256,7 +256,7 @@ final class NodePoller {
         }
     }
 
-    /// Only the view is indispensable.
+    /// Only CLUSTER NODES is required; other queries may be refused.
     private func refused(_ question: Question, _ code: String, _ message: String, _ reply: TimedReply) {
         switch question {
         case .nodes where code == "LOADING": core.answered(place, .loading(nil), reply)
@@ -264,7 +264,7 @@ final class NodePoller {
             failed(.server(code: code, message: message), asked: reply.sentAt)
         case .info:
             core.answered(place, .identity(ServerIdentity(InfoReply(""))), reply)
-            // What an earlier INFO showed is no longer known.
+            // The result of an earlier INFO is no longer valid.
             if writeCheck.hasChecked { core.answered(place, .status(.info, [WriteCheck.unknown]), reply) }
         case .clusterInfo, .role: break
         }
@@ -297,14 +297,14 @@ private final class ConfigurationAnswers {
     private var awaited: Int
     private var values: [String: String] = [:]
 
-    /// In a fixed order, which servers don't keep.
+    /// The settings in a fixed order, because servers don't return them in one.
     var settings: [ObservedServer.Setting] {
         StatusFields.directives.compactMap { name in values[name].map { .init(name: name, value: $0) } }
     }
 
     init(awaited: Int) { self.awaited = awaited }
 
-    /// Takes the next one; true if it was the last.
+    /// Takes the next reply. Returns true if it was the last.
     func isComplete(with reply: RESPValue) -> Bool {
         awaited -= 1
         for pair in reply.failure == nil ? reply.pairs ?? [] : [] {

@@ -1,6 +1,6 @@
 import Foundation
 
-/// `kubectl get pods -o json`, the little of it that is recorded.
+/// The recorded subset of `kubectl get pods -o json`.
 struct PodList: Decodable {
     var items: [Item]
 

@@ -1,7 +1,7 @@
 /// A pod as kubectl shows it.
 package struct PodObservation: Sendable, Equatable {
     package var name: String
-    /// nil until the scheduler has placed it.
+    /// Nil until the scheduler has placed the pod.
     package var worker: String?
     /// `Pending`, `Running`, `Succeeded`, `Failed`, `Unknown`; `Terminating` once it is being deleted.
     package var phase: String

@@ -9,14 +9,14 @@ enum PollAnswer {
     case nodes([UInt8])
     /// The recorded fields of CLUSTER INFO, INFO or ROLE.
     case status(StatusSource, [ObservedServer.Setting])
-    /// It loads its data. Redis answers nothing else meanwhile; Valkey since 8 has CLUSTER NODES too, as it was when
-    /// the server ended: it has no links yet.
+    /// The server is loading its data. Redis answers nothing else meanwhile. Valkey 8 and later also answers CLUSTER
+    /// NODES, with its view from when it stopped, since it has no links yet.
     case loading([UInt8]?)
 }
 
 enum StatusSource: Int, CaseIterable { case clusterInfo, info, role }
 
-/// From INFO: which process of which program.
+/// The server's process and program, from INFO.
 package struct ServerIdentity: Equatable {
     package var runID: String
     /// `redis` or `valkey`.
@@ -29,9 +29,9 @@ package struct ServerIdentity: Equatable {
     }
 }
 
-/// Why a server could not be asked.
+/// Why a server could not be polled.
 enum PollFailure {
-    /// Its address refused, or the connection ended.
+    /// The connection was refused or closed.
     case refused
     case timeout
     /// No route to the address.

@@ -2,7 +2,7 @@ import Recording
 import RedisClient
 import RedisCluster
 
-/// Joins the follower, its pollers and the file. Use only on its queue.
+/// Connects the follower, its pollers and the file. Use only on its queue.
 final class RecorderCore {
     let queue: EventQueue
     private(set) var connectionOptions: ConnectionOptions
@@ -20,11 +20,11 @@ final class RecorderCore {
     private var pollers: [ClusterFollower.PlaceID: NodePoller] = [:]
     private var redactor: Redactor?
     private var writer: RecordingWriter?
-    /// Recorded before there was a file.
+    /// Entries that were recorded before the file was opened.
     private var pending: [Recording.Entry]? = []
     private let observer: LiveObserver
     private var reported: Set<String> = []
-    /// The latest trouble of each seed, by place.
+    /// The latest failure of each seed, by place.
     private var seedFailures: [ClusterFollower.PlaceID: String] = [:]
     /// Why a place has not answered yet, and since when.
     private var missing: [ClusterFollower.PlaceID: (since: Instant, error: RedisError)] = [:]
@@ -32,7 +32,7 @@ final class RecorderCore {
     private var toldOf: Set<ClusterFollower.PlaceID> = []
     /// Places whose certificate was not accepted.
     private var distrusted: Set<ClusterFollower.PlaceID> = []
-    /// Succeeds with the first view, fails when no seed gives one.
+    /// Succeeds with the first view, and fails if no seed gives one.
     private var contact: Promise?
     /// Fails when the file can't be written.
     private let end: Promise
@@ -61,7 +61,7 @@ final class RecorderCore {
         redactor = options.redacts ? Redactor() : nil
     }
 
-    /// Between two questions to a node.
+    /// The interval between two polls of a node.
     var interval: Duration { pace.interval }
 
     var isAtRest: Bool { pace.isAtRest }
@@ -69,7 +69,7 @@ final class RecorderCore {
     /// Switches all pollers to the fast rate, after activity or a late answer.
     func stir(isCertain: Bool = true) { if pace.stir(at: .now, isCertain: isCertain) { keepPace() } }
 
-    /// The time for which the recorder has really run.
+    /// The time for which the recorder has actually been running.
     var runningTime: Duration { clock.read(at: .now) }
 
     private func keepPace() { for place in pollers.keys.sorted() { pollers[place]?.keepPace() } }
@@ -101,7 +101,7 @@ final class RecorderCore {
         try writer?.append(entries)
     }
 
-    /// Ends the recording. A final heartbeat for each node shows until when nothing else happened.
+    /// Ends the recording. A final heartbeat for each node shows how long it stayed unchanged.
     func close() -> RecordingSummary {
         guard !isClosed else { return summary }
         record(follower.signsOfLife())
@@ -122,7 +122,7 @@ final class RecorderCore {
 
     // MARK: What the pollers report
 
-    /// Whether there was anything new.
+    /// Returns whether there was anything new.
     @discardableResult
     func answered(_ place: ClusterFollower.PlaceID, _ answer: PollAnswer, _ reply: TimedReply) -> Bool {
         let output = follower.answered(
@@ -146,7 +146,7 @@ final class RecorderCore {
 
     func failed(_ place: ClusterFollower.PlaceID, _ failure: PollFailure, _ error: RedisError, asked: Instant) {
         let address = address(of: place)
-        // Before the first contact, the failure is reported as a reason why there is none. A TLS failure may be
+        // Before the first contact, the failure is reported as a reason for the missing contact. A TLS failure may be
         // temporary: a joining node's name may still arrive and make its certificate acceptable.
         let mayPass = if case .tls = error { distrusted.insert(place).inserted } else { false }
         if contact == nil, !mayPass, case .unusable(let words) = failure, let address {
@@ -209,7 +209,7 @@ final class RecorderCore {
         record([.note(note)])
     }
 
-    /// µs after the start.
+    /// Converts an instant to µs after the start.
     private func time(_ instant: Instant) -> Int64 { (instant - origin).nanoseconds / 1000 }
 
     // MARK: What the follower wants

@@ -1,25 +1,25 @@
 package import RedisClient
 package import RedisCluster
 
-/// How a live cluster is watched.
+/// The options for recording a live cluster.
 package struct RecordingOptions: Sendable {
-    /// Between two polls of one node's CLUSTER NODES and CLUSTER INFO; 5 ms at least.
+    /// The polling interval for each node's CLUSTER NODES and CLUSTER INFO; at least 5 ms.
     package var interval: Duration
     /// The interval while the cluster is quiet; nil always uses `interval`.
     package var restInterval: Duration?
-    /// Nothing has happened for this long when the cluster is at rest.
+    /// The cluster counts as quiet once nothing has happened for this long.
     package var calmAfter = Duration.seconds(120)
     /// The members that an earlier recorder knew. Their addresses are tried besides the seeds.
     package var formerMembers: [NodeName: ServerAddress] = [:]
-    /// Addresses, ids and names are replaced in the recording, consistently.
+    /// Whether addresses, IDs and names are replaced by consistent pseudonyms in the recording.
     package var redacts: Bool
-    /// Between two polls of one node's ROLE and INFO.
+    /// The polling interval for each node's ROLE and INFO.
     package var statusInterval: Duration
-    /// Between two polls of one node's configuration.
+    /// The polling interval for each node's configuration.
     package var configurationInterval: Duration
-    /// A node that has not answered for this long counts as silent. Its answer is still waited for.
+    /// A node that has not replied for this long counts as silent. The recorder keeps waiting for its reply.
     package var silenceAfter: Duration
-    /// A connection whose answer takes longer is given up.
+    /// A connection is closed if a reply takes longer than this.
     package var replyTimeout: Duration
     package var connectTimeout: Duration
 
@@ -38,9 +38,9 @@ package struct RecordingOptions: Sendable {
     }
 
     /// The fast interval for a cluster of this size.
-    ///
-    /// A round of CLUSTER NODES costs the square of the server count. A recorder that runs for months therefore polls
-    /// more than 50 servers less often: 60 every 90 ms, 100 every 250 ms, and 200 or more at the resting interval.
+    /// The cost of a round of CLUSTER NODES grows with the square of the server count. A recorder that runs for months
+    /// therefore polls more than 50 servers less often: 60 servers every 90 ms, 100 every 250 ms, and 200 or more at
+    /// the quiet interval.
     package func interval(forServers count: Int) -> Duration {
         guard let restInterval, count > 50 else { return interval }
         let rounded = count / 10 * 10

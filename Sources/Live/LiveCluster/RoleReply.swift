@@ -3,8 +3,8 @@ import Recording
 
 /// Parses ROLE: the server's role according to replication, not the cluster.
 enum RoleReply {
-    /// `role` (`master`, `slave`); of a replica `replication_state` (`connect`, `connecting`, `sync`, `connected`) and
-    /// `replication_offset`; of a master `replicas_in_sync`.
+    /// Returns `role` (`master`, `slave`). A replica also has `replication_state` (`connect`, `connecting`, `sync`,
+    /// `connected`) and `replication_offset`, and a master has `replicas_in_sync`.
     static func fields(_ reply: RESPValue) -> [ObservedServer.Setting] {
         guard let elements = reply.elements, let role = elements.first?.text else { return [] }
         var fields = [ObservedServer.Setting(name: "role", value: role)]

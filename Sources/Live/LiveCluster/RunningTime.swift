@@ -1,7 +1,7 @@
 import RedisClient
 
-/// A clock that stands still while the recorder itself does not run: it is stopped, short of CPU, or behind with its
-/// queue. A server counts as silent only by this clock, because its answer may be waiting unread.
+/// A clock that pauses while the recorder itself does not run, because it is stopped, short of CPU, or behind with its
+/// queue. A server counts as silent only by this clock, because its reply may be waiting unread.
 struct RunningTime {
     /// The clock must be read at least this often.
     static let beat = Duration.milliseconds(100)

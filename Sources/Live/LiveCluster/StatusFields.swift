@@ -21,7 +21,7 @@ enum StatusFields {
 
     /// Fields that change constantly. They are recorded along with other changes, and periodically.
     static let restless: Set = ["master_repl_offset", "slave_repl_offset", "replication_offset"]
-    /// µs between two recordings of restless fields alone.
+    /// The interval in µs at which the constantly changing fields are recorded if nothing else changes.
     static let restlessInterval: Int64 = 10_000_000
 
     /// The directives that the simulation needs. Those that a server does not know or refuses to report are omitted.
@@ -29,11 +29,11 @@ enum StatusFields {
 }
 
 extension InfoReply {
-    /// Whether the server has started and loads its own data: then it has no links yet, and does not know its master. A
-    /// replica that loads a copy of its master's has both.
+    /// Whether the server has started and is loading its own data. It then has no links yet, and does not know its
+    /// master. A replica that loads a full resync has both.
     package var isStarting: Bool { self["loading"] == "1" && self["role"] == "master" }
 
-    /// Those of the fields that are there, in their order.
+    /// The named fields that are present, in the given order.
     func fields(_ names: [String]) -> [ObservedServer.Setting] {
         names.compactMap { name in self[name].map { ObservedServer.Setting(name: name, value: $0) } }
     }

@@ -1,9 +1,8 @@
 import RedisCluster
 
 /// One cluster view, reconciled from the views of several nodes.
-///
 /// A node that is cut off or has just restarted has a stale view, with replaced masters and old epochs. So the base is
-/// the view of the node that is in touch with the most masters. Each node is the authority on itself, and a slot goes
+/// the view of the node that is in contact with the most masters. Each node is the authority on itself, and a slot goes
 /// to the claim with the latest epoch, as in the cluster itself (clusterUpdateSlotsConfigEpochs).
 struct WeighedView {
     /// The index of the base view; the first one on a tie.
@@ -32,7 +31,7 @@ struct WeighedView {
         }
     }
 
-    /// How much of the cluster a node is in touch with.
+    /// How much of the cluster a node is in contact with.
     private struct Weight: Comparable {
         var masters = 0
         var nodes = 0

@@ -5,7 +5,7 @@ import RedisClient
 ///
 /// It follows the checks of `processCommand`, in their order.
 struct WriteCheck {
-    /// The fields of INFO that it reads, besides those of the keyspace.
+    /// The fields of INFO that the check reads, besides those of the keyspace.
     static let infoFields = [
         "role", "used_memory", "mem_not_counted_for_evict", "maxmemory", "maxmemory_policy", "errorstat_OOM",
         "rdb_last_bgsave_status", "aof_enabled", "aof_last_write_status", "min_slaves_good_slaves", "db0",
@@ -46,7 +46,7 @@ struct WriteCheck {
 
     private func setting(_ name: String) -> String? { settings.first { $0.name == name }?.value }
 
-    /// It is above `maxmemory` and has no key that it may evict.
+    /// Whether the server is above `maxmemory` and has no key that it may evict.
     private func isOutOfMemory(_ info: InfoReply) -> Bool {
         let counted = (info.number("used_memory") ?? 0) - (info.number("mem_not_counted_for_evict") ?? 0)
         guard let limit = info.number("maxmemory"), limit > 0, counted > limit else { return false }

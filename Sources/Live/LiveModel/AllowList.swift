@@ -1,9 +1,9 @@
 /// The parts of a JSON value that are kept. An allow-list for an array applies to each of its elements.
 indirect enum AllowList: Sendable, ExpressibleByDictionaryLiteral, ExpressibleByStringLiteral {
     case everything
-    /// These fields of a mapping. `*` stands for all other fields that are mappings.
+    /// Keeps these fields of a mapping. `*` matches all other fields that are mappings.
     case fields([String: AllowList])
-    /// The entries of a mapping whose keys pass a test.
+    /// Keeps the entries of a mapping whose keys pass a test.
     case entries(@Sendable (String) -> Bool)
 
     init(dictionaryLiteral fields: (String, AllowList)...) { self = .fields(Dictionary(uniqueKeysWithValues: fields)) }
@@ -14,7 +14,7 @@ indirect enum AllowList: Sendable, ExpressibleByDictionaryLiteral, ExpressibleBy
         self = .fields(Dictionary(uniqueKeysWithValues: fields))
     }
 
-    /// The fields of both lists. For a field that both name, the second list counts.
+    /// The fields of both lists. If both name a field, the second list wins.
     static func + (first: AllowList, second: AllowList) -> AllowList {
         guard case .fields(let one) = first, case .fields(let other) = second else { return second }
         return .fields(one.merging(other) { $1 })
@@ -52,7 +52,7 @@ extension JSONObject {
 
     var kind: String { string("kind") }
     var name: String { object("metadata").string("name") }
-    /// Such as `StatefulSet/redis`.
+    /// For example, `StatefulSet/redis`.
     var reference: String { "\(kind)/\(name)" }
     var owners: [String] {
         object("metadata").objects("ownerReferences").map { "\($0.kind)/\($0.string("name"))" }
@@ -77,7 +77,7 @@ extension JSONObject {
         return ([status.string("podIP")] + status.objects("podIPs").map { $0.string("ip") }).filter { !$0.isEmpty }
     }
 
-    /// All mappings in it, at any depth, that are the value of a key.
+    /// All nested mappings, at any depth, that are the value of the given key.
     func all(_ key: String) -> [JSONObject] {
         flatMap { name, value -> [JSONObject] in
             let children = value as? [JSONObject] ?? (value as? JSONObject).map { [$0] } ?? []

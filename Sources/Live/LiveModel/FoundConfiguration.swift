@@ -42,7 +42,7 @@ struct FoundConfiguration {
         }
     }
 
-    /// A server's values that `lines` does not have.
+    /// A server's values that differ from those in `lines`.
     func differences(in values: [String: String]) -> [String: String] { values.filter { common[$0.key] != $0.value } }
 
     private static func info(_ directive: RedisDirective, _ server: ServerReading) -> String? {

@@ -4,7 +4,7 @@
 enum KeptFields {
     /// Nil for a kind that the model doesn't read.
     ///
-    /// - Parameter isOfServers: the object is a server's pod, one of their workloads, or the failback job.
+    /// - Parameter isOfServers: whether the object is a server's pod, one of their workloads, or the failback job.
     static func of(_ kind: String, isOfServers: Bool) -> AllowList? {
         let fields: AllowList
         switch kind {
@@ -131,7 +131,8 @@ enum KeptFields {
         "status": "phase",
     ]
 
-    /// Some drivers take credentials as parameters. These show the protocol, the export and the replication.
+    /// Some drivers take credentials as parameters, so only those for the protocol, the export and the replication are
+    /// kept.
     private static let parameters = AllowList.entries { key in
         [
             "protocol", "type", "backend", "backendtype", "storagetype", "nfsresources", "csi.storage.k8s.io/fstype",

@@ -6,10 +6,10 @@ import SystemModel
 ///
 /// The objects are immutable JSON values, so threads may share them.
 package struct KubernetesObjects: @unchecked Sendable {
-    /// Where a model has its manifests.
+    /// The folder of a model's manifests.
     static let folder = "kubernetes"
     static let fileName = "kubernetes/objects.json"
-    /// CLUSTER NODES, beside the pods that it is about.
+    /// The file for CLUSTER NODES, next to the pods that it describes.
     static let listingName = "kubernetes/nodes.txt"
 
     private let items: [JSONObject]
@@ -28,8 +28,8 @@ package struct KubernetesObjects: @unchecked Sendable {
     private static let timeout = Duration.seconds(60)
 
     /// - Parameters:
-    ///   - selector: of the servers' pods.
-    ///   - namespace: theirs; nil is kubectl's own.
+    ///   - selector: the label selector of the servers' pods.
+    ///   - namespace: the pods' namespace; nil uses kubectl's default.
     /// - Throws: LiveClusterError with kubectl's message if it fails or finds no such pod.
     package static func read(
         selector: String, namespace: String?, kubectl: String = "kubectl"
@@ -57,10 +57,10 @@ package struct KubernetesObjects: @unchecked Sendable {
             }
         }
         add(namespacedKinds, place)
-        // ConfigMaps are often forbidden, because they may hold passwords. CONFIG GET tells the configuration too.
+        // ConfigMaps are often forbidden, because they may hold passwords. CONFIG GET also gives the configuration.
         add(["configmaps"], place)
-        // Only the failback job is listed, because other CronJobs may hold secrets. Without the right to list it,
-        // the forecast is merely more cautious.
+        // Only the failback job is listed, because other CronJobs may hold secrets. Without permission to list it, the
+        // forecast is merely more cautious.
         let component = "app.kubernetes.io/component=\(FailbackJob.component)"
         items += (try? list(["cronjobs.batch"], place + ["--selector", component])) ?? []
         add(clusterKinds, [])
@@ -76,7 +76,7 @@ package struct KubernetesObjects: @unchecked Sendable {
     /// The addresses of all pods.
     var addresses: Set<String> { Set(pods.flatMap(\.addresses)) }
 
-    /// By the pods' addresses.
+    /// The worker of each pod, by the pod's address.
     var workers: [String: String] {
         let pairs = pods.flatMap { pod in pod.addresses.map { ($0, pod.object("spec").string("nodeName")) } }
         return Dictionary(pairs.filter { !$0.1.isEmpty }) { first, _ in first }
@@ -87,7 +87,7 @@ package struct KubernetesObjects: @unchecked Sendable {
     ///
     /// - Parameters:
     ///   - members: the servers' IP addresses. Their pods count even if the selector misses them.
-    ///   - password: the one that the servers accept.
+    ///   - password: the password that the servers accept.
     func text(members: Set<String>, password: String?) -> String? {
         let missed = members.subtracting(pods.filter { selected.contains($0.name) }.flatMap(\.addresses))
         let others = pods.filter { $0.addresses.contains(where: missed.contains) }.map(\.name)

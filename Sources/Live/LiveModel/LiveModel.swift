@@ -7,19 +7,19 @@ import RedisCluster
 import SavedText
 package import SystemModel
 
-/// How a live cluster is asked.
+/// The options for querying a live cluster.
 package struct ImportOptions: Sendable {
-    /// Between the two looks at each server; round trips are measured meanwhile.
+    /// The time between the two readings of each server. Round trips are measured meanwhile.
     package var watch: Duration = .seconds(5)
     /// The number of connections to each node, whose handshakes measure the round trip.
     package var probes = 100
-    /// Random keys of each master.
+    /// The number of random keys to sample from each master.
     package var sample = 200
 
     package init() {}
 }
 
-/// A live cluster as the files of a model. Reading it changes nothing there.
+/// A live cluster as the files of a model. Reading it does not change the cluster.
 package struct LiveModel: Sendable {
     package struct File: Sendable, Equatable {
         package var name: String
@@ -35,8 +35,8 @@ package struct LiveModel: Sendable {
     package private(set) var remarks: [String] = []
 
     /// - Parameters:
-    ///   - objects: the Kubernetes objects, if the nodes are pods.
-    ///   - name: what the model is called.
+    ///   - objects: the Kubernetes objects, if the servers are pods.
+    ///   - name: the model's name.
     /// - Throws: LiveClusterError if no node lists the members, ModelError if the cluster is not a valid starting
     ///   state.
     package static func read(
@@ -78,7 +78,7 @@ package struct LiveModel: Sendable {
         var slow: SlowWrites
         var objects: KubernetesObjects?
         var password: Password?
-        /// Where this runs, and when.
+        /// Where and when the import runs.
         var machine: String
         var day: CivilDate
     }
@@ -124,7 +124,7 @@ package struct LiveModel: Sendable {
         }
     }
 
-    /// Writes a report for each member, also for those that did not answer.
+    /// Writes a report for each member, including those that did not respond.
     ///
     /// - Parameter common: the model's redis.conf. Reports leave out its values, so that editing it has an effect.
     private mutating func writeReports(_ asked: Asked, differingFrom common: FoundConfiguration?) {
@@ -179,7 +179,7 @@ package struct LiveModel: Sendable {
         return parts.count == 2 ? ServerVersion(product: parts[0], version: parts[1]) : nil
     }
 
-    /// The workers of pods that no StatefulSet or Deployment has made.
+    /// The workers of pods that no StatefulSet or Deployment created.
     private mutating func hosts(_ objects: KubernetesObjects, _ contact: ClusterContact) -> [NodeName: String] {
         remarks.append(
             "kubectl lists no StatefulSet and no Deployment: the pods are modelled as processes that never restart")

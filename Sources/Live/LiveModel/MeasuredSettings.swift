@@ -13,7 +13,7 @@ struct MeasuredSettings {
     private static let leastUptime = 86_400.0
     private static let month = 30 * 86_400.0
 
-    /// - Parameter day: when, for the sources.
+    /// - Parameter day: the date of the measurement, for the sources.
     mutating func add(_ trips: RoundTrips, from machine: String, on day: CivilDate) {
         func source(_ samples: [Double]) -> String {
             "measured: half the round trips of \(samples.count) TCP handshakes from \(machine) on \(day)"
@@ -79,7 +79,7 @@ struct MeasuredSettings {
         return try? Distribution(.quantiles(points))
     }
 
-    /// To three digits.
+    /// Rounds to three digits.
     private static func rounded(_ value: Double) -> Double {
         guard value > 0 else { return 0 }
         let unit = pow(10, floor(log10(value)) - 2)

@@ -1,6 +1,6 @@
 import Foundation
 
-/// The directory that an imported model is written to: it appears with all of its files, or not at all.
+/// The directory that an imported model is written to. It is created atomically with all its files.
 package struct ModelFolder: Sendable {
     package struct Failure: Error, CustomStringConvertible {
         package var description: String
@@ -23,7 +23,7 @@ package struct ModelFolder: Sendable {
     private let path: String
     private let replaces: Bool
 
-    /// - Parameter replaces: files of an earlier import may be replaced.
+    /// - Parameter replaces: whether the files of an earlier import may be replaced.
     /// - Throws: Failure if there is something that must not be overwritten.
     package init(_ path: String, replaces: Bool) throws(Failure) {
         self.path = path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path
@@ -31,7 +31,7 @@ package struct ModelFolder: Sendable {
         try check()
     }
 
-    /// What the model is called.
+    /// The model's name.
     package var name: String { URL(filePath: path).standardizedFileURL.lastPathComponent }
 
     private var present: [String] { (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? [] }
@@ -87,7 +87,7 @@ package struct ModelFolder: Sendable {
         rmdir("\(path)/\(KubernetesObjects.folder)")
     }
 
-    /// The file has its mode before it has any content.
+    /// Sets the file's mode before writing any content.
     private static func create(_ url: URL, _ text: String, mode: mode_t) throws {
         unlink(url.path)
         let descriptor = open(url.path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode)

@@ -21,7 +21,7 @@ struct ObjectFilter {
         }
         let owners = pods.map(controllers)
         var own = Set(zip(pods, owners).filter { serverPods.contains($0.0.name) }.flatMap(\.1))
-        // A workload of one server has no pod while that is being replaced.
+        // A single-server workload has no pod while that pod is being replaced.
         let shared = Self.sharedLabels(of: workloads.filter { own.contains($0.reference) })
         let active = Set(owners.joined())
         for workload in workloads where workload.kind != "ReplicaSet" && !active.contains(workload.reference) {
@@ -36,7 +36,7 @@ struct ObjectFilter {
         items.contains { ["StatefulSet", "Deployment"].contains($0.kind) && serverObjects.contains($0.reference) }
     }
 
-    /// - Parameter password: the one that the servers accept. It is removed wherever it appears.
+    /// - Parameter password: the password that the servers accept. It is removed wherever it appears.
     func objects(without password: String?) -> [JSONObject] {
         let namespace = items.first { $0.kind == "Pod" }?.object("metadata").string("namespace")
         let kept = items.compactMap { item -> JSONObject? in

@@ -17,7 +17,7 @@ struct PasswordPlaces {
         firstWord = line.skip(" \t#", from: 0)
     }
 
-    /// In the order of their starts. They may overlap.
+    /// The ranges, sorted by their start. They may overlap.
     var all: [Range<Int>] {
         var places = aclPasswords + urlPasswords
         var position = 0
@@ -132,7 +132,7 @@ struct PasswordPlaces {
             }
             guard before == " " || before == "\t" || before == "\\" else { return nil }
             if isFileLine { return line.configurationValue(at: position + 1) }
-            // Outside quotes, the shell takes it for a redirection.
+            // Outside quotes, the shell treats it as a redirection.
             return before == "\\" || line.enclosingQuote(at: position) != nil ? line.word(at: position + 1) : nil
         }
     }

@@ -8,7 +8,7 @@ struct QuotedLine {
 
     var count: Int { scalars.count }
 
-    /// A line feed outside the line.
+    /// Returns a line feed for positions outside the line.
     subscript(position: Int) -> Unicode.Scalar { position >= 0 && position < count ? scalars[position] : "\n" }
 
     func text(_ range: Range<Int>) -> String {
@@ -93,7 +93,7 @@ struct QuotedLine {
         var (start, quote) = (position, enclosingQuote(at: position))
         if self[start] == quote { (start, quote) = (start + 1, nil) }
         let delimiter = sedDelimiter(before: start)
-        // A password that no shell reads may contain operators. After a variable or quotes, a shell is at work.
+        // A password that no shell reads may contain operators. A variable or quotes show that a shell reads it.
         var endsAtOperator = quote == nil
         var end = start
         while !self[end].properties.isWhitespace, self[end] != quote, self[end] != delimiter {

@@ -4,7 +4,8 @@ import ModelFile
 /// Replaces the passwords in commands, scripts and configuration files, and keeps their syntax intact. References such
 /// as `$REDIS_PASSWORD` stay, because they tell the model how to log in.
 struct Redactor {
-    /// `$name` is a reference if this has the name. Otherwise it may be a password that begins with a dollar sign.
+    /// `$name` is a reference if this set contains the name. Otherwise it may be a password that begins with a dollar
+    /// sign.
     var definedVariables: Set<String> = []
     /// Variables that were found in the place of a password, whatever their names.
     private var secretVariables: Set<String> = []
@@ -15,7 +16,7 @@ struct Redactor {
 
     init(passwords: [String]) { for password in passwords { remember(password) } }
 
-    /// Grows when a text reveals something that may change the result for other texts.
+    /// Increases when a text reveals something that may change the result for other texts.
     var findingCount: Int { secretVariables.count + passwords.count }
 
     func isSecret(name: String, value: String) -> Bool {
@@ -91,7 +92,7 @@ struct Redactor {
         return String(result)
     }
 
-    /// Whether a value spells out a password. If it only refers to variables, those are noted as secret.
+    /// Whether a value contains a literal password. If it only refers to variables, those are marked as secret.
     private mutating func isLiteral(_ value: String) -> Bool {
         // The next option, several options, or a regular expression.
         if value.prefixMatch(of: /--[a-z][a-z-]*(\s|=|$)|-a\s|\.\*|\\?\(\.\*/) != nil { return false }
@@ -117,8 +118,8 @@ struct Redactor {
         definedVariables.contains(name) || name == name.uppercased() && (name.contains("_") || name.contains("PASS"))
     }
 
-    /// A short or plain password, such as "redis", may also be a harmless word of a script. It is only replaced in the
-    /// places of passwords.
+    /// A short or plain password, such as "redis", may also be a harmless word of a script. It is replaced only where a
+    /// password is expected.
     private mutating func remember(_ password: String) {
         let isPlain = password.allSatisfy { $0.isLowercase || "-_".contains($0) }
         guard password.count >= (isPlain ? 16 : 8), !ImportedText.placeholder.contains(password) else { return }

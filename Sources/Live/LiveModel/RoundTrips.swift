@@ -5,14 +5,14 @@ import RedisClient
 /// Round-trip times from this machine to the nodes, measured by TCP handshakes, which the kernel answers. A PING would
 /// also wait for the server's other work.
 struct RoundTrips: Sendable {
-    /// In ns: to nodes on this machine, and to nodes on others.
+    /// Round trips in ns to servers on this machine, and to servers on other machines.
     var withinHost: [Double] = []
     var betweenHosts: [Double] = []
 
     /// The maximum probe rate over all nodes. Faster probing would distort the measurement.
     private static let mostPerSecond = 500.0
 
-    /// Spread over a time, so that a busy moment does not count for all.
+    /// Spreads the probes over time, so that one busy moment does not affect them all.
     static func measure(
         _ members: [ClusterContact.Member], probes: Int, over time: Duration, options: ConnectionOptions
     ) async -> RoundTrips {
@@ -25,7 +25,7 @@ struct RoundTrips: Sendable {
         return await withTaskGroup(of: (Bool, [Double]).self) { group in
             for member in direct where count > 0 {
                 let isHere = isHere(member.ip)
-                // Done before the servers are asked how many connections they have.
+                // Finish before the servers' connection counts are read.
                 let interval = time * 9 / (10 * count)
                 group.addTask { (isHere, await probe(member.address, count, every: interval, options)) }
             }

@@ -10,7 +10,7 @@ enum SecretNames {
     private static let parts = ["password", "passwd", "passphrase", "secret", "token", "credential", "apikey"]
     /// These mark a secret at the end of a name.
     private static let endings = ["pass", "auth", "pw", "pwd"]
-    /// A name that ends with one of these describes a secret, and holds none.
+    /// A name that ends with one of these describes a secret, but does not hold one.
     private static let descriptions: Set<Substring> = [
         "file", "path", "dir", "name", "user", "enabled", "type", "mode",
     ]
@@ -33,14 +33,14 @@ enum SecretNames {
 
 /// Finds the names of variables in scripts, without following them.
 enum ShellNames {
-    /// In `$NAME`, `${NAME}` and `$(NAME)`.
+    /// The names in `$NAME`, `${NAME}` and `$(NAME)`.
     static func referenced(in text: String) -> [String] {
         text.unicodeScalars.split(separator: "$", omittingEmptySubsequences: false).dropFirst().map { rest in
             String(rest.drop { "{(#!".unicodeScalars.contains($0) }.prefix(while: isOfName))
         }.filter { !$0.isEmpty }
     }
 
-    /// In `NAME=`.
+    /// The names in `NAME=`.
     static func assigned(in text: String) -> [String] {
         text.unicodeScalars.split(separator: "=", omittingEmptySubsequences: false).dropLast().map { before in
             String(String.UnicodeScalarView(before.reversed().prefix(while: isOfName).reversed()))

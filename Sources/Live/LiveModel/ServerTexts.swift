@@ -9,7 +9,7 @@ struct ServerTexts {
     private let isOfServers: (JSONObject) -> Bool
     private var redactor: Redactor
     private var mountedMaps: Set<String> = []
-    /// The prefixes of the variables that `envFrom` makes, by ConfigMap.
+    /// The prefixes of the variables that `envFrom` creates, by ConfigMap.
     private var prefixes: [String: Set<String>] = [:]
     /// The variables that take one key of a ConfigMap, by `MAP/KEY`.
     private var variablesOfKeys: [String: Set<String>] = [:]
@@ -63,7 +63,8 @@ struct ServerTexts {
         (prefixes[map.name] ?? []).map { $0 + key } + (variablesOfKeys["\(map.name)/\(key)"] ?? [])
     }
 
-    /// One text can show that a variable of another holds a password, so this repeats until nothing new is found.
+    /// One text can reveal that a variable in another text holds a password, so this repeats until nothing new is
+    /// found.
     mutating func cleaned() -> [JSONObject] {
         while true {
             let known = redactor.findingCount

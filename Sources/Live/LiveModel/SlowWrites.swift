@@ -5,7 +5,7 @@ import RedisClient
 /// AOF events from LATENCY LATEST. It keeps only slow events, and only if `latency-monitor-threshold` is set. That
 /// gives no distribution, but helps to choose a value for `disk.sync`.
 struct SlowWrites: Sendable, Equatable {
-    /// The longest of each event on any node, in ms, by name.
+    /// The longest duration of each event on any server, in ms, by event name.
     private(set) var longest: [String: Int64] = [:]
 
     /// `aof-fsync-always took 34 ms at most`; nil if none was slow.
@@ -27,7 +27,8 @@ struct SlowWrites: Sendable, Equatable {
         return slow
     }
 
-    /// Name, time of the latest, its duration, and that of the longest; newer versions add to that.
+    /// Each entry has a name, the time and duration of the latest event, and the longest duration. Newer versions add
+    /// more fields.
     mutating func add(_ reply: RESPValue) {
         for event in reply.elements ?? [] {
             guard let parts = event.elements, parts.count >= 4, let name = parts[0].text, name.hasPrefix("aof-"),

@@ -1,4 +1,4 @@
-/// A line without its type and its end, read as what its type says it is.
+/// The content of a line, without its type byte and line ending, with accessors for each type.
 struct Line {
     private let text: ArraySlice<UInt8>
 
@@ -26,7 +26,7 @@ struct Line {
         return length
     }
 
-    /// Digits with a sign or without.
+    /// Whether the line is digits with an optional sign.
     var isDecimal: Bool {
         let digits = unsigned
         return !digits.isEmpty && digits.allSatisfy { Line.digit($0) != nil }

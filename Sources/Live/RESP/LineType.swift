@@ -1,4 +1,4 @@
-/// The byte that begins a line, and with it every value.
+/// The first byte of a line, and so of every value.
 enum LineType {
     static let simpleString = UInt8(ascii: "+")
     static let error = UInt8(ascii: "-")

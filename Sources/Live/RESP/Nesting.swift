@@ -7,13 +7,13 @@ struct Nesting: Sendable {
         case attribute
         /// The value that follows such pairs.
         case attributed([RESPValue.Pair])
-        /// A string that comes in pieces.
+        /// A streamed string.
         case string
     }
 
     private struct Level: Sendable {
         var kind: Kind
-        /// Elements to come, keys and values each counted; nil if an end will be sent.
+        /// The number of remaining elements, counting keys and values separately; nil if an end marker will be sent.
         var missing: Int?
         var elements: [RESPValue] = []
         var bytes: [UInt8] = []
@@ -31,9 +31,9 @@ struct Nesting: Sendable {
     /// Bytes of the streamed string so far.
     var stringBytes: Int { levels.last?.bytes.count ?? 0 }
 
-    /// Begins an aggregate of `count` elements (or pairs), nil if it is streamed.
+    /// Begins an aggregate of `count` elements (or pairs). The count is nil if it is streamed.
     ///
-    /// - Returns: the value at once, if it has no elements.
+    /// - Returns: the complete value, if it has no elements.
     @discardableResult
     mutating func open(_ kind: Kind, count: Int?, at offset: Int) throws(RESPError) -> RESPValue? {
         guard levels.count < limits.depth else { throw RESPError(.tooDeep(limit: limits.depth), at: offset) }
@@ -52,19 +52,19 @@ struct Nesting: Sendable {
 
     mutating func append(_ piece: [UInt8]) { levels[levels.count - 1].bytes += piece }
 
-    /// The streamed string, whole.
+    /// Ends the streamed string and returns it.
     mutating func endString() -> RESPValue { .bulkString(levels.removeLast().bytes) }
 
-    /// The end of the innermost aggregate, which must be a streamed one.
+    /// Ends the innermost aggregate, which must be streamed.
     mutating func end(at offset: Int) throws(RESPError) -> RESPValue? {
         guard let top = levels.last, top.missing == nil else { throw RESPError(.misplacedEnd, at: offset) }
         guard top.kind != .map || top.elements.count % 2 == 0 else { throw RESPError(.keyWithoutValue, at: offset) }
         return closeTop()
     }
 
-    /// Puts a whole value where it belongs.
+    /// Adds a complete value to the innermost aggregate.
     ///
-    /// - Returns: the outermost value, if that is whole now.
+    /// - Returns: the outermost value, if it is now complete.
     mutating func add(_ value: RESPValue, at offset: Int) throws(RESPError) -> RESPValue? {
         var value = value
         while !levels.isEmpty {

@@ -1,5 +1,5 @@
-/// A request as it will be sent, made once and sent as often as wanted. Prints as its first word alone: what follows
-/// may be a password.
+/// An encoded request, which can be sent many times. It prints only its first word, because the rest may contain a
+/// password.
 package struct RESPCommand: Sendable, CustomStringConvertible, CustomReflectable {
     package let name: String
     package let bytes: [UInt8]

@@ -1,13 +1,11 @@
-/// Turns a server's bytes into values, in whatever pieces they come. RESP2 and RESP3.
+/// Decodes a server's RESP2 or RESP3 bytes into values, however they are split into chunks.
 ///
 ///     decoder.feed(bytes)
 ///     while let value = try decoder.next() { ... }
-///
-/// The same bytes give the same values and the same error, however they are cut. Time is linear in the bytes. A caller
-/// that takes every value after each `feed` never holds more than `limits.valueBytes` and what was fed last.
-///
+/// The same bytes give the same values and the same error, however they are split. Time is linear in the bytes. A
+/// caller that takes every value after each `feed` never holds more than `limits.valueBytes` plus the last chunk.
 /// Source: the RESP2 page of the Redis documentation and the RESP3 specification, with streamed strings, arrays, sets
-/// and maps; redis-server up to 7.4 and Valkey up to 9 send no streamed types.
+/// and maps. redis-server up to 7.4 and Valkey up to 9 send no streamed types.
 package struct RESPDecoder: Sendable {
     package let limits: RESPLimits
     private var buffer = ReceiveBuffer()
@@ -35,7 +33,7 @@ package struct RESPDecoder: Sendable {
     /// Offset of the first byte that is not part of a value returned, or of its current line.
     package var offset: Int { buffer.offset }
 
-    /// Whether the bytes so far end with a whole value.
+    /// Whether the bytes so far end with a complete value.
     package var isBetweenValues: Bool { buffer.count == 0 && bulk == nil && nesting.isEmpty }
 
     package mutating func feed(_ bytes: UnsafeRawBufferPointer) {
@@ -44,8 +42,8 @@ package struct RESPDecoder: Sendable {
 
     package mutating func feed(_ bytes: [UInt8]) { bytes.withUnsafeBytes { feed($0) } }
 
-    /// The next whole value, nil until more bytes come. After an error the stream has no meaning any more: the same
-    /// error comes again.
+    /// The next complete value; nil until more bytes arrive. After an error the stream is invalid, and the same error
+    /// is thrown again.
     package mutating func next() throws(RESPError) -> RESPValue? {
         if let failure { throw failure }
         do throws(RESPError) {
@@ -76,7 +74,7 @@ package struct RESPDecoder: Sendable {
 
     // MARK: Lines
 
-    /// Bytes before the first line's CR LF, type included; nil until its end has come.
+    /// The length of the first line including its type byte and excluding CR LF; nil until the line is complete.
     private mutating func lineLength() throws(RESPError) -> Int? {
         while scanned < buffer.count {
             let byte = buffer[scanned]
@@ -103,7 +101,7 @@ package struct RESPDecoder: Sendable {
         RESPError(fault, at: buffer.offset + distance)
     }
 
-    /// A value without elements, or nil if the line only opens, continues or closes one.
+    /// A value without elements, or nil if the line only opens, continues or closes a value.
     private mutating func interpret(_ length: Int) throws(RESPError) -> RESPValue? {
         let type = buffer[0]
         let text = Line(buffer.bytes(1..<length))
@@ -140,7 +138,7 @@ package struct RESPDecoder: Sendable {
         return value
     }
 
-    /// - Returns: what `text` says at once: RESP2's null, a streamed string's end.
+    /// - Returns: the value if `text` already completes it: RESP2's null, or the end of a streamed string.
     private mutating func openBulk(_ kind: Bulk.Kind, _ text: Line) throws(RESPError) -> RESPValue? {
         if kind == .string, text.isNull { return .null }
         let length = try known(text.length, or: .badLength)
@@ -174,7 +172,7 @@ package struct RESPDecoder: Sendable {
 
     // MARK: Bulk strings
 
-    /// The bulk string's bytes; nil until its end has come.
+    /// The bulk string's bytes; nil until it is complete.
     private mutating func takeBulk(_ bulk: Bulk) throws(RESPError) -> [UInt8]? {
         let end = bulk.length
         if buffer.count > end, buffer[end] != UInt8(ascii: "\r") { throw fault(.missingTerminator, after: end) }

@@ -21,7 +21,7 @@ package struct RESPError: Error, Equatable, Sendable, CustomStringConvertible {
         case badDouble
         case badBoolean
         case badBigNumber
-        /// A null with something in it.
+        /// A null that has content.
         case badNull
         /// A verbatim string without its three letters and colon.
         case badVerbatim

@@ -17,7 +17,7 @@ extension RESPValue {
     /// Any string; bytes that are not UTF-8 become U+FFFD.
     package var text: String? { bytes.map { String(decoding: $0, as: UTF8.self) } }
 
-    /// An integer, or a string that is one.
+    /// An integer, or a string that contains one.
     package var integer: Int64? {
         if case .integer(let number) = plain { return number }
         return text.flatMap { Int64($0) }

@@ -1,6 +1,5 @@
-/// One reply or push of a server, RESP2 or RESP3, as it came over the wire.
-///
-/// Bytes stay bytes: a bulk string may hold anything. Maps and attributes keep the server's order.
+/// One RESP2 or RESP3 reply or push from a server, as received.
+/// Strings are kept as bytes, because a bulk string may hold anything. Maps and attributes keep the server's order.
 package indirect enum RESPValue: Sendable, Equatable {
     case simpleString([UInt8])
     /// `-CODE message`, or RESP3's blob error.
@@ -12,9 +11,9 @@ package indirect enum RESPValue: Sendable, Equatable {
     case array([RESPValue])
     case double(Double)
     case boolean(Bool)
-    /// Decimal digits, with a sign where negative; too large for an integer.
+    /// A number that is too large for an integer, as decimal digits with a sign if negative.
     case bigNumber([UInt8])
-    /// Three letters of format (`txt`, `mkd`) and the text.
+    /// A three-letter format (`txt`, `mkd`) and the text.
     case verbatim(format: [UInt8], text: [UInt8])
     case map([Pair])
     case set([RESPValue])

@@ -1,13 +1,12 @@
-/// Bytes that came and are not used up yet, and the offset of the first of them in the stream.
-///
-/// Appending and consuming cost amortised constant time a byte, in whatever pieces the bytes come.
+/// Received bytes that are not consumed yet, and the stream offset of the first of them.
+/// Appending and consuming take amortised constant time per byte, however the bytes are split.
 struct ReceiveBuffer: Sendable {
     private var storage: [UInt8] = []
     private var head = 0
     /// The offset of the first byte held, counted from the first ever appended.
     private(set) var offset = 0
 
-    /// Above this a drained buffer's memory is given back.
+    /// An empty buffer with a larger capacity releases its memory.
     private static let keptCapacity = 64 << 10
 
     var count: Int { storage.count - head }

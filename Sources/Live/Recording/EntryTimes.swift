@@ -1,7 +1,7 @@
 package import RedisCluster
 
 extension Recording.Entry {
-    /// When it was known, µs after the recording's start. Ascending in a recording.
+    /// When the entry became known, in µs after the recording's start. Entries are in ascending order.
     package var time: Int64 {
         switch self {
         case .server(let server): server.at
@@ -25,7 +25,7 @@ extension Recording.Entry {
         }
     }
 
-    /// All times later by `shift` µs.
+    /// A copy with all times shifted by `shift` µs.
     package func shifted(by shift: Int64) -> Recording.Entry {
         guard shift != 0 else { return self }
         switch self {

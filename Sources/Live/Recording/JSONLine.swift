@@ -22,7 +22,7 @@ package struct JSONLine {
         quote(value)
     }
 
-    /// A number with three digits behind the point.
+    /// Adds a number with three decimals.
     package mutating func put(_ name: String, thousandths value: Int64) {
         open(name)
         let digits = String(value.magnitude % 1000)

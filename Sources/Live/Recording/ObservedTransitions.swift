@@ -1,6 +1,6 @@
 package import RedisCluster
 
-/// A change in one observer's view, and between which two of its replies it happened.
+/// A change in one observer's view, and the two replies between which it happened.
 package struct ObservedTransition: Sendable, Equatable {
     package var interval: ObservedInterval
     package var transition: Transition
@@ -12,11 +12,10 @@ package struct ObservedTransition: Sendable, Equatable {
 }
 
 extension Recording {
-    /// The changes in each observer's view, in the order in which they became known; each observer's own changes in its
+    /// The changes in each observer's view, in the order in which they became known. Each observer's changes keep their
     /// order.
-    ///
-    /// An observer's first view is where it starts, not a change. After a silence its new view is compared with the one
-    /// before.
+    /// An observer's first view is its initial state, not a change. After a silence, its new view is compared with the
+    /// previous one.
     package var transitions: [ObservedTransition] {
         var views: [NodeName: ClusterView] = [:]
         var found: [ObservedTransition] = []

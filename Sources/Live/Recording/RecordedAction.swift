@@ -12,7 +12,7 @@ package enum RecordedAction: String, Sendable, CaseIterable {
         self.init(rawValue: word == "lose-volume" ? "loseVolume" : word)
     }
 
-    /// It ends what an earlier one began.
+    /// Whether the action ends a fault that an earlier one began.
     package var endsFault: Bool { [.start, .thaw, .heal].contains(self) }
 }
 

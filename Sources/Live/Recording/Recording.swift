@@ -1,9 +1,8 @@
 package import RedisCluster
 
 /// Observations of a live cluster, each with its observer and the two replies that bound it.
-///
-/// Polling never sees a moment, so every change carries an interval: it happened after the last question was sent whose
-/// answer still showed the old state, and before the first answer with the new one was read. Times are µs after the
+/// Polling never sees the exact moment, so every change has an interval. It starts when the last query that still
+/// showed the old state was sent, and ends when the first reply with the new state was read. Times are µs after the
 /// recording's start on a monotonic clock; `Header.startedAt` ties them to the wall clock.
 package struct Recording: Sendable, Equatable {
     package var header: Header
@@ -19,9 +18,9 @@ package struct Recording: Sendable, Equatable {
         package var version: Int
         /// Wall clock of the start, µs since the epoch.
         package var startedAt: Int64
-        /// Between two polls of one node, µs.
+        /// The polling interval for each node, in µs.
         package var interval: Int64
-        /// Addresses and ids were replaced, consistently.
+        /// Addresses and IDs were replaced by consistent pseudonyms.
         package var isRedacted: Bool
 
         package init(version: Int = 1, startedAt: Int64, interval: Int64, isRedacted: Bool = false) {
@@ -37,7 +36,8 @@ package struct Recording: Sendable, Equatable {
         case server(ObservedServer)
         /// A node's CLUSTER NODES for the first time, or after a silence.
         case view(ObservedView)
-        /// Lines of a node's CLUSTER NODES that changed (pings and pongs alone are no change), and ids that went.
+        /// The lines of a node's CLUSTER NODES that changed, ignoring ping and pong times, and the IDs that
+        /// disappeared.
         case change(ObservedChange)
         /// Fields of CLUSTER INFO, ROLE or INFO that changed.
         case status(ObservedStatus)
@@ -48,10 +48,9 @@ package struct Recording: Sendable, Equatable {
     }
 }
 
-/// Between two replies, in µs after the recording's start.
-///
-/// `after` is when the question was sent that was answered first, so that a change always lies within. If nothing was
-/// known before (the first view), it is when the question was sent that was answered at `before`.
+/// The interval between two replies, in µs after the recording's start.
+/// `after` is when the query for the earlier reply was sent, so a change always falls within the interval. For a first
+/// view there is no earlier reply, and it is when the query that was answered at `before` was sent.
 package struct ObservedInterval: Sendable, Equatable {
     package var after: Int64
     package var before: Int64
@@ -65,13 +64,13 @@ package struct ObservedInterval: Sendable, Equatable {
 package struct ObservedServer: Sendable, Equatable {
     package var at: Int64
     package var id: NodeName
-    /// As the recorder reaches it.
+    /// The address at which the recorder reaches the server.
     package var address: NodeAddress
     package var runID: String
     /// `redis` or `valkey`.
     package var product: String
     package var version: String
-    /// Directives that the simulation asks for, by name, as CONFIG GET answers.
+    /// The directives that the simulation uses, by name, as CONFIG GET returns them.
     package var configuration: [Setting]
     /// From kubectl, if it was used.
     package var pod: String?
@@ -157,9 +156,9 @@ package struct ObservedSilence: Sendable, Equatable {
     package enum Kind: String, Sendable, CaseIterable {
         /// The connection was refused or reset.
         case refused
-        /// Nothing came in time.
+        /// No reply arrived in time.
         case timeout
-        /// The server answers, but loads its data.
+        /// The server responds, but is loading its data.
         case loading
         case answers
     }

@@ -1,8 +1,8 @@
 import JSON
 import RedisCluster
 
-/// The members of one line, asked for by name and type. Unknown members are ignored: later versions of the program may
-/// add some.
+/// The members of one line, accessed by name and type. Unknown members are ignored, because later versions of the
+/// program may add some.
 struct RecordingFields {
     private var members: [(name: String, value: JSONValue)]
 
@@ -74,7 +74,7 @@ struct RecordingFields {
         return id
     }
 
-    /// None if there is no such member.
+    /// Empty if there is no such member.
     func ids(_ name: String) throws(RecordingLineFault) -> [NodeName] {
         guard has(name) else { return [] }
         var ids: [NodeName] = []

@@ -1,6 +1,6 @@
 import RedisCluster
 
-/// The file format: one JSON object a line, the header first. `docs/recordings.md` describes it for users.
+/// The file format: one JSON object per line, starting with the header. `docs/recordings.md` describes it for users.
 extension Recording {
     package static let format = "rehearse.recording"
     /// The newest version of the format that can be read, and the one that is written.
@@ -11,7 +11,7 @@ extension Recording {
 }
 
 extension Recording.Header {
-    /// With its newline, as all lines here.
+    /// The line includes its newline, like all lines here.
     package var line: String {
         var json = JSONLine()
         json.put("format", Recording.format)

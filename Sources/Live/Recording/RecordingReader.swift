@@ -4,18 +4,17 @@ import RedisCluster
 /// An error in a recording, with its position.
 package struct RecordingError: Error, Equatable, CustomStringConvertible {
     package var file: String
-    /// From 1; nil if the file itself can't be read.
+    /// One-based; nil if the file itself can't be read.
     package var line: Int?
     package var what: String
 
     package var description: String { line.map { "\(file):\($0): \(what)" } ?? "\(file): \(what)" }
 }
 
-/// Reads a recording, from its file or from its bytes.
-///
-/// A last line without a newline that can't be read is left out: the recorder was killed while it wrote. If a file was
-/// appended to, each part has a header of its own; the times of the later ones are shifted to the first one's by the
-/// wall clock.
+/// Reads a recording from a file or from bytes.
+/// An unreadable last line without a newline is ignored, because the recorder was killed while writing it. If a file
+/// was appended to, each part has its own header, and the times of later parts are aligned with the first by the wall
+/// clock.
 package struct RecordingReader {
     private let file: String
     private var header: Recording.Header?
@@ -105,7 +104,8 @@ package struct RecordingReader {
         entries.append(entry)
     }
 
-    /// Largest file read, in bytes: days of six nodes that take writes. In memory it takes several times as much.
+    /// The largest file that is read, in bytes. It fits days of recording six servers under write load. In memory a
+    /// recording takes several times as much.
     static let sizeLimit = 512 << 20
 
     /// The bytes of a regular file. A device or a pipe is refused before it can block the reading, or never end.

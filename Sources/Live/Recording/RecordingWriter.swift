@@ -1,9 +1,8 @@
 import Glibc
 
-/// Appends entries to a file as they come.
-///
-/// `append` hands all lines to the system in one write(2): what was written survives the program's death by any
-/// signal, though not the machine's. Not for use by several threads.
+/// Appends entries to a file as they arrive.
+/// `append` passes all lines to the system in one write(2). Written entries survive if any signal kills the program,
+/// but not if the machine crashes. Not thread-safe.
 package final class RecordingWriter {
     package let path: String
     private let descriptor: Int32
@@ -14,7 +13,7 @@ package final class RecordingWriter {
         /// The file must not exist.
         case create
         case replace
-        /// A recording that exists is continued under a header of its own; a torn last line is cut off.
+        /// An existing recording is continued under a new header. An incomplete last line is removed.
         case append
     }
 
@@ -60,7 +59,7 @@ package final class RecordingWriter {
         }
     }
 
-    /// Where a recording's last whole line ends.
+    /// The offset at which a recording's last complete line ends.
     private static func endOfLastLine(
         _ path: String, continuedBy header: Recording.Header
     ) throws(RecordingError) -> Int64 {

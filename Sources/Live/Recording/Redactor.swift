@@ -1,11 +1,10 @@
 package import RedisCluster
 
-/// Replaces what identifies a cluster: ids, run ids, addresses, host names, names of pods and workers, wherever they
-/// appear, notes included. The same one becomes the same pseudonym for as long as the redactor lives; ports stay.
-///
-/// Ids are hashed with a random key that is kept nowhere, so that they can't be found by trying; their order, by which
-/// Redis settles a tie of epochs, is not kept. IPv4 addresses become ones of 198.18.0.0/15 (RFC 2544), IPv6 ones of
-/// 2001:db8::/32 (RFC 3849), in the order in which they appear.
+/// Replaces everything that identifies a cluster, including in notes: node IDs, run IDs, addresses, host names, and
+/// names of pods and workers. The same value gets the same pseudonym for the redactor's lifetime. Ports are kept.
+/// IDs are hashed with a random key that is never stored, so that they can't be recovered by brute force. Their order,
+/// which Redis uses to break epoch ties, is not preserved. IPv4 addresses are mapped to 198.18.0.0/15 (RFC 2544) and
+/// IPv6 addresses to 2001:db8::/32 (RFC 3849), in order of appearance.
 package struct Redactor {
     private let key = (UInt64.random(in: .min ... .max), UInt64.random(in: .min ... .max))
     private var names: [String: String] = [:]
@@ -115,7 +114,7 @@ package struct Redactor {
 
     private func redactDigits(_ text: String) -> String { NodeName(text).map { redact($0).text } ?? text }
 
-    /// SipHash, keyed by the process and by us.
+    /// SipHash, with both the process's key and the redactor's own.
     private func hashed(_ text: String) -> (UInt64, UInt64, UInt64) {
         func word(_ number: Int) -> UInt64 {
             var hasher = Hasher()
@@ -130,7 +129,7 @@ package struct Redactor {
 
     // MARK: Free text
 
-    /// Words that are known, or look like an id or an address, within a note.
+    /// Redacts the words of a note that are known, or that look like an ID or an address.
     private mutating func redact(text: String) -> String {
         var result = ""
         var word = ""

@@ -4,7 +4,7 @@ extension Recording.Entry {
     /// Whether the entry shows unusual activity. Heartbeats, offsets, saves and settings also change in a healthy
     /// cluster.
     ///
-    /// - Parameter earlier: the observer's view before.
+    /// - Parameter earlier: the observer's previous view.
     package func isStir(since earlier: ClusterView?) -> Bool {
         switch self {
         case .silence, .note: true
@@ -30,7 +30,7 @@ extension ClusterView.Node {
 }
 
 extension Recording {
-    /// Fields of CLUSTER INFO, ROLE and INFO that change with what happens to a cluster.
+    /// The fields of CLUSTER INFO, ROLE and INFO whose changes indicate unusual activity.
     fileprivate static let stirring: Set = [
         "cluster_state", "cluster_slots_pfail", "cluster_slots_fail", "role", "master_link_status", "replicas_in_sync",
         "loading", WriteError.field,

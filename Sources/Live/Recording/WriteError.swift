@@ -1,4 +1,4 @@
-/// The error with which a server answers writes. A replica has the one that it would give as a master, except
+/// The error with which a server rejects writes. For a replica it is the error that it would give as a master, except
 /// NOREPLICAS. The raw values appear in recordings.
 package enum WriteError: String, Sendable {
     case accepted = "none"

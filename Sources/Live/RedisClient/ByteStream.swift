@@ -1,7 +1,7 @@
 import Dispatch
 import Glibc
 
-/// The bytes of one connection, in the clear or through TLS. Use only on its queue.
+/// The byte stream of one connection, in plain text or through TLS. Use only on its queue.
 final class ByteStream {
     private let socket: CInt
     private let queue: EventQueue
@@ -25,7 +25,7 @@ final class ByteStream {
     var onDrained: (() -> Void)?
     private var buffer = [UInt8](repeating: 0, count: 1 << 16)
 
-    /// Takes over the socket.
+    /// Takes ownership of the socket.
     init(
         socket: CInt, queue: EventQueue, session: TLSSession?, closed: Promise,
         onBytes: @escaping (UnsafeRawBufferPointer) -> Void, onEnd: @escaping (RedisError) -> Void
@@ -57,7 +57,7 @@ final class ByteStream {
         source.activate()
     }
 
-    /// Nothing is reported any more. The socket is closed as soon as nothing watches it.
+    /// Stops all callbacks. The socket is closed as soon as no source watches it.
     func close() {
         guard isOpen else { return }
         isOpen = false
@@ -68,7 +68,7 @@ final class ByteStream {
         writer = nil
     }
 
-    /// Reads nothing more, and closes it as soon as everything has been sent.
+    /// Stops reading, and closes the socket as soon as everything has been sent.
     func finish() {
         guard isOpen, !isEnding else { return }
         isEnding = true
@@ -180,7 +180,7 @@ final class ByteStream {
         } catch {
             return end(error)
         }
-        // The handshake goes on, and what waited for it is sent.
+        // Continue the handshake, and send the data that was waiting for it.
         outgoing += session.takeEncrypted()
         write()
     }

@@ -2,11 +2,11 @@ package import RESP
 
 /// How to connect, and how long to wait.
 package struct ConnectionOptions: Sendable {
-    /// For a TCP connection, all addresses of a name together.
+    /// The timeout for a TCP connection, over all addresses of a name.
     package var connectTimeout: Duration
-    /// From a request's being written to its reply. The first reply's includes the TLS handshake.
+    /// The timeout from writing a request to its reply. For the first reply it includes the TLS handshake.
     package var replyTimeout: Duration
-    /// nil is plain TCP.
+    /// Nil means plain TCP.
     package var tls: TLS?
     package var credentials: Credentials?
     package var limits: RESPLimits
@@ -36,7 +36,7 @@ package struct ConnectionFlags: Sendable {
 
     package init() {}
 
-    /// Reads the files and asks for the password.
+    /// Reads the files and prompts for the password.
     package func options() throws -> ConnectionOptions {
         if !tls, let flag = flagThatNeedsTLS { throw ConnectionOptionsError.needsTLS(flag) }
         if user != nil, passwordSource == nil { throw ConnectionOptionsError.userWithoutPassword }

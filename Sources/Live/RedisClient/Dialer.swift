@@ -22,7 +22,7 @@ final class Dialer {
         self.done = done
     }
 
-    /// A connected socket that does not block. It is the caller's to close.
+    /// Returns a connected, non-blocking socket, which the caller must close.
     static func connect(
         to address: ServerAddress, within limit: Duration, on queue: EventQueue
     ) async throws(RedisError) -> CInt {
@@ -99,7 +99,7 @@ final class Dialer {
         if code != 0 { failed(code) }
     }
 
-    /// Nothing watches the socket any more: it can be closed, or watched by another.
+    /// Called when no source watches the socket any more, so that it can be closed or watched by another source.
     private func released(_ socket: CInt) {
         if socket == connected { finish(.success(socket)) } else { close(socket) }
     }

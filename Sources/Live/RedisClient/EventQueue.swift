@@ -7,12 +7,12 @@ package final class EventQueue: Sendable {
 
     package init() { queue.setSpecific(key: key, value: true) }
 
-    /// Whether the caller runs on it.
+    /// Whether the caller is running on this queue.
     var isCurrent: Bool { DispatchQueue.getSpecific(key: key) == true }
 
     package func execute(_ work: @escaping @Sendable () -> Void) { queue.async(execute: work) }
 
-    /// Runs something on the queue, and returns what it gives.
+    /// Runs a closure on the queue, and returns its result.
     package func run<T: Sendable>(_ work: @escaping @Sendable () throws -> T) async throws -> T {
         try await withCheckedThrowingContinuation { continuation in
             execute { continuation.resume(with: Result { try work() }) }
@@ -21,7 +21,7 @@ package final class EventQueue: Sendable {
 
     // MARK: Time
 
-    /// Runs something once, unless the timer is cancelled before.
+    /// Runs a closure once, unless the timer is cancelled first.
     @discardableResult
     package func execute(at instant: Instant, _ work: @escaping @Sendable () -> Void) -> QueueTimer {
         let source = timerSource()
@@ -35,7 +35,7 @@ package final class EventQueue: Sendable {
         return QueueTimer(source: source)
     }
 
-    /// Runs something at fixed instants that do not drift, until the timer is cancelled. Missed runs are skipped.
+    /// Runs a closure at fixed instants that do not drift, until the timer is cancelled. Missed runs are skipped.
     package func execute(
         from instant: Instant, every interval: Duration, _ work: @escaping @Sendable () -> Void
     ) -> QueueTimer {

@@ -2,7 +2,7 @@ import RESP
 
 /// The server's reply at the start of a connection.
 package struct Greeting: Sendable, Equatable {
-    /// 3, or 2 if the server has no HELLO, does not let us use it, or speaks no RESP3.
+    /// 3, or 2 if the server lacks HELLO, does not permit it, or does not support RESP3.
     package var protocolVersion: Int
     /// `redis` or `valkey`; nil without HELLO. Valkey up to 8 says `redis` in compatibility mode.
     package var server: String?
@@ -24,7 +24,8 @@ package struct Greeting: Sendable, Equatable {
     }
 }
 
-/// HELLO 3 with AUTH, and RESP2's AUTH if the server has no HELLO (before Redis 6) or does not let us use it.
+/// Sends HELLO 3 with AUTH. Falls back to RESP2's AUTH if the server lacks HELLO (before Redis 6) or does not permit
+/// it.
 struct Handshake {
     let credentials: Credentials?
     let send: (RESPCommand) async -> Result<TimedReply, RedisError>
@@ -41,10 +42,10 @@ struct Handshake {
             if greeting.mode == "sentinel" { throw .stranger(Stranger.sentinel) }
             return greeting
         }
-        // Valkey 9 asks for authentication first, even before it says that it has no such command.
+        // Valkey 9 requires authentication even before it reports an unknown command.
         let mayHaveNoHello = code == "NOPERM" || code == "NOPROTO" || message.lowercased().contains("unknown command")
         guard mayHaveNoHello || (code == "NOAUTH" && credentials != nil) else {
-            // Redis says ERR to a password if none is configured.
+            // Redis replies ERR to a password if none is configured.
             let mayBeGone = code == "WRONGPASS" && credentials?.user != nil
             throw code == "NOAUTH" || code == "WRONGPASS" || message.contains("AUTH")
                 ? .auth(discreet(message) + (mayBeGone ? Handshake.ofLostUsers : ""))
@@ -63,7 +64,7 @@ struct Handshake {
         if let (_, message) = reply.failure { throw .auth(discreet(message)) }
     }
 
-    /// An unknown command's error repeats the words it came with, and so the password.
+    /// The error for an unknown command repeats its arguments, which include the password.
     private func discreet(_ message: String) -> String {
         let mark = ", with args beginning with"
         let head = message.ranges(of: mark).first.map { String(message[..<$0.lowerBound]) } ?? message

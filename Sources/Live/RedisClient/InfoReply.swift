@@ -35,15 +35,14 @@ package struct InfoReply: Sendable {
         }
     }
 
-    /// In no order.
+    /// In no particular order.
     package var names: [String] { Array(values.keys) }
 
     package subscript(_ name: String) -> String? { values[name] }
 
     package func number(_ name: String) -> Double? { values[name].flatMap { Double($0) } }
 
-    /// Which program it is, `redis` or `valkey`, and its version: Valkey names a redis_version for the sake of old
-    /// clients.
+    /// The program (`redis` or `valkey`) and its version. Valkey also reports a redis_version for old clients.
     package var program: (name: String, version: String) {
         if let valkey = self["valkey_version"] { return ("valkey", valkey) }
         return (self["server_name"] ?? "redis", self["redis_version"] ?? "")

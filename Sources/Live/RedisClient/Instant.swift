@@ -1,7 +1,7 @@
 import Dispatch
 import Glibc
 
-/// A moment of the monotonic clock (CLOCK_MONOTONIC): replies, timers and recordings count by it.
+/// An instant of the monotonic clock (CLOCK_MONOTONIC), which replies, timers and recordings use.
 package struct Instant: Sendable, Comparable {
     package var nanoseconds: Int64
 
@@ -30,7 +30,7 @@ package struct Instant: Sendable, Comparable {
 }
 
 extension Duration {
-    /// Whole ns; three centuries at most.
+    /// Whole ns, limited to about three centuries.
     package var nanoseconds: Int64 {
         let (seconds, attoseconds) = components
         let limited = min(max(seconds, -9_000_000_000), 9_000_000_000)

@@ -1,4 +1,4 @@
-/// A password. It prints, dumps and mirrors as a placeholder, whatever prints it.
+/// A password. It always prints, dumps and mirrors as a placeholder.
 package struct Password: Sendable, CustomStringConvertible, CustomDebugStringConvertible, CustomReflectable {
     /// Only for sending it to the server, and for removing it from imported objects.
     package let secret: String

@@ -1,8 +1,8 @@
 import Glibc
 
-/// Asks for a password on a terminal that shows nothing of what is typed.
+/// Prompts for a password on a terminal, without echo.
 struct PasswordPrompt {
-    /// The process's own terminal, even where standard input is a file.
+    /// The process's controlling terminal, even if standard input is a file.
     var terminal = "/dev/tty"
     var question = "Password: "
 
@@ -13,7 +13,7 @@ struct PasswordPrompt {
         var before = termios()
         guard tcgetattr(descriptor, &before) == 0 else { throw .noTerminal }
         var silent = before
-        // Keys come as bytes, Ctrl-C too: a signal would leave the terminal without echo.
+        // Read all keys as bytes, including Ctrl-C, because a signal would leave the terminal without echo.
         silent.c_lflag &= ~tcflag_t(ECHO | ECHONL | ICANON | ISIG)
         silent.c_iflag &= ~tcflag_t(ICRNL | INLCR | IGNCR)
         guard tcsetattr(descriptor, TCSAFLUSH, &silent) == 0 else { throw .noTerminal }

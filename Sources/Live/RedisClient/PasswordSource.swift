@@ -1,6 +1,6 @@
 import Foundation
 
-/// Where a password comes from. Never a flag's value: every process of the machine could read it.
+/// The source of a password. It is never a flag's value, which every process on the machine could read.
 package enum PasswordSource: Sendable, Equatable {
     /// The file's first line.
     case file(String)
@@ -22,7 +22,7 @@ package enum PasswordSource: Sendable, Equatable {
         }
     }
 
-    /// The longest password accepted, in bytes. Tokens of cloud services take some 2,000.
+    /// The longest password accepted, in bytes. Tokens of cloud services have about 2,000.
     static let longest = 1 << 16
 
     private static func firstLine(of path: String) throws(PasswordError) -> Password {

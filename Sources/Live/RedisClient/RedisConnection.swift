@@ -1,15 +1,14 @@
 import Glibc
 package import RESP
 
-/// One connection to one server. Requests are answered in their order; any task may send at any time.
-///
-/// Every request ends: with its reply, with `.timeout`, or when the connection closes. After any error but `.server`
-/// and `.auth` the connection is closed and stays so; the caller must connect again.
+/// One connection to one server. Requests are answered in order, and any task may send at any time.
+/// Every request ends with its reply, with `.timeout`, or when the connection closes. After any error except `.server`
+/// and `.auth` the connection stays closed, and the caller must connect again.
 package final class RedisConnection: Sendable {
     package let address: ServerAddress
     package let greeting: Greeting
-    /// How long the first packet took to the server and back, in ns, as the system measured it, without the server's
-    /// own work. nil if the system does not report it.
+    /// The round trip of the first packet in ns, as the system measured it, excluding the server's own work. Nil if the
+    /// system does not report it.
     package let roundTrip: Double?
     private let opened: Opened
 
@@ -28,11 +27,11 @@ package final class RedisConnection: Sendable {
 
     deinit { RedisConnection.close(opened.requests) }
 
-    /// Connects, encrypts, authenticates and agrees on a protocol.
+    /// Connects, encrypts, authenticates and negotiates a protocol.
     ///
     /// - Parameters:
-    ///   - queue: where replies come; the connection's own if none is given.
-    ///   - onPush: called on the queue with what the server sends unasked (RESP3 only).
+    ///   - queue: the queue on which replies arrive; by default the connection has its own.
+    ///   - onPush: called on the queue with the server's push messages (RESP3 only).
     package static func connect(
         to address: ServerAddress, options: ConnectionOptions = ConnectionOptions(), on queue: EventQueue? = nil,
         onPush: @escaping @Sendable (RESPValue) -> Void = { _ in }
@@ -80,8 +79,8 @@ package final class RedisConnection: Sendable {
     /// If the handshake takes longer than this, check whether the server uses TLS at all.
     private static let patienceWithTLS = Duration.milliseconds(500)
 
-    /// A server without TLS takes the handshake for the beginning of a long line, and waits for its end. On another
-    /// connection, and in the clear, it answers PING.
+    /// A server without TLS treats the handshake as the start of a long line, and waits for its end. It does answer a
+    /// plain-text PING on another connection.
     private static func askInTheClear(_ tls: TLS, of requests: Bound<RequestQueue>, _ address: ServerAddress) -> Task<
         Void, Never
     > {
@@ -117,7 +116,7 @@ package final class RedisConnection: Sendable {
 
     // MARK: Requests
 
-    /// One request.
+    /// Sends one request.
     ///
     /// - Throws: `.server` and `.auth` for an error reply.
     package func send(_ command: [String]) async throws(RedisError) -> RESPValue {
@@ -126,13 +125,13 @@ package final class RedisConnection: Sendable {
         return value
     }
 
-    /// One request, with its instants. An error reply is returned as a value.
+    /// Sends one request, and returns the reply with its times. An error reply is returned as a value.
     package func send(_ command: RESPCommand) async throws(RedisError) -> TimedReply {
         try await RedisConnection.send([command], through: opened.requests)[0].get()
     }
 
-    /// Requests written in one piece, their replies in the same order. Error replies are returned as values: the other
-    /// requests were carried out all the same.
+    /// Sends requests in one write, and returns their replies in order. Error replies are returned as values, because
+    /// the other requests were still executed.
     package func pipeline(_ commands: [[String]]) async throws(RedisError) -> [RESPValue] {
         guard !commands.isEmpty else { return [] }
         var values: [RESPValue] = []
@@ -143,25 +142,25 @@ package final class RedisConnection: Sendable {
         return values
     }
 
-    /// One request without a task's cost, for frequent callers. `completion` is called once, on the queue, and must not
-    /// block it; an error reply is a value.
+    /// Sends one request without the overhead of a task, for frequent callers. `completion` is called once, on the
+    /// queue, and must not block it. An error reply is a value.
     package func request(
         _ command: RESPCommand, _ completion: @escaping @Sendable (Result<TimedReply, RedisError>) -> Void
     ) {
         request([(command, completion)])
     }
 
-    /// Several such requests, written in one piece: the server reads and answers them together.
+    /// Sends several such requests in one write, so that the server reads and answers them together.
     package func request(
         _ requests: [(command: RESPCommand, completion: @Sendable (Result<TimedReply, RedisError>) -> Void)]
     ) {
         let waiting = opened.requests
-        // One by one: an array of such pairs does not convert as a whole.
+        // Convert the pairs one by one, because the array does not convert as a whole.
         let send: @Sendable () -> Void = { waiting.value.send(requests.map { ($0.command, $0.completion) }) }
         if waiting.queue.isCurrent { send() } else { waiting.queue.execute(send) }
     }
 
-    /// All replies, once the last has come.
+    /// Returns all replies once the last has arrived.
     private static func send(
         _ commands: [RESPCommand], through requests: Bound<RequestQueue>
     ) async -> [Result<TimedReply, RedisError>] {
@@ -184,7 +183,8 @@ package final class RedisConnection: Sendable {
 
     // MARK: The end
 
-    /// Closes at once: what waits for a reply gets `.closed`. Returns when the socket is closed. May be called again.
+    /// Closes the connection at once; pending requests get `.closed`. Returns when the socket is closed. May be called
+    /// again.
     package func close() async {
         RedisConnection.close(opened.requests)
         await waitUntilClosed()

@@ -1,23 +1,23 @@
 import Glibc
 package import RESP
 
-/// Why a server could not be asked, or what it answered instead.
+/// Why a server could not be queried, or the error that it returned.
 package enum RedisError: Error, Sendable, Equatable, CustomStringConvertible {
-    /// Nothing listens there.
+    /// Nothing listens at the address.
     case refused
     /// The host can't be reached: unknown name, no route, or host down.
     case unreachable(String)
-    /// The operation that timed out, and its limit. The connection is closed: a late reply could not be told from the
-    /// next.
+    /// The operation that timed out, and its limit. The connection is closed, because a late reply could be mistaken
+    /// for the next one.
     case timeout(waitingFor: String, after: Duration)
-    /// The connection ended, or was cut, from outside.
+    /// The connection was closed or cut from outside.
     case reset
     /// We closed the connection.
     case closed
     case tls(String)
-    /// The server wants other credentials.
+    /// The server requires other credentials.
     case auth(String)
-    /// The peer is not a Redis data server. Says what it is and what to do.
+    /// The peer is not a Redis data server. The message identifies it and suggests a remedy.
     case stranger(String)
     /// The bytes are not RESP, or not the expected reply.
     case `protocol`(what: String, offset: Int)
@@ -61,7 +61,7 @@ package enum RedisError: Error, Sendable, Equatable, CustomStringConvertible {
         return "\(seconds * 1000 + attoseconds / 1_000_000_000_000_000) ms"
     }
 
-    /// An error reply as an error, nil for every other reply.
+    /// Converts an error reply to an error; nil for any other reply.
     package init?(_ reply: RESPValue) {
         guard let (code, message) = reply.failure else { return nil }
         self = code == "NOAUTH" || code == "WRONGPASS" ? .auth(message) : .server(code: code, message: message)

@@ -1,4 +1,4 @@
-/// One side of a connection that is passed on as it is, in the clear. Use only on its queue.
+/// One side of a plain-text connection that is relayed unchanged. Use only on its queue.
 package final class RelayedSocket {
     private let stream: ByteStream
     /// The other side, which is not read while this one has too much to send.
@@ -7,7 +7,7 @@ package final class RelayedSocket {
     /// The backlog at which the source is paused; about the size of kernel socket buffers.
     private static let mostUnsent = 1 << 20
 
-    /// Takes over a socket that does not block.
+    /// Takes ownership of a non-blocking socket.
     package init(
         _ socket: CInt, on queue: EventQueue, onBytes: @escaping (UnsafeRawBufferPointer) -> Void,
         onEnd: @escaping () -> Void
@@ -25,6 +25,6 @@ package final class RelayedSocket {
 
     package func close() { stream.close() }
 
-    /// Closes it once all has been sent.
+    /// Closes the socket once everything has been sent.
     package func finish() { stream.finish() }
 }

@@ -2,7 +2,7 @@ package import RESP
 
 /// A reply, and the instants between which the server gave it.
 package struct TimedReply: Sendable {
-    /// As the server sent it; an error reply too.
+    /// The reply as the server sent it, which may be an error.
     package var value: RESPValue
     /// Just before the request was handed to the system, on the monotonic clock (CLOCK_MONOTONIC), in nanoseconds.
     package var sent: UInt64
@@ -24,7 +24,7 @@ final class RequestQueue {
     private let options: ConnectionOptions
     private let onPush: @Sendable (RESPValue) -> Void
     private var decoder: RESPDecoder
-    /// The oldest first, from `answered` on.
+    /// The pending requests, oldest first, starting at index `answered`.
     private var waiting: [Waiting] = []
     private var answered = 0
     private var stream: ByteStream?
@@ -32,7 +32,7 @@ final class RequestQueue {
     /// Why nothing can be sent any more.
     private var end: RedisError?
 
-    /// Takes over the socket, until `close`. `closed` is settled when it is closed.
+    /// Owns the socket until `close`. `closed` is settled when the socket is closed.
     init(
         socket: CInt, queue: EventQueue, session: TLSSession?, options: ConnectionOptions, closed: Promise,
         onPush: @escaping @Sendable (RESPValue) -> Void
@@ -49,7 +49,7 @@ final class RequestQueue {
 
     // MARK: Requests
 
-    /// Writes requests in one piece. Each completion is called once, on the queue, in the requests' order.
+    /// Sends requests in one write. Each completion is called once, on the queue, in the order of the requests.
     func send(_ requests: [(command: RESPCommand, completion: Completion)]) {
         guard end == nil, let stream else {
             for request in requests { request.completion(.failure(end ?? .closed)) }
@@ -66,7 +66,7 @@ final class RequestQueue {
         stream.send(bytes)
     }
 
-    /// Ends the connection. What waits for a reply gets `reason`.
+    /// Closes the connection. Pending requests fail with `reason`.
     func close(_ reason: RedisError) {
         guard end == nil else { return }
         end = reason

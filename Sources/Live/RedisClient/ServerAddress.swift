@@ -4,7 +4,7 @@ package struct ServerAddress: Sendable, Hashable, CustomStringConvertible {
     /// 1 to 65535.
     package var port: Int
     /// The server's `cluster-announce-hostname`, which its certificate may have instead of the host. It is ignored for
-    /// equality, because what a server announces may change.
+    /// equality, because it may change.
     package var announcedName: String?
 
     /// - Parameter announcedName: nil, or empty as in CLUSTER NODES, if it announces none.
@@ -23,7 +23,7 @@ package struct ServerAddress: Sendable, Hashable, CustomStringConvertible {
         hasher.combine(port)
     }
 
-    /// Redis's own port.
+    /// Redis's default port.
     package static let defaultPort = 6379
 
     /// Reads `HOST`, `HOST:PORT`, `[IPV6]:PORT` and a bare IPv6 address; nil for anything else.

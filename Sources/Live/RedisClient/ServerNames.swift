@@ -17,14 +17,14 @@ struct ServerNames {
     }
 }
 
-/// The names and addresses that a certificate is for.
+/// The names and addresses that a certificate is valid for.
 struct CertificateNames {
     private let certificate: OpaquePointer
 
     /// - Parameter certificate: must outlive this value.
     init(_ certificate: OpaquePointer) { self.certificate = certificate }
 
-    /// Whether it is for a name, perhaps by `*.`, or for an address.
+    /// Whether the certificate is valid for a name, possibly by wildcard, or for an address.
     func include(_ host: String) -> Bool {
         ServerAddress(host: host, port: 1).isLiteral
             ? X509_check_ip_asc(certificate, host, 0) == 1 : X509_check_host(certificate, host, 0, 0, nil) == 1
@@ -48,7 +48,7 @@ struct CertificateNames {
         return names
     }
 
-    /// Why it is refused, and what to do.
+    /// A message that explains why the certificate is refused, and what to do.
     func refusal(of accepted: [String]) -> String {
         let names = all
         let more = names.count > Self.most ? " and \(names.count - Self.most) more" : ""

@@ -1,6 +1,6 @@
 import Glibc
 
-/// One address as the system wants it.
+/// An address in the system's representation.
 struct SocketAddress: Sendable {
     let family: CInt
     private let bytes: [UInt8]

@@ -5,13 +5,13 @@ import Synchronization
 /// A connection's encryption and trust settings. The files are read once, at initialisation.
 package struct TLS: Sendable {
     let context: TLSContext
-    /// The name asked for (SNI), which certificates may bear; nil is that of the address.
+    /// The name to request (SNI), which certificates may have; nil uses the name in the address.
     let serverName: String?
     let verification: Verification
 
     package enum Verification: Sendable {
-        /// A chain to a trusted authority, and a certificate for the name asked for, else for the host connected to; or
-        /// for the name that the server announces in its cluster.
+        /// Requires a chain to a trusted authority. The certificate must match the requested name (or else the host
+        /// connected to), or the name that the server announces in its cluster.
         case full
         /// Accepts any certificate, even an attacker's. The caller must choose this explicitly.
         case none
@@ -63,17 +63,17 @@ final class TLSContext: @unchecked Sendable {
 
     deinit { SSL_CTX_free(pointer) }
 
-    /// Whether some server has spoken TLS with it.
+    /// Whether a TLS handshake with some server has succeeded.
     var hasWorked: Bool { handshakes.load(ordering: .relaxed) > 0 }
 
     func noteHandshake() { handshakes.add(1, ordering: .relaxed) }
 
-    /// Where Debian, Fedora and SUSE have the certificates that they trust.
+    /// The trusted certificate bundles of Debian, Fedora and SUSE.
     private static let bundles = [
         "/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem",
     ]
 
-    /// The certificates of a file, or the system's.
+    /// Trusts the certificates in a file, or else the system's.
     func trust(_ authority: String?) throws(ConnectionOptionsError) {
         guard let authority else {
             SSL_CTX_set_default_verify_paths(pointer)
@@ -109,12 +109,12 @@ final class TLSContext: @unchecked Sendable {
         throw .unusableFile(path, reason: holdsNone ? "it holds no \(content) in PEM format" : reason)
     }
 
-    /// Why the last call of OpenSSL on this thread failed: what it reported first.
+    /// The first error that the last OpenSSL call on this thread reported.
     static func reason() -> String {
         let code = ERR_get_error()
         ERR_clear_error()
         if let text = ERR_reason_error_string(code) { return String(cString: text) }
-        // ERR_SYSTEM_FLAG: an errno of the system's.
+        // ERR_SYSTEM_FLAG marks a system errno.
         guard code > UInt(CInt.max) else { return "the connection ended" }
         return String(cString: strerror(CInt(truncatingIfNeeded: code & UInt(CInt.max))))
     }

@@ -3,7 +3,7 @@ import COpenSSL
 /// The TLS layer of one connection. It only transforms bytes and opens no socket.
 final class TLSSession {
     private let session: OpaquePointer
-    /// From the server, encrypted. They belong to the session.
+    /// Encrypted bytes from the server. The session owns the buffer.
     private let incoming: OpaquePointer
     private let outgoing: OpaquePointer
     /// The bytes that wait for the end of the handshake.
@@ -32,7 +32,7 @@ final class TLSSession {
 
     deinit { SSL_free(session) }
 
-    /// Takes what is to be sent; `takeEncrypted` has it once the handshake allows.
+    /// Takes plain text to send. `takeEncrypted` returns it once the handshake allows.
     func send(_ bytes: [UInt8]) throws(RedisError) {
         unsent += bytes
         try encrypt()
@@ -78,7 +78,7 @@ final class TLSSession {
         }
     }
 
-    /// Takes what the server sent, and gives what it says in the clear.
+    /// Takes encrypted bytes from the server, and passes the decrypted bytes to `onBytes`.
     func receive(_ bytes: ArraySlice<UInt8>, _ onBytes: (UnsafeRawBufferPointer) -> Void) throws(RedisError) {
         _ = bytes.withUnsafeBytes { BIO_write(incoming, $0.baseAddress, CInt($0.count)) }
         guard try isReady() else { return }

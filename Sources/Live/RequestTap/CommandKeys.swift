@@ -1,10 +1,10 @@
 package import RESP
 
-/// Which word of a command is its first key, as the server itself says (COMMAND).
+/// The position of each command's first key, according to the server's COMMAND reply.
 package struct CommandKeys: Sendable {
     enum KeyPosition: Equatable {
         case at(Int)
-        /// The word before it says how many keys there are.
+        /// The preceding word gives the number of keys.
         case counted(Int)
         /// The key follows the word STREAMS.
         case behindStreams
@@ -19,7 +19,7 @@ package struct CommandKeys: Sendable {
         ("xread xreadgroup", .behindStreams),
     ]
 
-    /// - Parameter reply: COMMAND's answer: name, arity, flags, first key and more of each command.
+    /// - Parameter reply: the COMMAND reply, with each command's name, arity, flags, first key and more.
     package init(_ reply: RESPValue) {
         for command in reply.elements ?? [] {
             guard let fields = command.elements, fields.count > 3, let name = fields[0].text,

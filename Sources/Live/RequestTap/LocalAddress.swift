@@ -5,7 +5,7 @@ struct LocalAddress {
     let host: String
     let port: Int
 
-    /// A socket that listens there; nil if that is not possible.
+    /// A socket that listens at the address; nil if that is not possible.
     func listen() -> CInt? {
         guard let socket = LocalAddress.socket() else { return nil }
         var yes: CInt = 1
@@ -17,7 +17,7 @@ struct LocalAddress {
         return socket
     }
 
-    /// A socket whose connection is made or on its way; nil if it is refused at once.
+    /// A socket that is connected or connecting; nil if it is refused at once.
     func connect() -> CInt? {
         guard let socket = LocalAddress.socket() else { return nil }
         if call(Glibc.connect, socket) == 0 || errno == EINPROGRESS { return socket }
@@ -25,7 +25,8 @@ struct LocalAddress {
         return nil
     }
 
-    /// On one machine the kernel has answered by the time that `connect` returns. What isn't connected is closed.
+    /// For a local connection, the kernel has answered by the time that `connect` returns. An unconnected socket is
+    /// closed.
     static func isConnected(_ socket: CInt) -> Bool {
         var state = pollfd(fd: socket, events: Int16(POLLOUT), revents: 0)
         var code: CInt = 0

@@ -3,9 +3,9 @@
 struct ReplyScanner {
     enum Answer: Equatable {
         case value
-        /// With its code: `MOVED`, `CLUSTERDOWN`.
+        /// An error with its code: `MOVED`, `CLUSTERDOWN`.
         case error(String)
-        /// It answers no request (RESP3).
+        /// A RESP3 push, which answers no request.
         case push
     }
 
@@ -33,8 +33,8 @@ struct ReplyScanner {
     init(_ names: Names) { self.names = names }
 
     /// - Parameters:
-    ///   - isAboutServers: asked once for each answer, when it begins.
-    ///   - out: what the client is to get.
+    ///   - isAboutServers: called once at the start of each reply.
+    ///   - out: receives the bytes for the client.
     mutating func read(
         _ bytes: UnsafeRawBufferPointer, isAboutServers: () -> Bool, into out: inout [UInt8], _ found: (Answer) -> Void
     ) {

@@ -30,13 +30,13 @@ package struct RequestLedger: Sendable {
         "CLUSTERDOWN", "LOADING", "MASTERDOWN", "NOREPLICAS", "READONLY", "TRYAGAIN", "BUSY", "MISCONF",
     ]
 
-    /// - Parameter shards: by slot, the number of the shard that has it; -1 for none.
+    /// - Parameter shards: the shard number of each slot; -1 for none.
     package init(shards: [Int16]) {
         self.shards = shards
         parts = Array(repeating: Part(), count: Int((shards.max() ?? -1) + 1))
     }
 
-    /// From now on a pause may be caused by the fault, except for keys that are no longer requested.
+    /// Marks the time of the fault. Later pauses may be caused by it, except for keys that are no longer requested.
     package mutating func strike(at time: UInt64) {
         guard fault == nil else { return }
         fault = time
@@ -67,7 +67,7 @@ package struct RequestLedger: Sendable {
         if let slot, shards[slot] >= 0 { change(&parts[Int(shards[slot])]) } else { change(&others) }
     }
 
-    /// Every shard that was in use has answered since then.
+    /// Whether every shard that was in use has answered since `time`.
     package func isServed(since time: UInt64) -> Bool {
         parts.allSatisfy { part in part.lastAnswer.map { $0 > time } ?? true }
     }

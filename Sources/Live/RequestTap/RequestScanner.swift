@@ -33,7 +33,7 @@ struct RequestScanner {
 
     /// Longer keys get no slot here, and longer lines are truncated.
     private static let longest = 1 << 16
-    /// No server takes a longer argument, whatever a program claims.
+    /// No server accepts a longer argument, whatever length a program claims.
     private static let mostBytes = 1 << 40
 
     init(_ keys: CommandKeys) { self.keys = keys }
@@ -116,7 +116,7 @@ struct RequestScanner {
         switch place {
         case .at: request.slot = KeySlot.slot(of: word)
         case .counted(let key) where position == key - 1:
-            // A script without keys: what follows are arguments.
+            // A script without keys: the remaining words are arguments.
             if word.elementsEqual([UInt8(ascii: "0")]) { place = nil }
         case .counted: request.slot = KeySlot.slot(of: word)
         case .behindStreams where isBehindStreams: request.slot = KeySlot.slot(of: word)

@@ -30,7 +30,7 @@ package final class RequestTap: Sendable {
         try await queue.run { core.value.stand(inFor: server) }
     }
 
-    /// The fault strikes.
+    /// Records the time of the fault.
     package func strike(at time: UInt64) async throws {
         let core = core
         try await queue.run { core.value.ledger.strike(at: time) }
@@ -43,7 +43,7 @@ package final class RequestTap: Sendable {
         }
     }
 
-    /// Ends all connections, after which the ledger stays as it is.
+    /// Closes all connections. The ledger no longer changes afterwards.
     package func close() async {
         let core = core
         try? await queue.run { core.value.close() }

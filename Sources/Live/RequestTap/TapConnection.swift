@@ -20,7 +20,7 @@ final class TapConnection {
         case over
     }
 
-    /// Takes over both sockets.
+    /// Takes ownership of both sockets.
     init(
         client: CInt, server: CInt, _ queue: EventQueue, _ keys: CommandKeys, _ names: ReplyScanner.Names,
         _ report: @escaping (Event) -> Void

@@ -16,7 +16,7 @@ final class TapGate {
     private var timer: QueueTimer?
     private var isOver = false
 
-    /// Between two tries while the server is away.
+    /// The retry interval while the server is down.
     private static let interval = Duration.milliseconds(5)
 
     init(
@@ -26,7 +26,7 @@ final class TapGate {
         (self.queue, self.tap, self.server, self.onConnection) = (queue, tap, server, onConnection)
     }
 
-    /// Looks for the server, now and until it is there.
+    /// Tries to connect to the server until it is up.
     func watch() {
         guard !isOver else { return }
         if let socket = server.connect(), LocalAddress.isConnected(socket) {

@@ -10,7 +10,7 @@ package struct StatusAccess: Sendable, Equatable {
             case tls13 = "TLS13"
         }
 
-        /// Files, PEM.
+        /// Paths of PEM files.
         package var certificate: String
         package var key: String
         /// The CA for client certificates; nil requests none.
@@ -81,17 +81,17 @@ final class ServerContext {
     }
 }
 
-/// Checks what an Authorization header says.
+/// Checks an Authorization header.
 struct PasswordCheck {
     private let users: [String: String]
-    /// Hashes of accepted headers, cached because checking a password hash takes a tenth of a second.
+    /// Hashes of accepted headers, cached because checking a password hash takes 0.1 s.
     private var right = Set<Int>()
 
     private static let mostRemembered = 1000
 
     init(_ users: [String: String]) { self.users = users }
 
-    /// - Parameter header: `Basic` and what follows it.
+    /// - Parameter header: the header's value, starting with `Basic`.
     mutating func lets(in header: String?) -> Bool {
         if users.isEmpty { return true }
         guard let header, header.hasPrefix("Basic ") else { return false }

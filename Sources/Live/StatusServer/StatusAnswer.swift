@@ -1,6 +1,6 @@
 /// A GET or HEAD request for a path.
 package struct StatusQuestion: Sendable, Equatable {
-    /// Without what follows `?`.
+    /// The path without the query string.
     package var path: String
     /// The Accept header.
     package var accept: String?

@@ -3,7 +3,7 @@ import COpenSSL
 import Glibc
 import Synchronization
 
-/// libevent's loop with its listeners: made on one thread, run and freed on another.
+/// libevent's loop with its listeners. It is created on one thread, and run and freed on another.
 final class StatusLoop {
     private let base: OpaquePointer
     private let http: OpaquePointer
@@ -96,7 +96,7 @@ final class StatusLoop {
         passwords = PasswordCheck(access.users)
     }
 
-    /// What a new connection reads and writes through.
+    /// The stream through which a new connection reads and writes.
     private func stream(_ base: OpaquePointer?) -> OpaquePointer? {
         if isCrowded { for listener in listeners { StatusLoop.rest(listener) } }
         takeAccess()
@@ -109,7 +109,7 @@ final class StatusLoop {
         return buffer
     }
 
-    /// Descriptors that the rest of the program can count on.
+    /// The number of descriptors reserved for the rest of the program.
     private static let reserve: CInt = 64
 
     /// Whether descriptors are running out, judged by the lowest free one.
@@ -156,7 +156,7 @@ final class StatusLoop {
         evhttp_add_header(headers, "Content-Type", answer.contentType)
         evhttp_add_header(headers, "Content-Length", "\(answer.body.count)")
         evhttp_add_header(headers, "X-Content-Type-Options", "nosniff")
-        // A body in answer to HEAD would be taken for the next answer.
+        // A body in the response to HEAD would be mistaken for the next response.
         let isHead = evhttp_request_get_command(request) == EVHTTP_REQ_HEAD
         let body = isHead ? nil : evbuffer_new()
         if let body { answer.body.withUnsafeBytes { _ = evbuffer_add(body, $0.baseAddress, $0.count) } }
@@ -176,7 +176,7 @@ final class SharedAccess: Sendable {
         var users: [String: String]
     }
 
-    /// nil once it was taken.
+    /// Nil once the loop has taken the settings.
     private let next: Mutex<Checked?>
     private let current: Mutex<StatusAccess>
 

@@ -2,10 +2,9 @@ import CEvent
 import Glibc
 import Synchronization
 
-/// Answers GET and HEAD on a few addresses, on one thread of its own.
-///
-/// libevent does the work: it closes idle connections, refuses long headers and other methods. It never blocks, so the
-/// handler must not block either.
+/// Serves GET and HEAD on a few addresses, on a dedicated thread.
+/// libevent closes idle connections, and refuses long headers and other methods. It never blocks, so the handler must
+/// not block either.
 package final class StatusServer: Sendable {
     package struct Address: Sendable, Equatable {
         package var host: String

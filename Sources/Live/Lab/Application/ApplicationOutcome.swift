@@ -5,11 +5,11 @@ package struct ApplicationOutcome: Sendable, Equatable {
     /// The longest time without an answer for one shard's keys: its start relative to the fault, which may be negative,
     /// and its length.
     package struct Pause: Sendable, Equatable {
-        /// The process that was the shard's master.
+        /// The server that was the shard's master.
         package var master: Int
         package var begin: Int64
         package var length: Int64
-        /// It had not ended when the trial did.
+        /// The pause had not ended when the trial did.
         package var isOpen: Bool
         /// The longest pause before the fault.
         package var usual: Int64
@@ -21,7 +21,7 @@ package struct ApplicationOutcome: Sendable, Equatable {
         package var count: Int
     }
 
-    /// Requests that were answered, and those that were not, by the reason, most frequent first.
+    /// The number of answered requests, and the failed requests by reason, most frequent first.
     package var answered: Int
     package var failures: [Failure]
     /// One per shard, longest first. Shards that got no request are omitted.
@@ -29,7 +29,7 @@ package struct ApplicationOutcome: Sendable, Equatable {
     /// The command ended by itself before the trial did.
     package var hasEnded: Bool
 
-    /// - Parameter masters: the process behind each part of the ledger.
+    /// - Parameter masters: the server behind each part of the ledger.
     init(_ ledger: RequestLedger, masters: [Int], end: UInt64, hasEnded: Bool) {
         let closed = ledger.closed(at: end)
         let all = closed.parts + [closed.others]

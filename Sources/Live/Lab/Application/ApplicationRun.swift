@@ -8,20 +8,20 @@ import RequestTap
 final class ApplicationRun: Sendable {
     private let tap: RequestTap
     private let process: ChildProcess
-    /// By part of the ledger.
+    /// The master of each part of the ledger.
     private let masters: [Int]
     private let output: String
 
-    /// How long the program may take until it asks the cluster for something, and how long it is watched before the
-    /// fault, so that its usual pauses are known.
+    /// How long the program may take to send its first request, and how long it is observed before the fault to measure
+    /// its usual pauses.
     private static let patience = Duration.seconds(60)
     private static let lead = Duration.seconds(3)
     /// The time it gets to exit after SIGTERM.
     private static let grace = Duration.seconds(5)
 
-    /// Starts it, and returns once it is using the cluster.
+    /// Starts the application, and returns once it is using the cluster.
     ///
-    /// - Parameter output: what it prints goes there.
+    /// - Parameter output: the file for the application's output.
     static func begin(
         _ application: LabApplication, on cluster: LabCluster, output: String
     ) async throws -> ApplicationRun {
@@ -70,10 +70,10 @@ final class ApplicationRun: Sendable {
             instead: "let it use the cluster in REDIS_URL, REDIS_HOST and REDIS_PORT, or REDIS_NODES, all the time")
     }
 
-    /// The fault strikes.
+    /// Records the time of the fault.
     func strike(at time: UInt64) async throws { try await tap.strike(at: time) }
 
-    /// Servers may have new addresses.
+    /// Updates the servers' addresses, which may have changed.
     func follow(_ cluster: LabCluster) async throws {
         for address in await cluster.addresses { try await tap.stand(inFor: address.host) }
     }

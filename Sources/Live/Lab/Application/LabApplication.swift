@@ -2,7 +2,7 @@
 package struct LabApplication: Sendable {
     /// The program and its arguments, in which `{host}`, `{port}`, `{nodes}` and `{url}` stand for the cluster.
     package var command: [String]
-    /// `NAME=value`; the cluster's address comes on top.
+    /// `NAME=value` entries. The cluster's address is added to them.
     package var environment: [String]
 
     package init(command: [String], environment: [String]) {
@@ -36,7 +36,7 @@ package struct LabApplication: Sendable {
         }
     }
 
-    /// Where the program is that the command names.
+    /// The path of the command's program.
     func program() throws(LabError) -> String {
         let name = command.first ?? ""
         guard let path = ServerBinary.resolve(name) else {

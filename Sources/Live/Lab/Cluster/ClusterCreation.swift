@@ -4,7 +4,8 @@ import SystemModel
 
 /// Creates a cluster the way `redis-cli --cluster create` does (clusterManagerCommandCreate of 7.0).
 extension LabCluster {
-    /// Masters get equal ranges, all get epochs 1, 2, 3..., all meet the first; then replicas follow their masters.
+    /// Masters get equal slot ranges, servers get epochs 1, 2, 3..., and all meet the first server. Then replicas are
+    /// attached to their masters.
     package func create() async throws {
         for master in 0..<shape.masters {
             // Redis 6.2 has no ADDSLOTSRANGE.
@@ -25,7 +26,7 @@ extension LabCluster {
         try await awaitHealth(within: .seconds(120))
     }
 
-    /// clusterManagerNodesByHost's shares: 0-5460, 5461-10922, 10923-16383 for three.
+    /// The slot ranges of clusterManagerNodesByHost: 0-5460, 5461-10922 and 10923-16383 for three masters.
     private func slotRange(ofMaster master: Int) -> ClosedRange<Int> {
         let share = Double(SlotLayout.slotCount) / Double(shape.masters)
         func end(_ index: Int) -> Int {
@@ -34,7 +35,7 @@ extension LabCluster {
         return (master == 0 ? 0 : end(master - 1) + 1)...end(master)
     }
 
-    /// A node that does not know its master yet is asked again.
+    /// Retries if the replica does not know its master yet.
     private func replicate(_ replica: Int, _ master: NodeName) async throws {
         try await awaitCondition("\(servers[replica].address) does not become a replica", .seconds(30)) {
             do {

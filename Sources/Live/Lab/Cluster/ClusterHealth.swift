@@ -7,7 +7,7 @@ extension LabCluster {
         try await awaitCondition("the cluster does not become healthy", patience) { try await self.illness() }
     }
 
-    /// The first health problem, or nil. Healthy means: every node ok, none suspected, all links up, agreement on
+    /// The first health problem, or nil. Healthy means: every node ok, none flagged PFAIL, all links up, agreement on
     /// roles, every replica in sync, and no server loading or rewriting.
     private func illness() async throws -> String? {
         var opinion: [Role]?
@@ -49,17 +49,17 @@ extension LabCluster {
 
     // MARK: Roles
 
-    /// A node's part in the cluster, in one observer's view.
+    /// A node's role in the cluster, in one observer's view.
     struct Role: Equatable {
         var isMaster: Bool
         var ownsSlots: Bool
-        /// The process it replicates.
+        /// The server that it replicates.
         var master: Int?
         var hasReplicas = false
         var slots: [ClosedRange<Int>] = []
     }
 
-    /// Roles by process.
+    /// The role of each server.
     func roles(in view: ClusterView) -> [Role] {
         var roles = servers.map { server in
             guard let name = server.name, let node = view[name] else { return Role(isMaster: false, ownsSlots: false) }

@@ -59,8 +59,8 @@ package actor LabCluster {
         return (site, servers)
     }
 
-    /// Each server pings one of the others at every tenth tick since its start, ns. Servers that start together would
-    /// all do so at the same moments for many minutes, unlike those of a cluster that has been up for long.
+    /// The ping cycle in ns: each server pings one other server on every tenth tick since its start. Servers that start
+    /// together would ping at the same moments for many minutes, unlike those of a long-running cluster.
     private static let pingCycle = 1e9
 
     package var port: Int { site.port }
@@ -134,7 +134,7 @@ package actor LabCluster {
         try launch(index)
     }
 
-    /// Reaps what has ended.
+    /// Reaps the processes that have exited.
     func reap() {
         for index in servers.indices where servers[index].process?.reap() == true {
             servers[index].process = nil
@@ -142,13 +142,13 @@ package actor LabCluster {
         }
     }
 
-    /// Cuts the hosts off from each other, or joins them again.
+    /// Partitions the hosts, or heals the partition.
     func setLink(isCut: Bool) throws(LabError) { try site.setLink(isCut: isCut) }
 
-    /// The hosts with their processes, if there is more than one.
+    /// The hosts with their servers, if there is more than one host.
     var hosts: [(name: String, processes: [Int])] { site.hosts }
 
-    /// Ends every server at once and removes all that the cluster had. The cluster can't be used afterwards.
+    /// Kills all servers and removes the cluster's resources. The cluster can't be used afterwards.
     package func close() async {
         await disconnect()
         for server in servers { if let process = server.process { kill(process.pid, SIGKILL) } }

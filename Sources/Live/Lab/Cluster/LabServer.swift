@@ -10,7 +10,7 @@ struct LabServer {
     let logPath: String
     var address: String
     var name: NodeName?
-    /// The id before this one, which others may still know.
+    /// The previous node ID, which other servers may still know.
     var formerName: NodeName?
     /// Nil before the process starts and after it is reaped.
     var process: ChildProcess?
@@ -23,6 +23,6 @@ struct LabServer {
         self.address = address
     }
 
-    /// It runs and is not stopped.
+    /// Whether the process runs and is not frozen.
     var answers: Bool { process != nil && !isFrozen }
 }

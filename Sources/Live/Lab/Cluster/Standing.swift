@@ -2,7 +2,7 @@ import RedisCluster
 
 /// Describes each server's role. This shows the effect of operator commands, which need not cause a promotion.
 extension LabCluster {
-    /// By process: "a master of 5461 slots", "a replica of process 1", "outside the cluster", "silent".
+    /// One description per server: "a master of 5461 slots", "a replica of process 1", "outside the cluster", "silent".
     func standing() async -> [String] {
         var views: [Int: ClusterView] = [:]
         for server in servers where server.answers { views[server.index] = try? await view(of: server.index) }

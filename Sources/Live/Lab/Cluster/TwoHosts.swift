@@ -2,11 +2,10 @@ import Glibc
 import Randomness
 import SystemModel
 
-/// Two hosts made of network namespaces, on one bridge that this machine reaches both by.
-///
-/// A cut isolates the bridge's two ports from each other (`bridge_slave isolated`): packets between the hosts vanish,
-/// ARP included, and nothing is reset, as when a switch fails between them; the bridge itself, and so the recorder,
-/// still reaches both. Links have Ethernet's MTU of 1500. Needs root.
+/// Two hosts made of network namespaces, on one bridge through which this machine reaches both.
+/// A partition isolates the bridge's two ports from each other (`bridge_slave isolated`). Packets between the hosts are
+/// dropped, including ARP, and no connection is reset, as when a switch fails. The bridge itself, and so the recorder,
+/// still reaches both hosts. Links have Ethernet's MTU of 1500. Needs root.
 struct TwoHosts: Sendable {
     let port = 6379
     private let names: [String]
@@ -62,7 +61,7 @@ struct TwoHosts: Sendable {
             try ip("-n", space(host), "link", "set", "lo", "up")
             try ip("-n", space(host), "link", "set", "eth0", "up")
         }
-        // Isolated ports reach all but each other, so that one command cuts the link.
+        // Isolated ports reach everything except each other, so a single command can cut the link.
         try isolate(1, true)
     }
 

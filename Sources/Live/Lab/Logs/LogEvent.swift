@@ -1,12 +1,12 @@
 package import RedisCluster
 
-/// One line of a server's log that says something about the cluster, with its instant.
+/// A cluster-related line of a server's log, with its time.
 package struct LogEvent: Sendable, Equatable {
-    /// Unix µs. Servers write whole ms, cut off; this is the middle of that ms, so that differences are unbiased.
+    /// Unix time in µs. Servers truncate to whole ms; this is the middle of that ms, so that differences are unbiased.
     package var time: Int64
     package var kind: Kind
 
-    /// The words are those of Redis 6.2 to 7.4 and Valkey 7.2 to 9.1, read from their binaries and their logs.
+    /// The messages are those of Redis 6.2 to 7.4 and Valkey 7.2 to 9.1, taken from their binaries and their logs.
     package enum Kind: Sendable, Equatable {
         /// PFAIL: this node's own ping went unanswered. Redis logs it at debug, Valkey 8 and later at notice.
         case suspected(NodeName)
@@ -19,9 +19,9 @@ package struct LogEvent: Sendable, Equatable {
         case electionScheduled, electionStarted, electionWon
         /// CLUSTER FAILOVER TAKEOVER.
         case takenOver
-        /// Follows another master from now on; a master that logs it is one no longer.
+        /// The node replicates another master from now on. A master that logs this has been demoted.
         case follows(NodeName)
-        /// A full or a partial synchronisation with the master is complete.
+        /// A full or partial resync with the master is complete.
         case synchronised
         /// The server serves clients.
         case ready
@@ -34,8 +34,8 @@ package struct LogEvent: Sendable, Equatable {
 }
 
 extension LogEvent {
-    /// Reads a line of the default (`legacy`) format, written by a server whose time zone is UTC; nil for lines that
-    /// say nothing about the cluster.
+    /// Parses a line in the default (`legacy`) format from a server whose time zone is UTC; nil for lines that are not
+    /// about the cluster.
     package init?(line: Substring) {
         // `123:M 22 Nov 2026 18:47:12.345 * Cluster state changed: ok`
         let words = line.split(separator: " ", maxSplits: 6, omittingEmptySubsequences: false)
@@ -63,8 +63,7 @@ extension LogEvent {
         return (seconds * 1000 + millisecond) * 1000 + 500
     }
 
-    /// Days from 1 January 1970 in the Gregorian calendar, whose years are counted from March so that leap days end
-    /// them.
+    /// Days since 1 January 1970 in the Gregorian calendar. Years are counted from March, so that leap days come last.
     private static func daysSinceEpoch(year: Int64, month: Int64, day: Int64) -> Int64 {
         let shifted = month > 2 ? year : year - 1
         let monthFromMarch = (month + 9) % 12
@@ -104,8 +103,8 @@ extension LogEvent.Kind {
         }
     }
 
-    /// The first node id in a message, or the last: words of 40 hex digits, with or without a colon behind them. Node
-    /// names and shard ids, in parentheses or behind "shard", are skipped: a name may look like anything.
+    /// The first or last node ID in a message: a word of 40 hex digits, with or without a trailing colon. Node names
+    /// and shard IDs, in parentheses or after "shard", are skipped, because a name may look like anything.
     private static func name(in text: Substring, last: Bool = false) -> NodeName? {
         let ids = text.prefix { $0 != ";" }.split(separator: " ")
             .compactMap { NodeName($0.prefix { $0 != ":" && $0 != "." }) }

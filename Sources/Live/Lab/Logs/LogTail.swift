@@ -1,6 +1,6 @@
 import Glibc
 
-/// Reads what a growing log has gained, whole lines only.
+/// Reads the new complete lines of a growing log.
 struct LogTail {
     let path: String
     private var offset: off_t = 0
@@ -15,7 +15,7 @@ struct LogTail {
         rest.removeAll()
     }
 
-    /// Events of the lines that are complete since the last call; none if the file is not there yet.
+    /// The events of the lines completed since the last call; empty if the file does not exist yet.
     mutating func read() -> [LogEvent] {
         let file = open(path, O_RDONLY | O_CLOEXEC)
         guard file >= 0 else { return [] }
@@ -36,8 +36,8 @@ struct LogTail {
         return events
     }
 
-    /// False for the bulk of a log at level debug (a line for every packet and every gossip entry), without reading
-    /// its words: of that level's lines only those with stars matter. The level is the sixth word.
+    /// A quick filter for debug-level logs, which have a line for every packet and every gossip entry. At that level
+    /// only lines with asterisks matter. The level is the sixth word.
     private static func mayTell(_ line: ArraySlice<UInt8>) -> Bool {
         var blanks = 0
         for position in line.indices.dropLast(2) where line[position] == UInt8(ascii: " ") {

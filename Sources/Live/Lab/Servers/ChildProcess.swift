@@ -8,14 +8,14 @@ import Glibc
 struct ChildProcess: Sendable {
     let pid: pid_t
 
-    /// Where a child starts and what it is given.
+    /// A child's working directory, environment and standard streams.
     struct Setting {
         var directory: String?
-        /// `NAME=value`; the lab's own environment is not handed down.
+        /// `NAME=value` entries. The lab's own environment is not inherited.
         var environment = ChildProcess.environment
-        /// Appended to; nil is /dev/null.
+        /// The file that output is appended to; nil means /dev/null.
         var output: String?
-        /// Becomes standard input; nil is /dev/null.
+        /// The descriptor for standard input; nil means /dev/null.
         var input: Int32?
     }
 
@@ -53,19 +53,19 @@ struct ChildProcess: Sendable {
         defer { close(file) }
         var bytes = [UInt8](repeating: 0, count: 1024)
         let text = String(decoding: bytes[..<max(0, read(file, &bytes, bytes.count))], as: UTF8.self)
-        // The name in parentheses may hold anything; the 22nd field is the 20th behind it.
+        // The name in parentheses may contain anything. The 22nd field is the 20th after it.
         let fields = text.split(separator: ")").last?.split(separator: " ") ?? []
         return fields.count > 19 ? UInt64(fields[19]) : nil
     }
 
-    /// True once it has ended; its entry is then gone, and its pid must not be used again.
+    /// True once the process has exited. It is then reaped, and its pid must not be used again.
     func reap() -> Bool {
         var status: Int32 = 0
         let result = waitpid(pid, &status, WNOHANG)
         return result == pid || (result < 0 && errno == ECHILD)
     }
 
-    /// Waits for its end without holding a thread.
+    /// Waits for the process to exit, without blocking a thread.
     func awaitEnd() async {
         while !reap() { await pause(.milliseconds(2)) }
     }
@@ -87,7 +87,7 @@ struct ChildProcess: Sendable {
         return String(decoding: bytes[..<max(0, count)], as: UTF8.self)
     }
 
-    /// True if it ends with status 0 in time; one that does not end is killed.
+    /// True if the process exits with status 0 in time. A process that does not exit is killed.
     func succeeds(within milliseconds: Int) -> Bool {
         var status: Int32 = 0
         for _ in 0..<milliseconds {
@@ -112,5 +112,5 @@ struct ChildProcess: Sendable {
     }
 }
 
-/// Sleeps; returns early where the task is cancelled.
+/// Sleeps, and returns early if the task is cancelled.
 func pause(_ duration: Duration) async { try? await Task.sleep(for: duration, tolerance: .zero) }

@@ -40,7 +40,7 @@ package final class LabDirectory: Sendable {
         pipe = ends[1]
     }
 
-    /// $1 is the directory, $2 the server's executable; each line on the pipe is a command that takes something down.
+    /// $1 is the directory and $2 the server's executable. Each line on the pipe is a cleanup command.
     private static let script = """
         trap '' HUP INT QUIT TERM
         commands=''

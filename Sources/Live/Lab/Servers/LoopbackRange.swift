@@ -2,9 +2,8 @@ import Glibc
 import Randomness
 
 /// Addresses 127.a.b.1, .2, ... and a free port.
-///
-/// All of 127.0.0.0/8 is this machine on Linux, so a process can have an address of its own without being root, and one
-/// that comes back can have a new one, as a pod has.
+/// On Linux all of 127.0.0.0/8 is local, so a server can have its own address without root, and a restarted server can
+/// get a new one, as a pod does.
 struct LoopbackRange: Sendable {
     let prefix: String
     let port: Int

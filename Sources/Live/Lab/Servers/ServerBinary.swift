@@ -24,10 +24,10 @@ package struct ServerBinary: Sendable, Equatable {
 
     private var rules: EngineRules { engine.rules }
 
-    /// If masters do not log suspicions, the logs can't give the first and last suspicion; recordings still show them.
+    /// If masters do not log PFAIL, the logs can't give the first and last PFAIL. Recordings still show them.
     package var logsEverySuspicion: Bool { rules.mastersLogSuspicions }
 
-    /// Finds a binary by path, or by name along PATH, and asks its version.
+    /// Finds a binary by path, or by name in PATH, and queries its version.
     package init(finding name: String) throws(LabError) {
         guard let path = ServerBinary.resolve(name) else {
             throw LabError(
@@ -83,7 +83,7 @@ package struct ServerBinary: Sendable, Equatable {
         return String(cString: resolved)
     }
 
-    /// The level at which suspicions are logged.
+    /// The log level at which PFAIL is logged.
     var logLevel: String { rules.tellsSuspicions ? "notice" : "debug" }
 
     /// `redis 7.0.15`

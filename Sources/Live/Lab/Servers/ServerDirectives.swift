@@ -1,6 +1,6 @@
 import RedisCluster
 
-/// The redis.conf of a lab's servers: what the model says, and what a lab needs.
+/// The redis.conf of a lab's servers: the model's directives, and those that a lab needs.
 struct ServerDirectives {
     /// In the order written.
     private(set) var lines: [(name: String, value: String)] = []
@@ -8,8 +8,8 @@ struct ServerDirectives {
     /// Directives set per server, and `save`, for which the model only knows whether it is enabled.
     private static let own = ["cluster-enabled", "port", "dir", "save"]
 
-    /// The model's directives that the server knows, according to CONFIG GET. The model's port and directory are not
-    /// taken: a lab has its own.
+    /// The model's directives that the server knows, according to CONFIG GET. The lab uses its own port and directory
+    /// instead of the model's.
     init(_ conf: RedisConf, knownTo isKnown: (String) -> Bool) {
         lines = conf.texts.filter { !Self.own.contains($0.name) && isKnown($0.name) }
         if !conf.savePoints { lines.append(("save", "")) }
@@ -21,8 +21,8 @@ struct ServerDirectives {
             ("cluster-enabled", "yes"), ("bind", address), ("port", String(port)), ("dir", directory),
             ("protected-mode", "no"), ("daemonize", "no"), ("logfile", ""), ("loglevel", logLevel),
         ]
-        // Redis 6.2 takes the first `bind` for its outgoing links; later ones have a directive of its own. Without it
-        // links would come from 127.0.0.1, and peers would take that for the node's address.
+        // Redis 6.2 uses the first `bind` address for outgoing links; later versions have a separate directive. Without
+        // it, links would come from 127.0.0.1, and peers would treat that as the node's address.
         if bindsSource { lines.append(("bind-source-addr", address)) }
     }
 

@@ -7,7 +7,7 @@ package struct SlowStorageSettings: Sendable {
     private let library: String
     private let variables: [String]
 
-    /// Takes the model's storage: NFS, where every request waits, or a local disk, where fsync does.
+    /// Uses the model's storage: NFS, where every request is delayed, or a local disk, where only fsync is.
     package init(_ environment: Environment, _ deployment: Deployment) throws(LabError) {
         let program = ServerBinary.withoutLinks("/proc/self/exe")
         let directory = program.lastIndex(of: "/").map { program[..<$0] } ?? "."
@@ -34,13 +34,12 @@ package struct SlowStorageSettings: Sendable {
         }
     }
 
-    /// For one server whose files are below `root`.
+    /// The environment for one server whose files are under `root`.
     func environment(root: String, seed: UInt64) -> [String] {
         ["LD_PRELOAD=\(library)", "REHEARSE_SLOW_ROOT=\(root)", "REHEARSE_SLOW_SEED=\(seed)"] + variables
     }
 
-    /// Probabilities and quantiles in ns, between which the library draws straight lines. Beyond 99.99 % it has
-    /// nothing.
+    /// Probabilities and quantiles in ns, which the library interpolates linearly. The table ends at 99.99 %.
     static func table(_ distribution: Distribution) -> String {
         let body = (1...49).map { Double($0) / 50 }
         let points = [0.0001] + body + [0.99, 0.995, 0.998, 0.999, 0.9995, 0.9999]

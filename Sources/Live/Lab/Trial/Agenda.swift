@@ -6,10 +6,10 @@ struct Agenda {
         /// A step of the scenario's timeline.
         case step(Int)
         case thaw([Int])
-        /// Starts a server again. It may have to end first.
+        /// Restarts a server, which may have to exit first.
         case start(Int, newAddress: Bool)
         case heal
-        /// The keys of a resharding, a step of the timeline, have moved.
+        /// The keys of a resharding step have moved.
         case moveSlots(Int)
         /// No action; observation continues until this time.
         case watch
@@ -21,7 +21,7 @@ struct Agenda {
         for (index, step) in scenario.timeline.enumerated() { add(.step(index), at: step.at) }
     }
 
-    /// Entries of the same time stay in the order in which they came.
+    /// Entries with the same time keep their insertion order.
     mutating func add(_ entry: Entry, at time: Int64) {
         let place = entries.firstIndex { $0.time > time } ?? entries.endIndex
         entries.insert((time, entry), at: place)
@@ -29,7 +29,7 @@ struct Agenda {
 
     var isEmpty: Bool { entries.isEmpty }
 
-    /// When the next is due; nil if there is none.
+    /// When the next entry is due; nil if there is none.
     var next: Int64? { entries.first?.time }
 
     /// Removes the first entry that is due, and returns it with its due time.

@@ -2,7 +2,7 @@ import SystemModel
 
 /// Checks that a lab can carry out a scenario.
 enum Feasibility {
-    /// Throws for the first step that can't be inflicted on processes of one machine, or of two hosts made of it.
+    /// Throws for the first step that can't be injected into processes on one machine, or on two hosts emulated on it.
     static func check(_ scenario: Scenario, hosts: Int) throws(LabError) {
         for step in scenario.timeline { try check(step.action, hosts: hosts) }
     }

@@ -2,7 +2,7 @@ import Glibc
 import RedisCluster
 import SystemModel
 
-/// The faults themselves. Each returns its instant, taken right before the system call.
+/// Fault injection. Each function returns the time taken right before its system call.
 extension LabCluster {
     func signal(_ processes: [Int], _ number: Int32) -> Moment {
         let pids = processes.compactMap { servers[$0].process?.pid }
@@ -15,7 +15,7 @@ extension LabCluster {
         return time
     }
 
-    /// CLUSTER FAILOVER at each; a refusal is the server's answer and no error of the lab's.
+    /// Sends CLUSTER FAILOVER to each server. A refusal is a valid reply, not a lab error.
     func failOver(_ processes: [Int], _ mode: FailoverMode) async -> Moment {
         let words = ["CLUSTER", "FAILOVER"] + (mode == .plain ? [] : [mode.rawValue.uppercased()])
         return await send(processes.map { ($0, words) })

@@ -77,7 +77,7 @@ extension LabCluster {
 
     // MARK: Names and keys
 
-    /// A server's id after something that may have changed it.
+    /// Reads a server's node ID after an action that may have changed it.
     private func learnName(of process: Int) async {
         guard let name = NodeName((try? await text(process, "CLUSTER", "MYID")) ?? ""), name != servers[process].name
         else { return }

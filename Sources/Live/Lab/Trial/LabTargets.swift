@@ -4,10 +4,10 @@ import SystemModel
 /// Selects a step's targets by the current roles: the simulator's rule (ClusterModel/Faults/Targets.swift), on real
 /// servers.
 struct LabTargets {
-    /// By process.
+    /// The role of each server.
     var roles: [LabCluster.Role]
     var isRunning: [Bool]
-    /// Processes of each host, by its name; none if there is one host only.
+    /// The servers of each host, by name; empty if there is only one host.
     var hosts: [(name: String, processes: [Int])]
     /// The targets of earlier steps.
     var struck: [[Int]]

@@ -2,12 +2,11 @@ package import Quantities
 package import RedisCluster
 
 /// The milestones of one trial, from the servers' logs, in µs after the fault.
-///
-/// Suspicions, decisions, states and elections are those of nodes the fault did not hit; an old master's demotion and
-/// its synchronisation are those of nodes it did.
+/// PFAIL, FAIL, cluster states and elections are taken from nodes that the fault did not hit. An old master's demotion
+/// and resync are taken from nodes that it did hit.
 package struct Milestones: Sendable, Equatable {
     private var times: [Milestone: Int64] = [:]
-    /// Won elections and takeovers, and elections begun, wherever they happened.
+    /// The number of elections won and takeovers, and of elections started, on any node.
     package var promotions = 0
     package var elections = 0
 
@@ -20,10 +19,10 @@ package struct Milestones: Sendable, Equatable {
     }
 }
 
-/// Follows a trial through the servers' logs: what has happened, and whether anything more is to be expected.
+/// Follows a trial through the servers' logs, and decides whether more events are expected.
 package struct TrialProgress: Sendable {
     package private(set) var milestones = Milestones()
-    /// Processes hit by the fault, in order.
+    /// The servers hit by the fault, in order.
     package private(set) var victims: [Int] = []
     private var victimNames: Set<NodeName> = []
     /// The nodes that the stages refer to. If a master is among the victims, replica failures are ignored.
@@ -46,7 +45,7 @@ package struct TrialProgress: Sendable {
         self.nodeTimeout = nodeTimeout * 1000
     }
 
-    /// The fault's exact instant, Unix µs, once it is known.
+    /// Sets the exact time of the fault, in Unix µs, once it is known.
     package mutating func setFault(_ time: Int64) { fault = time }
 
     package mutating func hit(_ process: Int, _ name: NodeName?, isMaster: Bool) {
@@ -64,7 +63,7 @@ package struct TrialProgress: Sendable {
 
     package mutating func read(_ event: LogEvent, of process: Int) {
         let after = event.time - fault
-        // The middle of the fault's own millisecond may lie before it.
+        // The middle of the fault's own millisecond may be before the fault.
         guard after > -1000 else { return }
         let time = max(0, after)
         lastEvent = max(lastEvent, time)
@@ -133,11 +132,10 @@ package struct TrialProgress: Sendable {
     /// The wait beyond two node timeouts before concluding that nothing more will happen, µs.
     private static let patience: Int64 = 10_000_000
 
-    /// True if nothing more is to be expected at `now`, when the last step was `lastStep`; µs after the fault.
-    ///
+    /// True if no more events are expected at `now`, given the time of the last step. Both are in µs after the fault.
     /// Either the slots of every master that was hit have a new owner, every state is ok and returned servers are in
-    /// sync; or two node timeouts and 10 s have passed, in which every suspicion becomes FAIL or is cleared. An
-    /// election that has begun and not been won may be repeated after four node timeouts.
+    /// sync; or two node timeouts and 10 s have passed, in which every PFAIL becomes FAIL or is cleared. An election
+    /// that was started but not won may be repeated after four node timeouts.
     package func isSettled(at now: Int64, lastStep: Int64) -> Bool {
         guard now - max(lastEvent, lastStep) >= TrialProgress.quiet else { return false }
         let isReplaced = milestones.promotions > 0 && milestones.promotions >= victimMasters.count

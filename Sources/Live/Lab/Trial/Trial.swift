@@ -9,18 +9,18 @@ package actor Trial {
     private let cluster: LabCluster
     private let scenario: Scenario
     private var dice: RandomStream
-    /// Called with everything that is done to the cluster, right after it was done.
+    /// Called right after each action on the cluster.
     private let onAction: @Sendable (TrialEvent) async throws -> Void
     private var agenda: Agenda
     private var progress: TrialProgress
     private var tails: [LogTail] = []
     private var roles: [LabCluster.Role] = []
     private var struck: [[Int]] = []
-    /// The other processes involved in the latest step and in steps that have not ended yet.
+    /// The other servers involved in the latest step and in steps that have not ended yet.
     private var partners: [Int: [Int]] = [:]
     /// The slots that earlier targets had when they were hit.
     private var struckSlots: [[ClosedRange<Int>]] = []
-    /// Servers that were asked to end and are started again this many ns after they have.
+    /// Servers that were asked to shut down, and that restart this many ns after they have exited.
     private var returning: [(process: Int, delay: Int64, newAddress: Bool)] = []
     private var actions: [TrialEvent] = []
     private var start = ContinuousClock.now
@@ -28,7 +28,7 @@ package actor Trial {
 
     /// The interval for reading the logs. Log lines carry their own timestamps.
     private static let look = Duration.milliseconds(100)
-    /// A step that is later than this would change the scenario, ns.
+    /// The maximum delay of a step, in ns. A later step would change the scenario.
     private static let tolerance: Int64 = 100_000_000
 
     package init(
@@ -43,7 +43,7 @@ package actor Trial {
         progress = TrialProgress(fault: 0, nodeTimeout: 0)
     }
 
-    /// Inflicts the steps and watches until nothing more is to be expected, or to the scenario's horizon.
+    /// Injects the steps and observes until no more events are expected, or until the scenario's horizon.
     package func run() async throws -> TrialOutcome {
         let before = try await cluster.currentRoles()
         let standing = await cluster.standing()
@@ -176,7 +176,7 @@ package actor Trial {
             if let duration { agenda.add(.heal, at: step.at + duration) }
         case .replicate, .forget, .reset, .meet, .moveSlots:
             try await order(step, index, targets, partners[index] ?? [])
-        // `Feasibility` has refused all else.
+        // `Feasibility` has rejected all other actions.
         default: break
         }
     }
@@ -219,14 +219,14 @@ package actor Trial {
         }
     }
 
-    /// The trial's clock starts when its first step is about to strike.
+    /// The trial's clock starts just before its first step.
     private func begin() {
         start = .now
         fault = Moment.now.wall
         progress = TrialProgress(fault: fault, nodeTimeout: cluster.conf.nodeTimeout)
     }
 
-    /// The first step's own instant is the fault.
+    /// The time of the first step is the time of the fault.
     private func align(_ time: Moment) {
         guard actions.isEmpty else { return }
         start += .microseconds(time.wall - fault)

@@ -9,7 +9,7 @@ package struct TrialLine: Sendable {
     package var number: Int
     package var seed: UInt64
     package var scenario: String
-    /// Parameters of the scenario with their values, as a text each: `for=10s`.
+    /// The scenario's parameters with their values: `for=10s`.
     package var parameters: [String]
     package var binary: ServerBinary
     package var nodeTimeout: Int64

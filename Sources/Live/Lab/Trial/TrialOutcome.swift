@@ -6,7 +6,7 @@ package import SystemModel
 /// An action on the cluster, with its time and targets.
 package struct TrialEvent: Sendable, Equatable {
     package var action: RecordedAction
-    /// Right before the system call.
+    /// Taken right before the system call.
     package var moment: Moment
     package var processes: [Int]
     package var names: [NodeName]
@@ -49,15 +49,15 @@ package struct Moment: Sendable, Equatable {
 package struct TrialOutcome: Sendable, Equatable {
     /// Unix µs of the first step.
     package var fault: Int64
-    /// When watching ended, µs after the fault: what had not happened by then may have happened later.
+    /// When observation ended, in µs after the fault. Events that had not happened by then may have happened later.
     package var end: Int64
     package var milestones: Milestones
     package var victims: [Int]
     package var victimNames: [NodeName]
-    /// `master` or `replica` before the fault, by process.
+    /// Each server's role before the fault: `master` or `replica`.
     package var roles: [String]
     package var actions: [TrialEvent]
-    /// The role of each process before the fault and at the end, in words.
+    /// A description of each server's role before the fault and at the end.
     package var before: [String] = []
     package var after: [String] = []
     /// The results of the application's requests, if there was an application.

@@ -1,8 +1,7 @@
 import Glibc
 
 /// The directory of a lab's results: a recording for each trial, and trials.jsonl with a line for each.
-///
-/// Trials are numbered on from what is there, so that a lab can be repeated to have more of them.
+/// Numbering continues from the existing trials, so a lab can be repeated to add more.
 actor TrialWriter {
     nonisolated let first: Int
     private nonisolated let directory: String
@@ -10,7 +9,7 @@ actor TrialWriter {
     private let file: Int32
     private let write: Write
 
-    /// As `write(2)` of the system.
+    /// The signature of `write(2)`.
     typealias Write = @Sendable (_ file: Int32, _ bytes: UnsafeRawPointer?, _ count: Int) -> Int
 
     init(
@@ -55,7 +54,7 @@ actor TrialWriter {
     /// The file name relative to the directory.
     nonisolated func name(of number: Int) -> String { String(path(of: number).dropFirst(directory.count + 1)) }
 
-    /// The whole line or nothing: the next one must not continue half of it.
+    /// Writes the whole line or nothing, so that the next line never continues a partial one.
     func append(_ line: TrialLine) throws(LabError) {
         let end = lseek(file, 0, SEEK_END)
         var rest = ArraySlice(Array((line.text + "\n").utf8))
