@@ -1,16 +1,15 @@
 import Wording
 
-/// A result for people: the answer first, then its details, limitations and validation.
-///
-/// A report is made from a result's JSON alone, and the same JSON gives the same report. It is the one description of a
-/// page: a terminal and `-o markdown` show its answer, caption, sections and closing, files of HTML and Markdown all of
-/// it.
+/// A human-readable result: the answer first, then its details, limitations and validation.
+/// A report is built from a result's JSON alone, and the same JSON gives the same report. It is the only description of
+/// a page. A terminal and `-o markdown` show its answer, caption, sections and closing; HTML and Markdown files show
+/// all of it.
 package struct Report: Sendable, Equatable {
     package var title: String
     /// Nil for results that answer no particular question.
     package var question: String?
-    /// One statement each; the first one is the answer in a line, as an index and a terminal show it. The others say
-    /// what is also to be seen in the sections.
+    /// The statements of the answer. The first is the one-line answer that an index and a terminal show. The others
+    /// repeat information from the sections.
     package var answer: [String]
     /// Shown before the answer, because the whole answer depends on it.
     package var notice: [Block] = []
@@ -28,11 +27,11 @@ package struct Report: Sendable, Equatable {
     package var sections: [Section] = []
     /// The picture at the top of a page. Terminals and Markdown omit it.
     package var drawing: Drawing?
-    /// Whether a terminal lists what is assumed and what is not modelled, too.
+    /// Whether a terminal also lists the assumptions and limitations.
     package var isBasisTold = false
     /// Explanations of the report's terms, and the next steps.
     package var closing: [Block] = []
-    /// The one change that helps most, and what is typed for it.
+    /// The most helpful change, and the commands that apply it.
     package var change: [Block] = []
 
     package init(title: String, question: String?, answer: [String]) {
@@ -67,7 +66,7 @@ package struct Report: Sendable, Equatable {
         package var source: String
         /// The value was not measured.
         package var isGuess: Bool
-        /// No number but a decision, which the files left to the tool.
+        /// The assumption is not a number, but a choice that Rehearse made because the files don't specify it.
         package var isDecision: Bool
 
         package init(
@@ -81,13 +80,13 @@ package struct Report: Sendable, Equatable {
         }
     }
 
-    /// How much room a page has: what is listed in full, and what is left out.
+    /// The room that a page has, which determines what is listed in full and what is omitted.
     package enum Room: Sendable {
         /// A terminal's width and a screen or two.
         case narrow
         /// A terminal, with more detail.
         case wide
-        /// A file of its own.
+        /// A standalone file.
         case file
     }
 
@@ -95,7 +94,7 @@ package struct Report: Sendable, Equatable {
         /// Empty if there is none.
         package var heading: String
         package var blocks: [Block]
-        /// On a terminal the blocks speak for themselves, without the heading.
+        /// On a terminal the blocks are shown without the heading.
         package var isPlain: Bool
         /// A terminal has already shown it in the opening.
         package var isInOpening: Bool
@@ -113,7 +112,7 @@ package struct Report: Sendable, Equatable {
             self.isInDrawing = isInDrawing
         }
 
-        /// A chart that says the same stands in for it.
+        /// The heading, or empty if the section begins with a chart that has the same title.
         var title: String {
             if case .figure(let figure) = blocks.first, figure.title == heading { "" } else { heading }
         }
@@ -125,26 +124,26 @@ package struct Report: Sendable, Equatable {
     }
 
     package enum Drawing: Sendable, Equatable {
-        /// With what happened as a headline.
+        /// A story, with a headline that summarizes it.
         case story(StoryReel, headline: String)
         case pictures([ScenePicture])
     }
 
     package enum Block: Sendable, Equatable {
-        /// A statement that leads.
+        /// A leading statement.
         case answer(String)
         case paragraph(String)
-        /// A statement that a terminal leaves on one line, for it may hold a command; its beginning may stand out.
+        /// A statement that a terminal keeps on one line, because it may contain a command. Its lead may be emphasized.
         case line(lead: String = "", String)
         case list([String])
         /// Problems and their fixes.
         case remarks([Remark])
-        /// Lines to be copied as they are: commands, YAML.
+        /// Verbatim lines to copy, such as commands or YAML.
         case code([String])
         case table(Table)
         case figure(Picture)
 
-        /// Without a header the rows speak for themselves.
+        /// The header may be empty if the rows are self-explanatory.
         static func table(_ header: [String], _ rows: [[String]], left: Set<Int> = [0]) -> Block {
             .table(Table(header: header, rows: rows, left: left))
         }
@@ -152,7 +151,7 @@ package struct Report: Sendable, Equatable {
 
     package struct Remark: Sendable, Equatable {
         package var text: String
-        /// Nil if the next remark has the same.
+        /// Nil if the next remark has the same remedy.
         package var remedy: String?
     }
 
@@ -160,7 +159,7 @@ package struct Report: Sendable, Equatable {
     package struct Table: Sendable, Equatable {
         package var header: [String]
         package var rows: [[String]]
-        /// Columns of words.
+        /// The indices of the left-aligned text columns.
         package var left: Set<Int>
 
         package init(header: [String], rows: [[String]], left: Set<Int> = [0]) {
@@ -176,15 +175,14 @@ package struct Report: Sendable, Equatable {
         }
     }
 
-    /// A chart with what it says in words and in numbers, for readers who can't see it.
-    ///
-    /// Where nothing is drawn, on a terminal and with `-o markdown`, other blocks stand in its place or nothing does.
+    /// A chart, with a description and its numbers for readers who can't see it.
+    /// On a terminal and with `-o markdown` nothing is drawn, and the chart is replaced by other blocks or omitted.
     package struct Picture: Sendable, Equatable {
         package var title: String
         /// A description of the chart, in a sentence or two.
         package var description: String
         package var chart: Chart
-        /// Nil if tables beside the chart have them.
+        /// Nil if the tables beside the chart have the numbers.
         package var numbers: Table?
         /// Replaces the chart on a terminal.
         package var standIn: [Block]

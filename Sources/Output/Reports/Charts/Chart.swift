@@ -1,14 +1,14 @@
 import Foundation
 import Results
 
-/// A drawing in numbers: axes and marks. What it looks like is the business of `ChartScript`.
+/// The data of a chart: axes and marks. `ChartScript` determines its appearance.
 package struct Chart: Sendable, Equatable {
-    /// Pixels at which it is drawn; pages scale it.
+    /// The height in pixels. Pages scale the drawing.
     package var height = 320
     package var x: Axis
     package var y: Axis
     package var marks: [Mark]
-    /// Room on the right for labels of the last marks, as a share of the width.
+    /// The room on the right for the labels of the last marks, as a fraction of the width.
     package var rightMargin = 0.02
 
     package init(height: Int = 320, x: Axis, y: Axis, marks: [Mark], rightMargin: Double = 0.02) {
@@ -19,10 +19,10 @@ package struct Chart: Sendable, Equatable {
         self.rightMargin = rightMargin
     }
 
-    /// A row for each name, from the bottom up, at 1, 2 and so on. Names that would take too much of the width go above
-    /// their rows instead of beside them.
+    /// A chart with one row per name, from the bottom up, at y = 1, 2 and so on. Names that would take too much of the
+    /// width go above their rows instead of beside them.
     ///
-    /// - Parameter marks: what is drawn, at most 0.32 up and down from each row's place.
+    /// - Parameter marks: the marks to draw, which extend at most 0.32 above and below each row's position.
     static func rows(_ names: [String], x: Axis, marks: [Mark], rightMargin: Double = 0.02) -> Chart {
         let y = Axis("", low: 0.4, ticks: names.enumerated().map { Tick(Double($0 + 1), $1) })
         var chart = Chart(x: x, y: y, marks: marks, rightMargin: rightMargin)
@@ -61,7 +61,7 @@ package struct Chart: Sendable, Equatable {
             marks: [.boxes(boxes, .first, faint: true, name: nil), .horizontalBars(bars, .first, name: nil)])
     }
 
-    /// The names of the marks that have one, with their colours, in their order.
+    /// The names and colours of the named marks, in order.
     package var legend: [(ink: Ink, name: String)] {
         marks.compactMap { mark in
             switch mark {
@@ -75,9 +75,9 @@ package struct Chart: Sendable, Equatable {
     }
 
     package struct Axis: Sendable, Equatable {
-        /// With the unit; empty if the ticks say everything.
+        /// The label with its unit; empty if the ticks are self-explanatory.
         package var label: String
-        /// By default what the marks need.
+        /// By default the range fits the marks.
         package var low: Double?
         package var high: Double?
         package var isLogarithmic = false
@@ -130,7 +130,7 @@ package struct Chart: Sendable, Equatable {
         }
     }
 
-    /// A colour by its role; pages give each a value for light and one for dark.
+    /// A colour identified by its role. Pages define a light and a dark value for each.
     package enum Ink: String, Sendable, CaseIterable {
         case text, muted, grid, first, second, third, fourth, fifth, sixth, alert
 
@@ -141,14 +141,14 @@ package struct Chart: Sendable, Equatable {
     }
 
     package enum Mark: Sendable, Equatable {
-        /// `name` is the legend's; nil if there is none.
+        /// `name` is the legend entry; nil if there is none.
         case line([Point], Ink, dashed: Bool, name: String?)
         case points([Point], Ink, name: String?)
-        /// `faint` lets a text on it be read.
+        /// `faint` keeps text on the boxes readable.
         case boxes([Box], Ink, faint: Bool, name: String?)
-        /// From low to high at a height, with a point at the value.
+        /// Horizontal bars from low to high, with a point at the value.
         case horizontalBars([Bar], Ink, name: String?)
-        /// From low to high at a position, with a point at the value.
+        /// Vertical bars from low to high, with a point at the value.
         case verticalBars([Bar], Ink, name: String?)
         /// A faint area between the low and high ends.
         case band([Bar], Ink, name: String?)
@@ -160,7 +160,7 @@ package struct Chart: Sendable, Equatable {
 
     package enum Anchor: Sendable {
         case left, center, right
-        /// Off the point, where a curve that falls to the right leaves room.
+        /// Offset from the point, on the sides that a falling curve leaves free.
         case aboveRight, belowLeft
     }
 
@@ -191,9 +191,9 @@ package struct Chart: Sendable, Equatable {
 }
 
 extension Chart.Axis {
-    /// Without those whose texts would touch the next one to the right.
+    /// The ticks, without those whose labels would touch the next one to the right.
     ///
-    /// - Parameter width: of the axis, in pixels.
+    /// - Parameter width: the width of the axis, in pixels.
     fileprivate func ticks(apartOn width: Double) -> [Chart.Tick]? {
         guard let ticks, let low, let high, high > low else { return ticks }
         var end = Double.infinity

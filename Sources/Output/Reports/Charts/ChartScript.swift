@@ -1,14 +1,13 @@
 import Foundation
 
-/// A chart as gnuplot's commands, data included.
-///
-/// All texts are in single quotes, within which gnuplot substitutes nothing, neither backquotes nor macros, and
-/// `noenhanced` keeps it from reading markup into them: names come from a user's files.
+/// A chart as gnuplot commands, including its data.
+/// Names come from the user's files. All texts are therefore in single quotes, within which gnuplot expands neither
+/// backquotes nor macros, and `noenhanced` keeps it from parsing them as markup.
 struct ChartScript {
     let chart: Chart
     var width = ChartScript.width
 
-    /// Pixels. A page shows the narrow drawing where the other's letters would be too small to read.
+    /// Widths in pixels. A page shows the narrow drawing if the text of the wide one would be too small to read.
     static let width = 760
     static let narrowWidth = 380
 
@@ -23,7 +22,7 @@ struct ChartScript {
             data.append(plot.data)
             plots.append(plot.command)
         }
-        // A plot of nothing is an error: this one is a point outside.
+        // An empty plot is an error, so plot an invisible point.
         if plots.isEmpty { plots.append("NaN") }
         lines += data
         lines.append("plot " + plots.joined(separator: ", "))
@@ -37,7 +36,7 @@ struct ChartScript {
             "set tics nomirror scale 0.5 textcolor \(rgb(.text))",
             // Half of the last tick's text lies beyond the axis.
             "set rmargin at screen \(number(1 - max(chart.rightMargin, width < ChartScript.width ? 0.07 : 0)))",
-            // Where it lacks room gnuplot leaves names out: the page has the legend.
+            // gnuplot omits names if it lacks room, so the page shows the legend instead.
             "unset key", "set tmargin 1",
         ]
     }
@@ -55,7 +54,7 @@ struct ChartScript {
                 lines.append(label(shortened(tick.text, to: width / 8), place, .left, .text))
             }
         } else if let ticks = axis.ticks {
-            // A tick's text is a format for its number.
+            // gnuplot treats a tick's text as a format string.
             let list = ticks.map { "\(quoted(shortened($0.text, to: 44).replacing("%", with: "%%"))) \(number($0.at))" }
                 .joined(separator: ", ")
             lines.append(ticks.isEmpty ? "unset \(name)tics" : "set \(name)tics (\(list))")
@@ -93,7 +92,7 @@ struct ChartScript {
         return (x.filter(\.isFinite), y.filter(\.isFinite))
     }
 
-    /// A round step that leaves each tick's text its room: at most about so many of them. Nil for a logarithm.
+    /// A round tick step that leaves room for each label, with at most about `most` ticks. Nil for a logarithmic axis.
     static func step(of axis: Chart.Axis, _ positions: [Double], most: Int = 6) -> Double? {
         guard !axis.isLogarithmic, let low = axis.low ?? positions.min(), let high = axis.high ?? positions.max(),
             (high - low).isFinite, high - low > 1e-9
@@ -175,21 +174,21 @@ struct ChartScript {
         return ("$d\(index) << EOD\n\(block)\nEOD", "$d\(index) \(style)")
     }
 
-    /// A longer text would leave the drawing no room; the numbers below it have the whole.
+    /// Longer texts would leave no room for the drawing. The table below it has the full text.
     private func shortened(_ text: String, to length: Int) -> String {
         guard text.count > length else { return text }
         let start = text.prefix(length - 4)
         return "\(start.lastIndex(of: " ").map { start[..<$0] } ?? start) ..."
     }
 
-    /// The shortest digits that give the same number back.
+    /// The shortest digits that parse back to the same number.
     private func number(_ value: Double) -> String { value.isFinite ? "\(value)" : "NaN" }
 
     private func colour(_ ink: Chart.Ink) -> String { "linecolor \(rgb(ink))" }
 
     private func rgb(_ ink: Chart.Ink) -> String { "rgb '\(InkCode.hexadecimal(ink))'" }
 
-    /// Between single quotes a quote is doubled and nothing else is special; line ends would end the command.
+    /// Within single quotes a quote is doubled and nothing else is special, but a line break would end the command.
     private func quoted(_ text: String) -> String {
         var quoted = "'"
         for scalar in text.unicodeScalars {
@@ -208,7 +207,7 @@ struct ChartScript {
 enum InkCode {
     static func hexadecimal(_ ink: Chart.Ink) -> String { "#0000\(twoDigits(code(ink)))" }
 
-    /// The ink behind a colour's components.
+    /// The ink that a colour's components encode.
     static func ink(red: Int, green: Int, blue: Int) -> Chart.Ink? {
         guard red == 0, green == 0, blue >= 1, blue <= Chart.Ink.allCases.count else { return nil }
         return Chart.Ink.allCases[blue - 1]

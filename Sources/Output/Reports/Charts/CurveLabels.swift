@@ -1,16 +1,15 @@
 import Foundation
 
-/// Texts beside the points of a curve that falls to the right: above it or below it, wherever the neighbours' leave
-/// room.
+/// Places labels above or below the points of a falling curve, wherever the neighbouring labels leave room.
 struct CurveLabels {
-    /// Pixels, from the drawing's lower left; the margins are estimates, and so is the width of a character.
+    /// Positions in pixels from the drawing's lower left. The margins and the width of a character are estimates.
     private let places: [(point: Chart.Point, x: Double, y: Double)]
 
     private static let (width, height, character, line) = (620.0, 230.0, 7.5, 15.0)
 
     /// - Parameters:
-    ///   - points: in the order in which they get their texts: the first ones have the choice.
-    ///   - x: with both its ends, as `y`.
+    ///   - points: in the order in which they are labelled. Earlier points get the first choice of position.
+    ///   - x: an axis with both ends set, like `y`.
     init(_ points: [Chart.Point], x: Chart.Axis, y: Chart.Axis) {
         func share(_ value: Double, _ axis: Chart.Axis) -> Double {
             guard let low = axis.low, let high = axis.high, high > low else { return 0 }
@@ -25,7 +24,7 @@ struct CurveLabels {
         }
     }
 
-    /// One for each text; what fits nowhere is left out, as the numbers have it.
+    /// One mark for each text. A text that fits nowhere is omitted, since the table has it.
     func marks(_ texts: [(text: String, ink: Chart.Ink)]) -> [Chart.Mark] {
         var taken: [(x: ClosedRange<Double>, y: ClosedRange<Double>)] = []
         return zip(places, texts).compactMap { place, label in

@@ -1,11 +1,11 @@
 import Foundation
 
-/// Draws charts by gnuplot: commands to its standard input, SVG from its standard output.
+/// Draws charts with gnuplot, by writing commands to its standard input and reading SVG from its standard output.
 package struct Gnuplot: Sendable {
     /// The program's path.
     private let program: String
 
-    /// Why there is no drawing.
+    /// Why a chart could not be drawn.
     package enum Failure: Error, Equatable, CustomStringConvertible {
         case absent
         case failed(String)
@@ -21,7 +21,7 @@ package struct Gnuplot: Sendable {
         }
     }
 
-    /// The gnuplot along PATH.
+    /// Finds gnuplot in PATH.
     package init(searching path: String = ProcessInfo.processInfo.environment["PATH"] ?? "") throws(Failure) {
         let candidates = path.split(separator: ":").map { "\($0)/gnuplot" }
         guard let found = candidates.first(where: FileManager.default.isExecutableFile(atPath:)) else {
@@ -35,7 +35,7 @@ package struct Gnuplot: Sendable {
         let process = Process()
         let (output, errors) = (Pipe(), Pipe())
         process.executableURL = URL(filePath: program)
-        // No start-up file, no history and no locale of the user's may change a drawing.
+        // The user's start-up file, history and locale must not affect a drawing.
         process.arguments = ["--default-settings", "-"]
         process.environment = ["LC_ALL": "C.UTF-8", "PATH": "/usr/bin:/bin"]
         process.standardInput = try Gnuplot.input(script)
@@ -57,7 +57,7 @@ package struct Gnuplot: Sendable {
         return String(decoding: drawing, as: UTF8.self)
     }
 
-    /// A file without a name: a pipe's writer is killed by a reader that ends early.
+    /// Uses an anonymous file, because a pipe's writer is killed if the reader exits early.
     private static func input(_ script: String) throws(Failure) -> FileHandle {
         let file = FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID().uuidString)")
         do {

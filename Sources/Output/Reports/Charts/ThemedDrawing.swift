@@ -1,4 +1,4 @@
-/// gnuplot's SVG made part of a page: colours become the page's variables, names become unique, texts say what it is.
+/// Embeds gnuplot's SVG in a page: colours become the page's variables, IDs become unique, and a description is added.
 struct ThemedDrawing {
     /// Unique in the page; letters, digits and hyphens.
     let identifier: String
@@ -19,14 +19,15 @@ struct ThemedDrawing {
         var isBody = false
         for line in drawing.split(separator: "\n") {
             let trimmed = line.drop { $0 == " " || $0 == "\t" }
-            // Before the definitions' end there are only the program's name and symbols; the one in use is our own.
+            // Up to the end of the definitions there are only the program's name and symbols. The symbol in use is our
+            // own.
             if trimmed == "</defs>" {
                 isBody = true
             } else if isBody, trimmed != "</svg>", !trimmed.isEmpty {
                 lines.append(trimmed)
             }
         }
-        // The canvas, a group of gnuplot's around everything, has lost its beginning with the head.
+        // The opening tag of gnuplot's outer canvas group was removed with the head, so remove its closing tag too.
         if lines.last == "</g>" { lines.removeLast() }
         let body = ThemedDrawing.withoutEmptyGroups(lines.map(themed)).joined(separator: "\n")
         let names = "\(identifier)-title \(identifier)-desc"
@@ -53,7 +54,7 @@ struct ThemedDrawing {
             ("xlink:href='#gpPt6'", "href=\"#\(identifier)-dot\""),
         ] { text = text.replacing(found, with: replacement) }
         text = text.replacing(/\ ?id="gnuplot_plot_\d+" ?/, with: "")
-        // A tooltip would show what gnuplot was asked to draw.
+        // A tooltip would show the gnuplot plot command.
         text = text.replacing(/<title>(gnuplot_plot_\d+|\$d\d+ using [\d:]+)<\/title>/, with: "")
         return text.replacing(/rgb\( *(\d+), *(\d+), *(\d+)\)/) { match in
             guard let red = Int(match.1), let green = Int(match.2), let blue = Int(match.3),

@@ -1,4 +1,4 @@
-/// The basis of an answer, shown between the answer and its charts: a short summary, with the rest folded.
+/// The basis of a result, shown between the answer and its charts: a short summary, with the rest folded.
 extension HTMLPage {
     func basis(of report: Report) -> String {
         [
@@ -15,7 +15,7 @@ extension HTMLPage {
             + "\(content.joined(separator: "\n"))\n</div>\n</section>"
     }
 
-    /// Longer ones, such as lists of files, are folded.
+    /// Longer facts, such as lists of files, are folded.
     private static let longestFact = 90
 
     private func reproduction(_ facts: [Report.Fact]) -> [String] {
@@ -62,7 +62,7 @@ extension HTMLPage {
         statements.isEmpty ? [] : ["<details><summary>\(summary)</summary>\n\(list(statements))\n</details>"]
     }
 
-    /// The status is a line; its evidence, much the same in every report, is folded.
+    /// The status is one line. Its evidence, which is nearly the same in every report, is folded.
     private func validation(_ statements: [String]) -> [String] {
         guard let status = statements.first else { return [] }
         return ["<p>\(Markup.escaped(status))</p>"]

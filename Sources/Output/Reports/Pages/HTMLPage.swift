@@ -1,8 +1,8 @@
-/// Reports as one HTML file that needs nothing else: no request, styles and drawings inside, and no script but the one
-/// that plays stories.
+/// Renders reports as one self-contained HTML file. Styles and drawings are inline, it makes no requests, and its only
+/// script plays stories.
 package struct HTMLPage {
     private let reports: [Report]
-    /// Nil leaves the charts out; their numbers are there all the same.
+    /// Nil omits the charts. Their numbers are still shown.
     private let gnuplot: Gnuplot?
 
     package init(_ reports: [Report], gnuplot: Gnuplot?) {
@@ -114,7 +114,7 @@ package struct HTMLPage {
             }
             return "<ul>\n\(items.joined(separator: "\n"))\n</ul>"
         case .code(let lines):
-            // Keyboards must reach what scrolls.
+            // Scrollable elements must be reachable by keyboard.
             return "<pre tabindex=\"0\"><code>\(lines.map(Markup.escaped).joined(separator: "\n"))</code></pre>"
         case .table(let table): return folded(table)
         case .figure(let figure):
@@ -167,7 +167,7 @@ package struct HTMLPage {
         }
         let head = table.header.isEmpty ? "" : "<thead>\(row(table.header, "th"))</thead>\n"
         let body = table.rows.map { row($0, "td") }.joined(separator: "\n")
-        // Keyboards must reach what scrolls.
+        // Scrollable elements must be reachable by keyboard.
         return "<div class=\"table\" tabindex=\"0\"><table>\n\(head)<tbody>\n\(body)\n</tbody></table></div>"
     }
 }

@@ -1,5 +1,5 @@
 extension HTMLPage {
-    /// One column that narrow screens and paper take as well; wide tables scroll by themselves.
+    /// A single column, which also suits narrow screens and print. Wide tables scroll separately.
     static let style = """
         *{box-sizing:border-box}
         body{margin:0;background:var(--background);color:var(--text);font:16px/1.5 system-ui,sans-serif}

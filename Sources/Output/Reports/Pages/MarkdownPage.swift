@@ -1,6 +1,6 @@
 import Wording
 
-/// Reports as Markdown (GitHub's dialect): the same in words and tables, a chart as its numbers.
+/// Renders reports as GitHub Markdown, with the same text and tables. A chart is shown as its numbers.
 package struct MarkdownPage {
     private let reports: [Report]
 

@@ -1,4 +1,4 @@
-/// Text in HTML and SVG.
+/// Escapes text for HTML and SVG.
 package enum Markup {
     /// For element content and for attributes in double quotes.
     package static func escaped(_ text: String) -> String {
@@ -21,7 +21,7 @@ package enum Markup {
         for scalar in text.unicodeScalars {
             switch scalar {
             case "\u{0}"..<"\u{9}", "\u{b}"..<"\u{d}", "\u{e}"..<"\u{20}", "\u{7f}"..<"\u{a0}": plain += "?"
-            // Marks that turn the direction of what follows would let a name rewrite the page around it.
+            // Bidirectional control characters would let a name reorder the text around it.
             case "\u{202a}"..."\u{202e}", "\u{2066}"..."\u{2069}": plain += "?"
             default: plain.unicodeScalars.append(scalar)
             }

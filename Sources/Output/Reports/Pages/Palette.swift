@@ -1,7 +1,6 @@
-/// The colours of a page, for light and for dark surroundings.
-///
-/// Texts keep a contrast of 4.5 to the background, and marks of 3, as WCAG 2.1 asks (1.4.3 and 1.4.11); a test holds
-/// both. The six series are Okabe and Ito's, which colour-blind readers tell apart, darkened or lightened to that end.
+/// The colours of a page, for light and dark mode.
+/// Text has a contrast ratio of 4.5 to the background, and marks of 3, as WCAG 2.1 requires (1.4.3 and 1.4.11); a test
+/// checks both. The six series use Okabe and Ito's colour-blind-safe palette, darkened or lightened for contrast.
 enum Palette {
     struct Colour: Equatable {
         var name: String
@@ -12,7 +11,7 @@ enum Palette {
     static let background = Colour(name: "background", light: "#ffffff", dark: "#15181c")
     static let panel = Colour(name: "panel", light: "#f3f5f7", dark: "#1e2329")
 
-    /// One for each ink, by its name.
+    /// One colour for each ink, by name.
     static let inks: [Colour] = [
         Colour(name: "text", light: "#1a1d21", dark: "#e6e8ea"),
         Colour(name: "muted", light: "#5b6570", dark: "#9aa5b1"),

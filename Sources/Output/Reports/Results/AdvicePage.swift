@@ -27,7 +27,7 @@ struct AdvicePage {
 
     // MARK: Pictures
 
-    /// The cluster as it is, after the worst loss, and after the same loss with the change that is advised first.
+    /// The cluster as it is, after the worst loss, and after the same loss with the first recommended change.
     private var pictures: [ScenePicture] {
         guard let now = PlacedCluster(placement, servers: placement.servers, zones: zoneLosses),
             let (name, machines) = worstLoss
@@ -67,7 +67,7 @@ struct AdvicePage {
         ]
     }
 
-    /// The files say where the pods are, so that nothing is drawn.
+    /// The files give the pods' placement, so it is not sampled.
     private var isPlaced: Bool { placement.known }
 
     private var server: String { envelope.isKubernetes ? "pod" : "process" }
@@ -86,13 +86,13 @@ struct AdvicePage {
             "A machine is lost permanently", [.paragraph(text), .table(places(result.machines, "machine lost"))])
     }
 
-    /// One of many equally likely placements says little.
+    /// One of many equally likely placements is not informative.
     private var shown: String {
         placement.alike.map { "one of \($0) placements that are about as likely" }
             ?? "the likeliest placement"
     }
 
-    /// Zones and other fault domains, with all their machines.
+    /// Zones and other fault domains, with all their workers.
     private var zones: Report.Section {
         let kind = zoneLosses.first?.kind ?? "zone"
         let article = kind.first.map("aeiou".contains) == true ? "An" : "A"
@@ -164,7 +164,7 @@ struct AdvicePage {
         return Report.Section("The same faults, simulated", [figure(table).map(Report.Block.figure) ?? .table(table)])
     }
 
-    /// How long each fault takes slots away, if not for ever.
+    /// A chart of each fault's downtime, if it is finite.
     private func figure(_ numbers: Report.Table) -> Report.Picture? {
         let rows = result.faults.prefix(16).reversed().map { (name: $0.fault, bar: Amounts.medianBar($0.outage)) }
         guard !rows.isEmpty else { return nil }
@@ -197,7 +197,8 @@ struct AdvicePage {
     // MARK: Proposals
 
     private func proposal(_ change: ProposedChange, number: Int) -> Report.Section {
-        // People follow the list from the top, so a later step shows the commands and figures that hold by then.
+        // Users follow the list from the top, so a later step shows the commands and figures that apply after the
+        // earlier steps.
         let proposal = change.afterEarlierSteps ?? change.alone
         // Unchanged measures are only in the result.
         let changed = proposal.measures.filter { $0.effect != .none }

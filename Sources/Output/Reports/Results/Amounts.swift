@@ -2,7 +2,7 @@ import Quantities
 import Results
 import Wording
 
-/// Numbers of a result in the words of the terminal; a result has its times in ms, and null if an interval is open.
+/// Formats a result's numbers for display. A result has its times in ms, and null for an open end of an interval.
 enum Amounts {
     /// Milliseconds with a unit that fits.
     static func duration(_ milliseconds: Double) -> String { Phrase.duration(milliseconds * 1e6) }
@@ -23,7 +23,7 @@ enum Amounts {
             high: interval?.high.map { $0 * 1e6 } ?? .infinity)
     }
 
-    /// An interval of two shares; an open end is limited to 0 or 100 %.
+    /// Formats an interval of two fractions. An open end is limited to 0 or 100 %.
     static func percents(_ interval: Bounds) -> String {
         Phrase.percentInterval(low: interval.low ?? 0, high: interval.high ?? 1)
     }
@@ -35,10 +35,10 @@ enum Amounts {
         return "\(value) (\(durations(ends)))"
     }
 
-    /// Amounts that read as next to nothing.
+    /// Amounts below this count as zero for display.
     private static let tiny = 0.0005
 
-    /// An amount with its interval, where that says more: "2 (1.6 to 2.7)".
+    /// An amount with its interval, if that adds information: "2 (1.6 to 2.7)".
     static func amount(_ estimate: EstimateValue) -> String {
         let value = Phrase.small(estimate.value ?? .infinity)
         guard let low = estimate.interval?.low, let high = estimate.interval?.high, low < high, high >= tiny
@@ -46,13 +46,13 @@ enum Amounts {
         return "\(value) (\(Phrase.small(max(0, low))) to \(Phrase.small(high)))"
     }
 
-    /// A share with its 95 % interval: "81.0 % (72.2 to 87.5 %)".
+    /// A fraction with its 95 % interval: "81.0 % (72.2 to 87.5 %)".
     static func share(_ share: some IntervalEstimate) -> String {
         guard let value = share.value else { return "-" }
         return Phrase.percent(value) + (share.interval.map { " (\(percents($0)))" } ?? "")
     }
 
-    /// The things that a cluster lacks although it serves all its slots again.
+    /// Describes what a cluster still lacks although it serves all its slots again.
     static func stillMissing(_ aftermath: AftermathShares) -> String {
         let shares = [
             (AftermathWords.withoutKeys, aftermath.withoutKeys?.value ?? 0),
@@ -83,7 +83,7 @@ enum Amounts {
             ?? name.reduce(into: "") { $0 += $1.isUppercase ? " \($1.lowercased())" : String($1) }
     }
 
-    /// A count of a result.
+    /// Formats a count from a result.
     static func grouped(_ value: Double) -> String { Phrase.amount(value.rounded()) }
 }
 

@@ -28,7 +28,7 @@ struct AvailabilityPage {
         return report
     }
 
-    /// The range is left out if its ends read the same.
+    /// The range is omitted if its ends are formatted the same.
     private func ranged(_ range: RateRange, _ words: (Double) -> String) -> String {
         let (low, high) = (words(range.low), words(range.high))
         return words(range.value) + (low == high ? "" : " (\(low) to \(high))")

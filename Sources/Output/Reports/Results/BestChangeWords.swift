@@ -1,10 +1,10 @@
 import Results
 import Wording
 
-/// The one change that helps most, as results name it.
+/// Describes the most helpful change of a result.
 struct BestChangeWords {
     let sentence: String
-    /// The sentence, and what is typed for it where no other command has that.
+    /// The sentence, and the commands that apply the change unless another command shows them.
     let blocks: [Report.Block]
 
     init(_ change: AdvisedChange) {

@@ -5,12 +5,12 @@ import Wording
 struct CapacityFigures {
     let result: CapacityResult
 
-    /// More rows would not be read.
+    /// More rows would be too many to read.
     private static let mostRows = 16
 
     private var servers: [ServerUsage] { Array(result.servers.prefix(CapacityFigures.mostRows)) }
 
-    /// How much more demand each limit takes.
+    /// A chart of how much more workload each limit allows.
     func headroom(numbers: Report.Table) -> Report.Picture? {
         let limits = result.limits.prefix(12).compactMap {
             limit -> (name: String, factor: Double)? in
@@ -45,7 +45,7 @@ struct CapacityFigures {
             numbers: numbers, standIn: [.table(numbers)])
     }
 
-    /// Each server in its largest state, part on part, beside its limit.
+    /// A chart of each server's peak memory, stacked by component, beside its limit.
     var memory: Report.Picture? {
         let stacks = servers.compactMap { server -> Stack? in
             guard let largest = server.memory.states.max(by: { $0.resident < $1.resident }) else { return nil }

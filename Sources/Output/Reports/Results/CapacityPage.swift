@@ -9,7 +9,7 @@ package struct CapacityPage {
     private var limits: [CapacityLimit] { result.limits }
     private var servers: [ServerUsage] { result.servers }
     private var pods: [CapacityResult.PodFit] { result.pods }
-    /// The servers are processes on hosts: no scheduler was asked how many pods fit.
+    /// Whether the servers are processes on hosts, so that no scheduler was asked how many pods fit.
     private var isBare: Bool { pods.isEmpty }
 
     var report: Report {
@@ -68,7 +68,7 @@ package struct CapacityPage {
 
     // MARK: Limits
 
-    /// A screen shows only the nearest limits: one that allows 50 times the demand is irrelevant.
+    /// A screen shows only the nearest limits: one that allows 50 times the workload is irrelevant.
     private var shown: [CapacityLimit] {
         guard room == .narrow else { return limits }
         let near = limits.filter { $0.exceeded || $0.factor ?? .infinity < 50 }
@@ -192,7 +192,7 @@ package struct CapacityPage {
             worker.name, situation.lost.map { "\($0) lost\(gone)" } ?? "all there",
             "\(situation.pods) (\(situation.masters))",
             bytes(situation.steady), bytes(situation.largest),
-            // Processes are started on no other host.
+            // Bare processes are never restarted on another host.
         ] + (isBare ? [] : [bytes(situation.largestWithAll)]) + [
             bytes(worker.memory, unknown: "unknown"), situation.threads.map(Phrase.use) ?? "-",
             worker.cores.map { Digits.shortest($0, 2) } ?? "unknown", "\(bytes(situation.sent))/s",

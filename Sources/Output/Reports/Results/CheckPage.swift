@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-/// How a model's files were understood, and what looks wrong (`rehearse.check/v1`), as a report: findings first.
+/// The result of `check` (`rehearse.check/v1`) as a report: the findings, then how the files were interpreted.
 struct CheckPage {
     let result: CheckResult
     let room: Report.Room

@@ -1,16 +1,16 @@
 import Results
 import Wording
 
-/// When each client is back after a fault, beside the servers: how long half of the cases take, and nine of ten.
+/// A chart of each client's recovery time after a fault, beside the servers': the median and the 90th percentile.
 struct ClientsFigure {
     let servers: DurationSummary?
     let clients: [ClientsPage.Row]
     /// In s.
     let horizon: Double
-    /// As the table calls a client.
+    /// A client's name in the table.
     let name: (ClientsPage.Row) -> String
 
-    /// Where a client was asked in two ways, the one that knows the servers' addresses.
+    /// If a client was simulated in two ways, only the one that knows the servers' addresses is drawn.
     private var drawn: [ClientsPage.Row] {
         let direct = clients.filter { $0.access == .addresses }
         return direct.isEmpty ? clients : direct

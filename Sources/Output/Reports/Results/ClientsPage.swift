@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-/// When applications are back after a fault (`rehearse.clients/v1`) as a report.
+/// The recovery times of applications after a fault (`rehearse.clients/v1`) as a report.
 struct ClientsPage {
     let result: ClientsResult
     let room: Report.Room
@@ -21,7 +21,7 @@ struct ClientsPage {
         }
     }
 
-    /// A fault with its horizon, when the servers are back, and when each client is.
+    /// A fault with its horizon, and the recovery times of the servers and of each client.
     private struct Fault {
         var name: String
         var horizon: String
@@ -62,7 +62,7 @@ struct ClientsPage {
             sections: faults.map { section($0, isOnly: faults.count == 1) } + (room == .narrow ? [] : [presets]))
     }
 
-    /// On a screen the Service has a row of its own only where it makes a difference.
+    /// On a screen the Service has its own row only if it makes a difference.
     private func shown(_ fault: Fault) -> [Row] {
         guard room == .narrow else { return fault.clients }
         return fault.clients.enumerated().filter { index, client in
@@ -72,7 +72,7 @@ struct ClientsPage {
         }.map(\.element)
     }
 
-    /// Their medians' intervals are apart, or far more of one's runs have no end.
+    /// Whether the medians' intervals don't overlap, or one has far more runs that never recover.
     private func differ(_ one: DurationSummary, _ other: DurationSummary) -> Bool {
         func unended(_ back: DurationSummary) -> Double { Double(back.unended) / Double(max(1, back.count)) }
         if abs(unended(one) - unended(other)) > 0.5 { return true }
@@ -111,7 +111,7 @@ struct ClientsPage {
     }
 
     private func cells(_ back: DurationSummary, _ fault: Fault) -> [String] {
-        // A terminal has room for the interval of the first. Nothing is known beyond the horizon.
+        // A terminal has room only for the first quantile's interval. Nothing is known beyond the horizon.
         let times = [SummaryStatistic.p50, .p90, .p99].map { quantile in
             guard let time = back[quantile] else { return "> \(fault.horizon)" }
             let hasInterval = room != .narrow || quantile == .p50

@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-/// Where the scheduler puts one pod (`rehearse.place-one/v1`) as a report, with each node's filters and scores where
+/// The scheduler's decision for one pod (`rehearse.place-one/v1`) as a report, with each worker's filters and scores if
 /// there is room.
 struct DecisionPage {
     let result: PodPlacementResult

@@ -37,7 +37,7 @@ extension DiffResult.Cluster {
         (year ?? []).filter { $0.verdict == direction }.map { "\($0.shortName) \(verb)" }
     }
 
-    /// One for each regression and each open point; a passed one if there is neither.
+    /// One condition for each regression and each open point, or one passed condition if there is neither.
     fileprivate var conditions: [OverviewResult.Condition] {
         func condition(_ id: String, _ verdict: OverviewResult.Condition.Outcome, _ found: String)
             -> OverviewResult.Condition
@@ -61,7 +61,7 @@ extension DiffResult.Cluster {
 }
 
 extension DiffResult {
-    /// The lines of `--fail-on worse`.
+    /// The conditions of `--fail-on worse`.
     package var conditions: [OverviewResult.Condition] {
         clusters.flatMap(\.conditions)
             + gone.map { name in

@@ -20,7 +20,7 @@ struct EndSection {
             (isFatal($1.element), $0.offset) < (isFatal($0.element), $1.offset)
         }
         let shown = machines.count <= most + 1 ? machines : sorted.prefix(most).map(\.element)
-        // With a single machine, its loss is obviously fatal.
+        // If there is only one worker, its loss is obviously fatal.
         guard max(machines.count, end.of ?? 0) > 1 else {
             return EndSection.plain("Placement at the end", masters)
         }

@@ -18,7 +18,7 @@ struct Envelope {
     var change: AdvisedChange?
     var provenance: ResultProvenance?
 
-    /// Fills in what the result says; results of commands without some of it leave that part empty.
+    /// Fills in the parts that the result has. Other parts stay empty.
     func fill(_ report: inout Report) {
         report.notice = outage + notice
         report.reproduction = reproduction
@@ -31,7 +31,7 @@ struct Envelope {
         }
     }
 
-    /// Slots that have no working master now, unless the answer itself says so.
+    /// Reports slots that have no working master now, unless the answer already does.
     private var outage: [Report.Block] {
         guard let outage = roles?.outage, answer?.contains(outage) != true else {
             return []
@@ -42,13 +42,13 @@ struct Envelope {
     /// The roles that were assumed because the input has none, and the command that reads the real ones.
     private var notice: [Report.Block] {
         guard let roles, let notice = roles.notice, let command = roles.command else { return [] }
-        // Some answers say nothing else.
+        // Don't repeat the condition if the answer already contains it.
         let isAnswer = roles.survivedOnlyIf?.value.map { answer?.contains($0) ?? false } ?? false
         let condition = isAnswer ? "" : roles.survivedOnlyIf?.value.map { " \($0)" } ?? ""
         return [.paragraph("\(notice)\(condition) To use the real roles:"), .code([command])]
     }
 
-    /// The number of guessed values, and where they are listed; nil if there are none.
+    /// The number of estimated values, and where they are listed; nil if there are none.
     var guesses: String? {
         let count = guessCount ?? assumptions.count(where: \.isGuess)
         guard count > 0 else { return nil }
@@ -61,7 +61,7 @@ struct Envelope {
 
     private static let chartOptions = ["--chart", "--values", "--release", "--namespace"]
 
-    /// The model's files, as the command names them before its options: as a shell takes them.
+    /// The model's files, as the command names them before its options, quoted for a shell.
     var path: String? {
         guard let command else { return nil }
         var words = [""]

@@ -1,12 +1,12 @@
-/// Files as a reader takes them in: the many recordings of one directory are one entry, `lab/: 72 files, kill-001.jsonl
-/// to kill-072.jsonl`.
+/// A compact list of files. The many recordings of one directory become one entry: `lab/: 72 files, kill-001.jsonl to
+/// kill-072.jsonl`.
 struct FileList {
     /// Up to this many files of one directory are named individually.
     static let mostNamed = 5
 
     let paths: [String]
 
-    /// In the paths' order, by where each directory comes first.
+    /// The entries, in the order in which each directory first appears among the paths.
     var spoken: String {
         var directories: [Substring] = []
         var names: [Substring: [Substring]] = [:]

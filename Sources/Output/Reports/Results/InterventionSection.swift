@@ -3,10 +3,10 @@ import Wording
 
 /// The commands for an operator during a fault that does not end by itself.
 struct InterventionSection {
-    /// Nil if there is nothing to type.
+    /// Nil if there are no commands.
     let action: OperatorAction?
 
-    /// Empty if there is nothing to type.
+    /// Empty if there are no commands.
     func section(_ heading: String) -> Report.Section {
         guard let action else { return Report.Section("", []) }
         let outage = action.outage.p50.map { ", \(Amounts.duration($0)) after the fault" } ?? ""

@@ -11,7 +11,7 @@ package enum KubernetesUnits {
         return Digits.fixed((bytes / unit.size).rounded(.down), 0) + unit.suffix
     }
 
-    /// A forecast of bytes, with three digits: `5.21Gi`.
+    /// A forecast in bytes, with three significant digits: `5.21Gi`.
     package static func approximate(_ bytes: Double) -> String { Phrase.bytes(bytes).replacing(/\s(.i)B$/) { $0.1 } }
 
     /// `2`, `300m`.

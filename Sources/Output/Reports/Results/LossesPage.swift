@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-/// Acknowledged writes that are gone (`rehearse.losses/v1`) as a report.
+/// Lost acknowledged writes (`rehearse.losses/v1`) as a report.
 struct LossesPage {
     let result: LossesResult
 

@@ -49,7 +49,7 @@ struct MaintenancePage {
             let name = work.name.replacing("PodDisruptionBudget", with: "budget")
                 .replacing("CLUSTER FAILOVER", with: "failover")
             if work.end == .done { return Amounts.medianBar(work.anySlot).map { (name, $0) } }
-            // As long as the picture is wide: it has no end.
+            // An endless bar spans the full width of the chart.
             let end = max(1.1 * longest, 1)
             return work.end == .hangs ? ("\(name): hangs", Chart.Bar(at: 0, value: end, low: end, high: end)) : nil
         }
@@ -89,7 +89,7 @@ struct MaintenancePage {
             ])
     }
 
-    /// Nothing if the best change is the hook, and shown as such.
+    /// Empty if the hook is already shown as the best change.
     private var hook: [Report.Section] {
         let best = result.advice.change?.apply ?? []
         guard !result.hook.isEmpty, !best.contains(where: { $0.contains("preStop") }),

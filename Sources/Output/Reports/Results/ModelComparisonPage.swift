@@ -50,7 +50,7 @@ struct ModelComparisonPage {
         return [.table(["", "what differs"] + names, rows, left: [0, 1, 2, 3])]
     }
 
-    /// A table's cell; the result has the whole text.
+    /// The text for a table cell. The result has the full text.
     private static func shown(_ text: String?) -> String {
         guard let text else { return "-" }
         return text.count > 60 ? text.prefix(57) + "..." : text

@@ -24,7 +24,7 @@ package struct OverviewDifference {
         var ids: [String] = []
         for id in (new.events + old.events).map(\.id) where !ids.contains(id) { ids.append(id) }
         for id in ids {
-            // If workers fare differently, the worst counts; events are sorted worst first.
+            // If the outcome differs between workers, the worst counts. Events are sorted worst first.
             let (before, after) = (old.events.first { $0.id == id }, new.events.first { $0.id == id })
             if let before, let after {
                 if let change = Self.change(from: before, to: after) {
@@ -45,7 +45,7 @@ package struct OverviewDifference {
         stillDown = unchanged.count { $0.status == .down }
     }
 
-    /// Slots are down before any fault, on one side only.
+    /// The change if slots are down before any fault on one side only.
     private static func presentOutage(from old: ClusterOverview, to new: ClusterOverview) -> Change? {
         let (before, after) = (old.roles.outage, new.roles.outage)
         guard (before == nil) != (after == nil) else { return nil }
@@ -73,13 +73,13 @@ package struct OverviewDifference {
         -> Change?
     {
         guard let event = before ?? after, event.status != .ok else { return nil }
-        // The other side has it too, but did not simulate it.
+        // The other side has the event too, but did not simulate it.
         guard (before == nil ? old : new).verdicts?.first(where: { $0.id == event.id })?.simulated != false else {
             return nil
         }
         // An event that the new input no longer shows can still happen.
         if after == nil, new.verdicts?.first(where: { $0.id == event.id })?.verdict.verdict == .undecided { return nil }
-        // Without a usable worker nothing can happen, but only because no pod runs.
+        // Without a usable worker no event can happen, but only because no pod runs.
         let isWorse = before == nil || new.machines == 0
         return Change(
             id: event.id, words: subject(event), verdict: isWorse ? .worse : .better,
@@ -128,7 +128,7 @@ package struct OverviewDifference {
     }
 
     private static func words(_ event: Event) -> String {
-        // Writes go on while kubectl waits.
+        // Writes continue while kubectl waits.
         if event.ends == .never { return "it never ends" }
         let (p50, p99) = event.downtimeColumns
         let time = event.ends == .alone && p99 != p50 ? "\(p50) (p99 \(p99))" : p50
@@ -141,7 +141,7 @@ package struct OverviewDifference {
 }
 
 extension VerdictValue.Outcome {
-    /// Nil if it is the same, or if a failure has only become unknown: less evidence is no improvement.
+    /// Nil if it is the same, or if a failure has only become unknown: less evidence is not an improvement.
     fileprivate func isWorse(than old: Self) -> Bool? {
         self == old || self == .undecided && old == .fails ? nil : severity > old.severity
     }

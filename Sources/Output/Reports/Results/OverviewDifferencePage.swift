@@ -1,7 +1,7 @@
 package import Results
 import Wording
 
-/// `rehearse.diff/v1` as a report, and as the comment of a pull request.
+/// `rehearse.diff/v1` as a report, and as a pull request comment.
 extension DiffResult: Reportable {
     private static let columns = ["", "if this happens", "downtime before", "downtime after"]
     private static let yearColumns = ["", "over a year", "before", "after"]

@@ -3,7 +3,7 @@ import Wording
 
 /// The words for one event of an overview, shared by the screen, the page and `diff`.
 extension ClusterOverview.Event {
-    /// Whole seconds from one second on.
+    /// Times of 1 s or more are rounded to whole seconds.
     static func time(_ milliseconds: Double?) -> String {
         guard let milliseconds else { return "no end" }
         if milliseconds < 1 { return "0 s" }
@@ -14,7 +14,7 @@ extension ClusterOverview.Event {
     /// Unknown facts could change its result.
     var isUndecided: Bool { dependsOnRoles || verdict.verdict == .undecided }
 
-    /// The word that leads its line.
+    /// The label at the start of its line.
     var label: String { status == .unknown ? "?" : status.rawValue.uppercased() + (isUndecided ? "*" : "") }
 
     /// Never says "never": such writes wait for an operator, or for the lost component to return.

@@ -5,7 +5,7 @@ import Wording
 extension ClusterOverview {
     private typealias Text = Event
 
-    /// The first limit of capacity, and the word that leads its line.
+    /// The first capacity limit, and the label at the start of its line.
     var growthNote: (label: String, text: String) {
         guard let growth else {
             return ("?", "memory or disk fills up: unknown without the number of keys: --set demand.keys=2M")
@@ -26,7 +26,7 @@ extension ClusterOverview {
             + "\(YearWords.time(minutes: year.downtimeMinutes)) of downtime. Rates and ranges: rehearse availability"
     }
 
-    /// When each client library is back.
+    /// The recovery time of each client library.
     var applicationNote: String? {
         guard !applications.isEmpty else { return nil }
         let back = applications.filter { $0.back.p50 != nil }.sorted { ($0.back.p50 ?? 0) < ($1.back.p50 ?? 0) }

@@ -1,8 +1,8 @@
 package import Results
 import Wording
 
-/// A cluster on one screen: the worst events first, the harmless ones in one line, and the fixes. Words in ASCII carry
-/// the verdict, so that it can be pasted anywhere.
+/// A cluster on one screen: the worst events first, the harmless ones in one line, and the fixes. Verdicts are ASCII
+/// words, so that the text can be pasted anywhere.
 package struct OverviewScreen {
     private typealias Event = ClusterOverview.Event
 
@@ -100,7 +100,7 @@ package struct OverviewScreen {
         return [line(then: "")] + wrapped("then: \(then)", indent: Self.labelWidth) + subjects(event)
     }
 
-    /// The names of the workers or zones whose loss is fatal, unless the event's words have them.
+    /// The names of the workers or zones whose loss is fatal, unless the event's description already has them.
     private func subjects(_ event: Event) -> [String] {
         let isNamed = event.words.count <= Self.eventWidth && event.subjects.allSatisfy(event.words.contains)
         guard !isNamed, event.subjects.count < event.of, event.ends != .alone else { return [] }
@@ -131,7 +131,7 @@ package struct OverviewScreen {
         return [""] + steps + resultOfFixes
     }
 
-    /// With all of them, as simulated: not added up.
+    /// The result with all fixes applied. It is simulated, not summed from the individual fixes.
     private var resultOfFixes: [String] {
         let helped = cluster.events.compactMap { event in
             event.fix?.downtime.p50.map { "\(event.words): \(Event.time($0))" }

@@ -2,7 +2,7 @@
 package enum PipedModel {
     private static let file = "FILE"
 
-    /// As such a command names the model.
+    /// The model's name in such a command.
     package static func named(_ path: String) -> String { path == "-" ? file : path }
 
     /// Printed after the first such command; empty for models that are files.

@@ -2,13 +2,13 @@ import Results
 import SystemModel
 import Wording
 
-/// Which server is on which worker: a column for each worker, a colour and a number for each shard, masters framed by
-/// their letter M and replicas by R.
+/// A map of the servers on their workers. Each worker has a column, and each shard a colour and a number. Masters are
+/// marked M and replicas R.
 struct PlacementMap {
     private let workers: [(name: String, servers: [Server])]
     private let probability: Double?
 
-    /// More would not be read.
+    /// More workers would be too many to read.
     private static let mostWorkers = 12
     private static let mostServers = 40
 
@@ -18,17 +18,17 @@ struct PlacementMap {
         var isMaster: Bool
     }
 
-    /// A forecast's placement: machines with their servers.
+    /// From a forecast's placement, which lists workers with their servers.
     init(placement: ServerPlacement) {
         let workers = placement.workers.map { worker -> (name: String, servers: [Server]) in
             (worker.name, worker.servers.map { Server(name: $0.name, shard: $0.shard, isMaster: $0.role == .master) })
         }
-        // Machines of the control plane, and others that hold no server.
+        // Omit control plane nodes and other workers without a server.
         self.workers = workers.filter { !$0.servers.isEmpty }
         probability = placement.probability
     }
 
-    /// An advice's placement: servers with their machines, shards from 0.
+    /// From the placement of `advise`, which lists servers with their workers and zero-based shards.
     init(servers placement: AssumedPlacement) {
         var workers: [(name: String, servers: [Server])] = []
         for entry in placement.servers {

@@ -58,7 +58,7 @@ struct PlacementPage {
         return [share.words ?? Amounts.words(for: name)] + PlacementPage.cells(share) + [interval ?? ""]
     }
 
-    /// In percent, and exactly where that is known.
+    /// The probability as a percentage, and as an exact value if that is known.
     private static func cells(_ probability: PlaceResult.Probability) -> [String] {
         [Phrase.percent(probability.value), probability.fraction?.value ?? ""]
     }
@@ -67,7 +67,7 @@ struct PlacementPage {
 
     private var placements: [PlaceResult.Outcome] { result.placements }
 
-    /// The pods of one set are called after it.
+    /// The pods of a single StatefulSet are named after it.
     private var pods: [String] {
         result.pods ?? (0..<(placements.map(\.nodes.count).max() ?? 0)).map { "\(result.statefulSet)-\($0)" }
     }
@@ -76,9 +76,10 @@ struct PlacementPage {
         result.pods == nil ? "\(pods.first ?? "-") to \(pods.last ?? "-")" : pods.joined(separator: ", ")
     }
 
-    /// Placements listed before the rest is summed up.
+    /// The number of placements that are listed before the rest is summarized.
     private static let listed = 20
-    /// Trials that must have met a placement before it is worth a line: fewer say next to nothing about its share.
+    /// The fewest trials that must have produced a placement for it to be listed. Fewer give no useful estimate of its
+    /// probability.
     private static let fewestTrials = 10
 
     private var listing: [Report.Block] {

@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-/// The probability of what hardly ever happens (`rehearse.rare/v1`) as a report.
+/// The probability of a rare event (`rehearse.rare/v1`) as a report.
 struct RarePage {
     let result: RareResult
 
@@ -65,7 +65,7 @@ struct RarePage {
         value.map { Digits.fixed($0, decimals) } ?? "unknown"
     }
 
-    /// Two significant digits, as a power of ten where it is small.
+    /// Two significant digits, in scientific notation if the value is small.
     private static func share(_ value: Double) -> String {
         guard value > 0, value < 0.001 else { return Phrase.percent(value) }
         var (digits, power) = (value, 0)

@@ -1,8 +1,7 @@
 import Results
 import Wording
 
-/// One recording of a replay: what was done, whether it could have come from the simulation, and each stage beside its
-/// prediction.
+/// One recording of a replay: its faults, whether it matches the simulation, and each stage beside its prediction.
 struct RecordedCase {
     let recording: ReplayedRecording
 

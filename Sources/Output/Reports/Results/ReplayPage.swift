@@ -58,7 +58,7 @@ struct ReplayPage {
             at: 0)
     }
 
-    /// The last name of the directory that all recordings lie in: a lab's is its scenario's.
+    /// The last path component of the directory that contains all recordings. A lab names it after its scenario.
     private var directory: String? {
         let folders = recordings.compactMap { $0.path.split(separator: "/").dropLast().last }
         guard let first = folders.first, folders.count == recordings.count, folders.allSatisfy({ $0 == first }) else {
@@ -69,7 +69,7 @@ struct ReplayPage {
 
     // MARK: The answer
 
-    /// The verdict with its reason in one sentence; also the validation status of results beside it.
+    /// The verdict and its reason in one sentence. It is also the validation status of results in the same report.
     var statement: String {
         let verdict = result.verdict.rawValue
         let engines = distinct(recordings.map(\.engine))
@@ -78,7 +78,7 @@ struct ReplayPage {
         return "Held against \(Phrase.count(recordings.count, "recording")) of \(engines)\(what): \(verdict)\(reason)."
     }
 
-    /// The other reasons, and what a disagreement points to.
+    /// The other reasons, and the likely cause of a disagreement.
     private var remarks: [String] {
         let others = result.reasons.dropFirst().map { "\($0)." }
         if let change = result.pointsTo?.ifOnly {
@@ -131,7 +131,7 @@ struct ReplayPage {
         "Times are medians. A distance (of Kolmogorov and Smirnov) is 0 where what was seen is spread as predicted, "
         + "and 1 at most; beyond the limit chance explains it in fewer than 1 of 100 cases."
 
-    /// How much later or earlier than predicted each stage came, with its interval.
+    /// A chart of each stage's deviation from its prediction, with its interval.
     private var stageFigure: Report.Picture? {
         let known = stageRows.compactMap { stage in
             stage.error.flatMap { Chart.Bar($0) }.map { (name(stage), $0) }
@@ -197,7 +197,7 @@ struct ReplayPage {
             numbers: transitions, standIn: [.table(transitions)])
     }
 
-    /// All transitions together, and each kind, within the middle of what was predicted of them.
+    /// How many transitions fall within the middle of their predictions, in total and by kind.
     private var transitions: Report.Table {
         let shares = result.bands.map(\.nominal)
         func cells(_ bands: [ReplayResult.Band]) -> [String] {

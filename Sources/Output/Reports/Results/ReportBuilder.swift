@@ -1,6 +1,6 @@
 import Results
 
-/// From results to reports.
+/// Builds reports from results.
 package enum ReportBuilder {
     /// The formats that a file may have.
     static let formats: [any Reportable.Type] = [
@@ -11,8 +11,7 @@ package enum ReportBuilder {
         DesignResult.self,
     ]
 
-    /// One report for each result, in their order. What recordings say of the simulation (`replay`) is the validation
-    /// of the others beside it.
+    /// One report for each result, in order. A `replay` result serves as the validation of the other results.
     package static func reports(of results: [ResultFile]) -> [Report] {
         let replays = results.compactMap { $0.result as? ReplayResult }
         let statements = replays.map { ReplayPage(result: $0, room: .file).statement }

@@ -37,7 +37,7 @@ package struct ReportIndex {
         return "Each report answers one question about \(MarkdownText.escaped(model))."
     }
 
-    /// `reports/failover.json` as `failover`, fit for a link.
+    /// Shortens `reports/failover.json` to `failover`, for use in a link.
     private static func stem(_ path: String) -> String {
         let file = path.split(separator: "/").last.map(String.init) ?? path
         let stem = file.hasSuffix(".json") ? String(file.dropLast(5)) : file

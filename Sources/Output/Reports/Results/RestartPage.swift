@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-/// A restart against the failover (`rehearse.restart/v1`) as a report.
+/// The race between a restart and a failover (`rehearse.restart/v1`) as a report.
 struct RestartPage {
     let result: RestartResult
 

@@ -10,7 +10,7 @@ package struct ResultFile: Sendable {
     /// An `UnknownResult` if this version does not know the format.
     package let result: any Reportable
 
-    /// Why a text is no result; line and column count from 1.
+    /// Why a text is not a valid result. Line and column are one-based.
     package struct Fault: Error, Equatable {
         package var line: Int
         package var column: Int
@@ -56,7 +56,7 @@ package struct ResultFile: Sendable {
         let before = bytes.prefix(max(0, offset))
         let line = before.count { $0 == 10 } + 1
         let start = before.lastIndex(of: 10).map { $0 + 1 } ?? 0
-        // Continuation bytes of UTF-8 are no columns.
+        // UTF-8 continuation bytes don't count as columns.
         return (line, before[start...].count { $0 & 0xC0 != 0x80 } + 1)
     }
 }

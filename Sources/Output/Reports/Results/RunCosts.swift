@@ -30,7 +30,7 @@ struct RunCosts {
             + "\(amount(figures[.writesLost]?.p99)) at most in 99 cases of 100"
     }
 
-    /// - Parameter lost: shards that lose all their keys, on average.
+    /// - Parameter lost: the mean number of shards that lose all their keys.
     private func keysLost(_ lost: Double) -> String {
         guard let keys = result.keys, keys.shards > 0 else {
             return "Keys lost: all of \(amount(lost)) shards on average"

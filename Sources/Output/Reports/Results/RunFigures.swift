@@ -17,7 +17,7 @@ struct RunFigures {
         downtime.distribution.compactMap { point in point.time.map { (point.fraction, $0 / 1e3) } }
     }
 
-    /// Nothing to draw where no outage lasts.
+    /// There is nothing to draw if no outage has a duration.
     private var hasOutages: Bool { points(anySlot).count > 1 && points(anySlot).contains { $0.seconds > 0 } }
 
     private var worstDiffers: Bool {
@@ -49,7 +49,7 @@ struct RunFigures {
             numbers: numbers)
     }
 
-    /// As HdrHistogram plots it: each step to the right has a tenth of the cases beyond it.
+    /// The tail as HdrHistogram plots it: each step to the right leaves 10 % as many runs beyond it.
     var tail: Report.Picture? {
         guard hasOutages else { return nil }
         let beyond = points(anySlot).filter { $0.share < 1 }.map { Chart.Point(1 / (1 - $0.share), $0.seconds) }
@@ -72,7 +72,7 @@ struct RunFigures {
             numbers: numbers)
     }
 
-    /// Quantiles of the outage with their intervals, in s, without those that are endless or unbounded.
+    /// The quantiles of the downtime with their intervals, in seconds, without those that are endless or unbounded.
     private func bars(at place: (_ percent: Double) -> Double) -> [Chart.Bar] {
         RunFigures.marked.compactMap { quantile, percent in
             guard let ends = anySlot.intervals[quantile], ends.low != nil, ends.high != nil else { return nil }
@@ -148,8 +148,8 @@ struct RunFigures {
             numbers: Report.Table(header: ["Case", "Stage", "after the fault"], rows: rows, left: [0, 1]))
     }
 
-    /// Where the chart ends, in s: what has no end goes on to there. The whole of a long scenario would leave no room
-    /// for the stages.
+    /// The chart's right edge in seconds, to which endless phases extend. Showing the whole of a long scenario would
+    /// leave no room for the stages.
     private func edge(of cases: [RunResult.Example]) -> Double {
         let known = cases.flatMap { example in
             [returned(example)] + Milestone.allCases.map { time(of: $0, in: example) }
@@ -158,7 +158,7 @@ struct RunFigures {
         return min(horizon, max(10, 1.5 * (known.compactMap(\.self).max() ?? 0)))
     }
 
-    /// When every slot took writes again, in s, where no replica was promoted and it came to an end.
+    /// When every slot accepted writes again, in seconds, if the downtime ended without a promotion.
     private func returned(_ example: RunResult.Example) -> Double? {
         guard time(of: .promoted, in: example) == nil, !example.unended else { return nil }
         return example.unserved.last?.high.map { $0 / 1e3 }

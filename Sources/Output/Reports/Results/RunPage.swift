@@ -7,7 +7,7 @@ struct RunPage {
     let result: RunResult
     let room: Report.Room
 
-    /// In sentences, and as scenario files write it.
+    /// The horizon formatted for sentences, and as scenario files write it.
     private var horizon: String { Amounts.setting(result.horizon) }
     private var limit: String { Amounts.written(result.horizon) }
     private var replications: Int { result.replications }
@@ -75,7 +75,7 @@ struct RunPage {
         let wrong = remains.wrong ?? replications
         let often =
             wrong < replications ? "In \(Phrase.percent(Double(wrong) / Double(replications))) of the cases" : ""
-        // Random victims differ between replications, but the outcome hardly does.
+        // Random victims differ between runs, but the outcome hardly does.
         let isExample = remains.count < remains.of
         let something = often.isEmpty ? "Something" : " something"
         let lead = often + (isExample ? "\(something) is wrong at the end, for instance" : "")
@@ -196,7 +196,7 @@ struct RunPage {
         return .table([], rows, left: [0, 2])
     }
 
-    /// An end that the sample doesn't bound is open because replications are few, unless some outages have no end.
+    /// An end that the sample doesn't bound is open because there are few runs, unless some outages never end.
     private func interval(_ outage: Downtime, _ quantile: SummaryStatistic) -> String {
         guard let ends = outage.intervals[quantile], ends.low != nil || outage[quantile] != nil else { return "" }
         let isOpen = ends.low == nil || ends.high == nil && outage.unended == 0

@@ -1,14 +1,14 @@
 import Results
 import Wording
 
-/// Pictures of a forecast: the cluster before the fault, what that comes to in the median case, and what it comes to
-/// with the change that helps most.
+/// The pictures of a forecast: the cluster before the fault, the outcome of the median run, and the outcome with the
+/// most helpful change.
 struct RunPictures {
     let result: RunResult
 
     private var horizon: Double { result.horizon }
 
-    /// None if nothing is to be seen of the fault.
+    /// Empty if the fault has no visible effect.
     var all: [ScenePicture] {
         guard let course = result.picture.map(SceneCourse.init) else { return [] }
         let moment = isLeftWrong ? horizon : course.worst(until: horizon) ?? horizon
@@ -23,7 +23,7 @@ struct RunPictures {
         ] + [changed(at: moment, without: after)].compactMap(\.self)
     }
 
-    /// Most cases end with something wrong; the end state then matters more than the outage.
+    /// Whether most runs end with a problem. The end state then matters more than the downtime.
     private var isLeftWrong: Bool {
         guard let remains = result.remains else { return false }
         return (remains.wrong ?? result.replications) * 2 >= result.replications

@@ -2,7 +2,7 @@ import Quantities
 import Results
 import Wording
 
-/// How many shards take no writes at each moment after a fault (`shards` of a forecast).
+/// The number of shards that are down at each moment after a fault (`shards` of a forecast).
 struct ShardsSection {
     let shards: ShardDowntime
     /// The run's figures, for the traffic of the cluster bus.
@@ -27,15 +27,15 @@ struct ShardsSection {
         ]
     }
 
-    /// With fewer shards than this, the outage alone is enough.
+    /// With fewer shards than this, the overall downtime is enough.
     private static let many = 5
 
-    /// Rows of the table of moments on a terminal, at most.
+    /// The most rows of the table of moments on a terminal.
     private static let mostRows = 10
 
     private var moments: [ShardDowntime.Moment] { shards.moments }
 
-    /// Empty if no two shards are without writes at once, and in small clusters.
+    /// Empty for small clusters, and if no two shards are down at the same time.
     var section: Report.Section {
         guard !moments.isEmpty, shards.of >= Self.many else { return Report.Section("", []) }
         return Report.Section(
@@ -59,18 +59,18 @@ struct ShardsSection {
         }
     }
 
-    /// Moments at which something has changed, or every so many of them.
+    /// The moments at which something changed, or every n-th of them.
     private var rows: [[String]] {
         let counts = moments.map { [Self.range($0.withoutWrites), Self.range($0.withoutMaster)] }
         let changes = counts.indices.filter { $0 == 0 || counts[$0] != counts[$0 - 1] }
-        // The last one is a row in any case.
+        // The last moment always gets a row.
         let stride = (changes.count + Self.mostRows - 2) / (Self.mostRows - 1)
         return changes.enumerated().filter { $0.offset % stride == 0 || $0.offset == changes.count - 1 }.map {
             [Amounts.setting(moments[$0.element].time)] + counts[$0.element]
         }
     }
 
-    /// Why shards whose masters are there take no writes either.
+    /// Explains why shards with a working master don't accept writes either.
     private var coverage: Report.Block? {
         let withoutMaster = shards.withoutMaster.most.value ?? 0
         let withoutWrites = shards.withoutWrites.most.value ?? 0
@@ -80,7 +80,7 @@ struct ShardsSection {
                 + "cluster-require-full-coverage is yes.")
     }
 
-    /// "12 (9 to 15)", or one number where they are the same.
+    /// "12 (9 to 15)", or one number if they are the same.
     private static func range(_ counts: ShardDowntime.Counts) -> String {
         let numbers = [counts.p5, counts.p50, counts.p95].map { Phrase.amount(Double($0)) }
         return numbers[0] == numbers[2] ? numbers[1] : "\(numbers[1]) (\(numbers[0]) to \(numbers[2]))"

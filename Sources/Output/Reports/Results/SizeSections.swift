@@ -138,7 +138,7 @@ struct SizeSections {
         return sentences.compactMap(\.self).joined(separator: " ")
     }
 
-    /// More rows would not be read.
+    /// More rows would be too many to read.
     private static let mostRows = 12
 
     private func picture(of loss: LoadAfterLoss, title: String) -> Report.Picture {

@@ -58,7 +58,7 @@ struct StatisticValue {
     var number: Double { (estimate?.value ?? .infinity) * scale }
     var value: String { unit.phrase(number) }
 
-    /// Both ends, where the result names them.
+    /// Both ends, if the result has them.
     var ends: (low: Double, high: Double)? {
         estimate?.interval.map { ends in
             // An infinite value has no finite lower bound unless the result gives one.
@@ -69,7 +69,7 @@ struct StatisticValue {
 
     var interval: String { ends.map { unit.phrase(low: $0.low, high: $0.high) } ?? "-" }
 
-    /// A paired difference, from replications with the same random numbers.
+    /// A paired difference, from runs with the same random numbers.
     static func difference(_ value: DifferenceValue?, _ unit: StatisticUnit) -> String {
         guard let value else { return "both endless" }
         let difference = StatisticValue(value, unit: unit)
@@ -96,7 +96,7 @@ struct StatisticValue {
     }
 }
 
-/// Expectations with their verdicts: what is read first.
+/// Expectations with their verdicts, which are shown first.
 package enum VerdictTable {
     private static func mark(_ verdict: ExpectationOutcome.Verdict) -> String {
         switch verdict {
@@ -106,7 +106,7 @@ package enum VerdictTable {
         }
     }
 
-    /// Mark, expectation, what was found, and its interval.
+    /// The cells of a row: mark, expectation, observed value and interval.
     package static func cells(_ outcome: ExpectationOutcome) -> [String] {
         let found = StatisticValue(outcome, unit: outcome.unit)
         let isKnown = outcome.interval != nil
@@ -116,7 +116,7 @@ package enum VerdictTable {
         ]
     }
 
-    /// Rows without a header: in the opening of a terminal, and under a heading of its own elsewhere.
+    /// Rows without a header. They are part of the opening on a terminal, and have their own heading elsewhere.
     static func sections(_ rows: [[String]]) -> (opening: [Report.Section], sections: [Report.Section]) {
         guard let width = rows.first?.count else { return ([], []) }
         let blocks = [Report.Block.table([], rows, left: Set(0..<width))]

@@ -1,6 +1,6 @@
 import Quantities
 
-/// A statistic of a sweep, such as `outage.anySlot p50`, as a sentence says it.
+/// Describes a statistic of a sweep, such as `outage.anySlot p50`, in words.
 struct StatisticWords {
     private let name: String
     /// Nil for an event like `P(elections > 1)`, and for a quantity that only another version knows.
@@ -22,7 +22,7 @@ struct StatisticWords {
         return measure.isEmpty ? quantity.title : "\(quantity.title), \(measure)"
     }
 
-    /// With a value that is not 0.
+    /// The phrase for a nonzero value.
     func some(_ value: String) -> String {
         let cases = measure == "p50" ? "in half of the cases" : measure == "mean" ? "on average" : "(\(measure))"
         return quantity?.sentence(value, cases) ?? "\(name) is \(value)"

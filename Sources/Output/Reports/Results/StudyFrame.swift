@@ -7,10 +7,10 @@ struct StudyFrame {
     let envelope: Envelope
 
     /// - Parameters:
-    ///   - title: "maintenance"
-    ///   - subject: what the figures are of, before the model's name: "Maintenance of"
-    ///   - details: what a full report adds to the answer.
-    ///   - sections: those with nothing to show are left out.
+    ///   - title: for example, "maintenance".
+    ///   - subject: the words before the model's name, such as "Maintenance of".
+    ///   - details: the statements that a full report adds to the answer.
+    ///   - sections: empty sections are left out.
     func report(
         _ title: String, question: String, subject: String, details: [String] = [], sections: [Report.Section]
     ) -> Report {

@@ -5,14 +5,14 @@ struct SweepCurves {
     private var axis: (name: String, ticks: [Chart.Tick])
     private var curves: [(name: String, bars: [Chart.Bar])] = []
 
-    /// More could not be told apart.
+    /// More curves could not be distinguished.
     private static let mostCurves = 6
 
-    /// Nil if no factor has three such values, or the others make too many curves.
+    /// Nil if no factor has three numeric values, or the other factors give too many curves.
     ///
     /// - Parameters:
-    ///   - name: a factor's short name, by its key.
-    ///   - meaning: what it stands for, by its key, where it is known.
+    ///   - name: returns a factor's short name for its key.
+    ///   - meaning: returns a factor's description for its key, if known.
     init?(
         _ places: [(settings: [(key: String, value: String)], bar: Chart.Bar)], name short: (String) -> String,
         meaning: (String) -> String?
@@ -57,7 +57,7 @@ struct SweepCurves {
         let isLogarithmic = low > 0 && high / low > 8
         var marks: [Chart.Mark] = []
         for (index, curve) in curves.enumerated() {
-            // Side by side, where curves lie on one another.
+            // Offset the curves, so that they don't hide each other.
             let shift = (Double(index) - Double(curves.count - 1) / 2) * 0.008
             let bars = curve.bars.sorted { $0.at < $1.at }.map { bar in
                 var moved = bar

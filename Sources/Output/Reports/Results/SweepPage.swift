@@ -73,7 +73,7 @@ struct SweepPage {
             ])
     }
 
-    /// As `--baseline` takes it.
+    /// The name that `--baseline` accepts.
     private func fullName(_ alternative: Alternative) -> String {
         settings(alternative).map { "\($0.key)=\($0.value)" }.joined(separator: ", ")
     }
@@ -85,7 +85,7 @@ struct SweepPage {
         return Report.Section(heading, [figure(name, standIn: standIn).map(Report.Block.figure) ?? .table(table(name))])
     }
 
-    /// "servers, load and for".
+    /// For example, "servers, load and for".
     private var varied: String {
         let names = factors.map(SweepPage.short)
         guard let last = names.last, names.count > 1 else { return names.first ?? "nothing" }
@@ -104,7 +104,7 @@ struct SweepPage {
 
     // MARK: Names
 
-    /// `scenario.for` as "for".
+    /// Shortens `scenario.for` to "for".
     private static func short(_ key: String) -> String {
         for section in ["scenario.", "environment."] where key.hasPrefix(section) {
             return String(key.dropFirst(section.count))
@@ -127,7 +127,7 @@ struct SweepPage {
         return StatisticValue(statistic, unit: statistic?.unit ?? .count)
     }
 
-    /// The largest value and where it is, and where there is nothing at all.
+    /// The largest value and the settings that produce it, and the settings for which the value is 0.
     private func answer(_ name: String) -> String {
         let words = StatisticWords(name)
         let values = alternatives.map { statistic(name, of: $0) }
@@ -150,7 +150,7 @@ struct SweepPage {
             + (without.isEmpty ? "" : ", and not at all with \(without.joined(separator: " or with "))") + "."
     }
 
-    /// Settings with which, whatever the others are, the value is 0: `load=0`, `for=2s, 5s`.
+    /// Settings for which the value is 0 regardless of the other settings: `load=0`, `for=2s, 5s`.
     private func whereNothing(_ values: [Double]) -> [String] {
         guard values.contains(0) else { return [] }
         return result.vary.entries.compactMap { factor, list in
@@ -164,7 +164,7 @@ struct SweepPage {
         }
     }
 
-    /// One row an alternative.
+    /// One row per alternative.
     private func table(_ name: String) -> Report.Table {
         let rows = alternatives.map { alternative -> [String] in
             let value = statistic(name, of: alternative)
@@ -180,7 +180,7 @@ struct SweepPage {
             left: Set(0..<columns).union([columns + 1, columns + 2]))
     }
 
-    /// The first factor downwards, the second to the right.
+    /// A grid with the first factor as rows and the second as columns.
     private func grid(_ name: String) -> [Report.Block] {
         let values = result.vary.values
         var hasEqual = false
@@ -210,7 +210,7 @@ struct SweepPage {
         var bar: Chart.Bar
     }
 
-    /// Curves over a factor of numbers, one for each setting of the others, or else a row for each alternative.
+    /// Curves over a numeric factor, one for each setting of the other factors, or else a row for each alternative.
     private func figure(_ name: String, standIn: [Report.Block]) -> Report.Picture? {
         guard let unit = alternatives.first?.statistics[name]?.unit else { return nil }
         let (scale, label): (Double, String) =

@@ -1,11 +1,11 @@
 import Results
 import Wording
 
-/// One replication as a story (`rehearse.timeline/v1`) as a report.
+/// The timeline of one run (`rehearse.timeline/v1`) as a report.
 struct TimelinePage {
     private let result: TimelineResult
     private let room: Report.Room
-    /// The longest name of a server.
+    /// The length of the longest server name.
     private let width: Int
 
     init(result: TimelineResult, room: Report.Room) {
@@ -95,7 +95,7 @@ struct TimelinePage {
         return "\(end) \(state), but \(named); and \(missing.count - Self.mostMissing + 1) more like these."
     }
 
-    /// Where one machine has everything there is nothing to tell.
+    /// Nil if there is only one worker or host.
     private var nextLoss: String? {
         result.scene?.machines.count ?? 0 > 1 ? AftermathWords.nextLoss(result.fatalMachines ?? []) : nil
     }

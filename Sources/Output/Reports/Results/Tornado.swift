@@ -1,12 +1,12 @@
 import Results
 import Wording
 
-/// Which assumption moves the answer most: for each the change of the mean outage when it is lower and when it is
-/// higher, the largest on top.
+/// A tornado chart of the assumptions that affect the answer most. It shows the change of the mean downtime when each
+/// is lowered and raised, largest first.
 struct Tornado {
     let sensitivity: SensitivityTable
 
-    /// Further ones move less than these.
+    /// The number of assumptions shown. The rest have smaller effects.
     private static let shown = 12
 
     private struct Setting {
@@ -45,7 +45,7 @@ struct Tornado {
             let row = Double(drawn.count - index)
             for (bar, isHigh) in [(setting.low, false), (setting.high, true)] {
                 guard var bar else { continue }
-                // Both may lie on one side of zero, so each has its half of the row.
+                // Both bars may be on the same side of zero, so each gets half of the row.
                 let y = isHigh ? row...(row + 0.32) : (row - 0.32)...row
                 let box = Chart.Box(x: min(0, bar.value)...max(0, bar.value), y: y)
                 if isHigh { high.append(box) } else { low.append(box) }
@@ -89,7 +89,7 @@ struct Tornado {
         ]
     }
 
-    /// All of them begin alike.
+    /// Removes the prefix that all names share.
     private static func short(_ name: String) -> String {
         name.hasPrefix("environment.") ? String(name.dropFirst("environment.".count)) : name
     }

@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-/// Outage against false failovers (`rehearse.tradeoff/v1`) as a report.
+/// Downtime against false failovers (`rehearse.tradeoff/v1`) as a report.
 struct TradeoffPage {
     let result: TradeoffResult
 
@@ -33,7 +33,7 @@ struct TradeoffPage {
             ])
     }
 
-    /// The timeout as it is and the knee's, with their intervals.
+    /// The current timeout and the one at the knee, with their intervals.
     private var compared: [String] {
         result.points.filter { $0.timeout == result.modelTimeout || $0.timeout == result.knee }.map { point in
             "With \(TradeoffPage.timeout(point)) the median outage is "
@@ -42,7 +42,7 @@ struct TradeoffPage {
         }
     }
 
-    /// Fewer false failovers than this in a month are drawn as so many: a logarithm has no zero.
+    /// Lower monthly rates of false failovers are drawn at this value, because a logarithmic axis has no zero.
     private static let least = 1e-3
 
     private var knee: Point? {

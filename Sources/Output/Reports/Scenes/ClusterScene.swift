@@ -4,9 +4,9 @@ import Results
 package struct ClusterScene: Sendable, Equatable {
     struct Machine: Sendable, Equatable {
         var name: String
-        /// With its kind, "zone a"; nil if there are none.
+        /// The zone with its kind, such as "zone a"; nil if there are no zones.
         var zone: String?
-        /// In words; nil while it is up.
+        /// A description of the outage; nil while the worker is up.
         var outage: String?
     }
 
@@ -14,10 +14,10 @@ package struct ClusterScene: Sendable, Equatable {
         typealias State = Scene.ServerState
 
         var name: String
-        /// From 1.
+        /// One-based.
         var shard: Int
         var isMaster: Bool
-        /// Nil for a pod that no node takes.
+        /// Nil for a pod that is not scheduled.
         var machine: Int?
         var state = State.running
         /// Its own cluster_state.
@@ -27,11 +27,11 @@ package struct ClusterScene: Sendable, Equatable {
         var failedFor: Set<Int> = []
     }
 
-    /// A range of which all slots are always with one master.
+    /// A range of slots that always have the same master.
     struct Slots: Sendable, Equatable {
         var range: String
         var shard: Int
-        /// The name of the server that takes their writes; nil if there is none.
+        /// The name of the server that accepts their writes; nil if there is none.
         var master: String?
         /// The reply to a client that writes to these slots.
         var reply: String
@@ -41,7 +41,7 @@ package struct ClusterScene: Sendable, Equatable {
     var servers: [Server] = []
     var slots: [Slots] = []
 
-    /// The ranges that take no writes.
+    /// The ranges that accept no writes.
     var unserved: [Int] { slots.indices.filter { slots[$0].master == nil } }
 
     /// Servers that do not answer.

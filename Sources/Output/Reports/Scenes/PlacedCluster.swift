@@ -2,16 +2,16 @@ import Results
 import SystemModel
 import Wording
 
-/// Where the servers are, and what the protocol's rules make of the loss of some machines: which replicas are elected,
-/// and which slots are gone.
+/// A placement, and the outcome of losing some workers by the protocol's rules: which replicas are elected, and which
+/// slots are lost.
 struct PlacedCluster {
     private(set) var scene = ClusterScene()
-    /// With cluster-require-full-coverage no server takes writes while some slots have no master.
+    /// With cluster-require-full-coverage, no server accepts writes while some slots have no master.
     private let needsEverySlot: Bool
 
-    /// Nil for a result that does not know the slots, or no server.
+    /// Nil if the result has no slots or no servers.
     ///
-    /// - Parameter servers: the placement's own, or those of a proposal.
+    /// - Parameter servers: the placement's own servers, or those of a proposal.
     init?(_ placement: AssumedPlacement, servers: [AssumedPlacement.Server], zones: [ZoneLoss]) {
         guard let slots = placement.slots, !slots.isEmpty, !servers.isEmpty else { return nil }
         needsEverySlot = placement.fullCoverage != false
@@ -29,7 +29,7 @@ struct PlacedCluster {
     }
 
     private mutating func add(_ machine: String, _ zones: [ZoneLoss]) -> Int {
-        // Use only the first kind of domain: racks and others follow zones, and divide the same machines.
+        // Use only the first kind of domain: racks and others follow zones, and divide the same workers.
         let kind = zones.first?.kind
         let zone = zones.first { $0.kind == kind && $0.machines.contains(machine) }
         scene.machines.append(ClusterScene.Machine(name: machine, zone: zone?.loss.name))
@@ -38,7 +38,7 @@ struct PlacedCluster {
 
     // MARK: Losses
 
-    /// After machines are gone for good, and elections are over.
+    /// The cluster after the workers are lost permanently and elections are over.
     func losing(_ machines: [String]) -> PlacedCluster {
         var cluster = self
         for index in scene.machines.indices where machines.contains(scene.machines[index].name) {
@@ -59,7 +59,7 @@ struct PlacedCluster {
     /// The majority of the original masters; `settle` does not change their count.
     private var quorum: Int { Quorum(of: scene.slots.count).size }
 
-    /// Gives each range its master, where it can have one.
+    /// Assigns a master to each range that can have one.
     private mutating func settle() {
         let hasMajority = votersLeft >= quorum
         for part in scene.slots.indices {
@@ -100,7 +100,7 @@ struct PlacedCluster {
 }
 
 extension ClusterScene {
-    /// By name, so that a machine has its place in each of several pictures.
+    /// Sorts by name, so that a worker has the same position in each of several pictures.
     fileprivate mutating func sortMachines() {
         let order = machines.indices.sorted { machines[$0].name < machines[$1].name }
         machines = order.map { machines[$0] }

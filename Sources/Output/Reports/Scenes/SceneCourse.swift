@@ -3,7 +3,7 @@ import Results
 /// A result's picture over time, from which single moments can be taken.
 struct SceneCourse {
     private let beginning: SceneReader
-    /// In the order of time.
+    /// In chronological order.
     private let changes: [SceneChange]
 
     init(_ scene: Scene) {
@@ -13,23 +13,23 @@ struct SceneCourse {
 
     var before: ClusterScene { beginning.scene }
 
-    /// When all that happens by then has happened, in ms after the fault.
+    /// The scene after all changes up to `time`, in ms after the fault.
     func scene(at time: Double) -> ClusterScene {
         var reader = beginning
         for change in changes.prefix(while: { $0.time <= time }) { _ = reader.apply(change) }
         return reader.scene
     }
 
-    /// The end of the stretch that is worst: that costs most writes, or else has servers away for longest. Nil if all
-    /// servers run all the time, and all slots take writes.
+    /// The end of the worst period: the one that loses the most writes, or else has servers down for longest. Nil if
+    /// all servers always run and all slots always accept writes.
     ///
-    /// - Parameter end: how long the picture is watched.
+    /// - Parameter end: the end of the observation.
     func worst(until end: Double) -> Double? {
         heaviest(until: end, \.unserved) { scene, part in scene.slots[part].count }
             ?? heaviest(until: end, \.away) { _, _ in 1 }
     }
 
-    /// The end of the stretch in which the same parts are missing all along, and weigh most.
+    /// The end of the period with the highest weight in which the same parts are missing throughout.
     private func heaviest(
         until end: Double, _ missing: (ClusterScene) -> [Int], _ weight: (ClusterScene, Int) -> Int
     ) -> Double? {
@@ -46,7 +46,7 @@ struct SceneCourse {
             let now = missing(reader.scene)
             guard now != gone else { continue }
             let time = change.time
-            // Before what ends it.
+            // Weigh the period up to just before the change that ends it.
             weigh(until: time.nextDown)
             (gone, since) = (now, time)
         }

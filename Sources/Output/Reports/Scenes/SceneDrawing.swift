@@ -1,15 +1,14 @@
 import Wording
 
-/// A picture of the cluster as HTML: zones and machines as boxes, the servers in them, and the slots below.
-///
-/// Each trait is an attribute, by which the style sheet draws it, and a text where there is one to be read; so a script
-/// that changes both changes the picture.
+/// A picture of the cluster as HTML: zones and workers as boxes, the servers in them, and the slots below.
+/// Each trait is an attribute that the style sheet draws, plus a text if it has one. A script changes the picture by
+/// changing both.
 struct SceneDrawing {
     let scene: ClusterScene
 
-    /// With more servers than these each has little room.
+    /// With more servers than this, each has little room.
     private static let few = 24
-    /// With more ranges than these only colours are legible.
+    /// With more ranges than this, only colours are legible.
     private static let fewRanges = 8
 
     var markup: String { scene.slots.isEmpty ? places : "\(places)\n\(slots)" }
@@ -41,7 +40,7 @@ struct SceneDrawing {
             """
     }
 
-    /// Shown only while some pod has no node.
+    /// Shown only while some pod has no worker.
     private var nowhere: String {
         """
         <div class="machine nowhere"\(attributes(.nowhere))>

@@ -1,12 +1,12 @@
 import Results
 
-/// A cluster that stands still, with what is to be seen in it.
+/// A still picture of a cluster, with a description.
 package struct ScenePicture: Sendable, Equatable {
     var title: String
     var text: String
     var scene: ClusterScene
 
-    /// Beside each other where there is room.
+    /// The pictures are side by side if there is room.
     static func markup(_ pictures: [ScenePicture]) -> String {
         let figures = pictures.map { picture in
             """
@@ -22,7 +22,7 @@ package struct ScenePicture: Sendable, Equatable {
 }
 
 extension ClusterScene {
-    /// A placement as machines with their servers; those that hold none are left out.
+    /// A placement as workers with their servers. Workers without a server are left out.
     init(placement: ServerPlacement) {
         for worker in placement.workers where !worker.servers.isEmpty {
             machines.append(Machine(name: worker.name))

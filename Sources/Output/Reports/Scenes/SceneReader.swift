@@ -1,6 +1,6 @@
 import Results
 
-/// A result's picture of the cluster as its story begins, and then from change to change.
+/// Reads a result's picture of the cluster at the start of its story, and then applies one change at a time.
 struct SceneReader {
     private(set) var scene = ClusterScene()
     private var machines: [String: Int] = [:]

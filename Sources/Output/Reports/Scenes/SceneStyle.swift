@@ -1,4 +1,4 @@
-/// How pictures of a cluster look. A colour is a shard's; a master is filled with it, a replica framed.
+/// The style of cluster pictures. Each shard has a colour; a master is filled with it, and a replica outlined.
 enum SceneStyle {
     static let text =
         Chart.Ink.allCases.map { "[data-ink=\($0.rawValue)]{--ink:var(--\($0.rawValue))}" }.joined(separator: "\n")

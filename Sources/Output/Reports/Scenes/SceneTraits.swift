@@ -4,11 +4,11 @@ import Wording
 /// An element of the picture.
 enum ScenePart: Hashable, Sendable {
     case machine(Int)
-    /// Where pods are that no node takes.
+    /// The area for pods that are not scheduled.
     case nowhere
     case server(Int)
     case slots(Int)
-    /// How the cluster is doing, in a sentence.
+    /// A one-sentence summary of the cluster's state.
     case summary
 
     /// The element's id in the page.
@@ -23,7 +23,7 @@ enum ScenePart: Hashable, Sendable {
     }
 }
 
-/// Something about a part that may change, as a word for the style sheet or as a text to be read.
+/// A changeable property of a part: a keyword for the style sheet, or a text to display.
 struct SceneTrait: Sendable, Equatable {
     var name: String
     var value: String
@@ -35,7 +35,7 @@ struct SceneTrait: Sendable, Equatable {
 }
 
 extension ClusterScene {
-    /// In the same order and with the same names at every moment.
+    /// The traits have the same order and names at every moment.
     func traits(of part: ScenePart) -> [SceneTrait] {
         switch part {
         case .machine(let index): [SceneTrait("outage", machines[index].outage ?? "")]
@@ -70,7 +70,7 @@ extension ClusterScene {
             ? "failed" : observers(among: server.suspectedBy) > 0 ? "suspected" : "well"
     }
 
-    /// A server's problem, or its suspicion of others, in a few words.
+    /// A few words on a server's problem, or on how the other servers flag it.
     private func note(on index: Int) -> String {
         let server = servers[index]
         let opinion: String? =
@@ -93,7 +93,7 @@ extension ClusterScene {
     }
 
     private func traits(of slots: Slots) -> [SceneTrait] {
-        // They may have moved to a master of another shard.
+        // The slots may have moved to a master of another shard.
         let shard = servers.first { $0.name == slots.master }?.shard ?? slots.shard
         return [
             SceneTrait("ink", ClusterScene.ink(ofShard: shard)),
@@ -111,7 +111,7 @@ extension ClusterScene {
 
     /// "Slots 0-5460 take", "10,923 slots take".
     ///
-    /// - Parameter most: ranges that are named.
+    /// - Parameter most: the most ranges that are named.
     static func spoken(_ slots: [Slots], most: Int = 2) -> String {
         slots.count <= most
             ? "Slots \(slots.map(\.range).joined(separator: " and ")) take"

@@ -1,4 +1,4 @@
-/// A story as HTML: a picture with what plays it, and the whole story as a list, which needs no script.
+/// A story as HTML: a picture with playback controls, and the whole story as a list, which needs no script.
 struct StoryDrawing {
     let reel: StoryReel
     /// The story's number within its page.
@@ -91,7 +91,7 @@ struct StoryDrawing {
 
 /// The data for a story's script, as JSON that contains no markup.
 enum ScriptText {
-    /// `cues`: for each moment what changes, as part, trait and value; `weights`: how long to look at each.
+    /// `cues` has each moment's changes as part, trait and value. `weights` has each moment's display time.
     static func reel(_ reel: StoryReel) -> String {
         let cues = reel.moments.map { moment in
             let cues = moment.cues.map { cue in
@@ -103,7 +103,7 @@ enum ScriptText {
         return "{\"weights\":[\(weights.joined(separator: ","))],\"cues\":[\(cues.joined(separator: ",\n"))]}"
     }
 
-    /// Letters, digits and blanks, and everything else by its number: no text ends the element that it stands in.
+    /// Escapes everything except letters, digits and spaces by code, so that no text can end its enclosing element.
     static func quoted(_ text: String) -> String {
         var quoted = "\""
         for unit in Markup.plain(text).utf16 {

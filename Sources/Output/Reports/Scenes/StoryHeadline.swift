@@ -4,7 +4,7 @@ import Wording
 struct StoryHeadline {
     let reel: StoryReel
     let isRecovered: Bool
-    /// The time for which some slot took no writes, in ms.
+    /// The time for which some slot accepted no writes, in ms.
     let downtime: Double
     let promotions: Int
 
@@ -19,7 +19,7 @@ struct StoryHeadline {
             ? first : "\(first), then \(faults.count == 2 ? faults[1] : "\(faults.count - 1) more faults")"
     }
 
-    /// Without what the picture shows.
+    /// Omits the details that the picture shows.
     private func brief(_ fault: String) -> String {
         let names = reel.beginning.servers.map(\.name).joined(separator: ", ")
         let text = String(fault.dropFirst(StoryReel.Line.fault.count)).replacing(/, with .* on it/, with: "")
@@ -27,7 +27,7 @@ struct StoryHeadline {
         return reel.beginning.servers.count < 2 ? text : text.replacing(names, with: "every server")
     }
 
-    /// Names stay as they are written.
+    /// Names keep their case.
     private func capitalised(_ text: String) -> String {
         let names = reel.beginning.machines.map(\.name) + reel.beginning.servers.map(\.name)
         let isName =

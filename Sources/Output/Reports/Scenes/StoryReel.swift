@@ -3,7 +3,7 @@ import Wording
 /// A story as moments that can be played: the text of each, and what changes in the picture with it.
 package struct StoryReel: Sendable, Equatable {
     struct Line: Sendable, Equatable {
-        /// Nil for the world's own events.
+        /// Nil for events that belong to no server.
         var who: String?
         var text: String
         /// Lines of CLUSTER NODES.
@@ -30,19 +30,19 @@ package struct StoryReel: Sendable, Equatable {
         var clock: String
         var lines: [Line]
         var cues: [Cue]
-        /// Nil for what happens in between.
+        /// Nil for moments between chapters.
         var chapter: StoryChapter?
 
-        /// How much there is to see, beside other moments.
+        /// How much there is to see, relative to other moments.
         var weight: Int { chapter != nil ? 7 : cues.contains { $0.trait.name != StoryReel.speaks } ? 3 : 1 }
     }
 
-    /// The trait of servers that a moment's lines are about.
+    /// The trait that marks the servers that a moment's lines are about.
     static let speaks = "speaks"
 
     let beginning: ClusterScene
     let ending: ClusterScene
-    /// The first is before the fault, with all that there is to be seen as its cues; the last is the horizon.
+    /// The first moment is before the fault, and its cues set up the whole picture. The last is the horizon.
     let moments: [Moment]
 }
 
@@ -51,17 +51,17 @@ struct StoryChapter: Sendable, Equatable {
     enum Kind: CaseIterable { case fault, loss, suspicion, failure, blackout, promotion, recovery, end }
 
     var kind: Kind
-    /// ms after the fault.
+    /// In ms after the fault.
     var time: Double
     var title: String
 
     /// The time in the chapter list, without milliseconds.
     var clock: String { "\(Digits.fixed(time / 1e3, 1)) s" }
 
-    /// More would hide each other.
+    /// More chapters would overlap.
     private static let most = 9
 
-    /// All chapters, or of many the first and the last of each kind.
+    /// All chapters or, if there are many, the first and the last of each kind.
     static func chosen(_ moments: [StoryReel.Moment]) -> [StoryReel.Moment] {
         let places = moments.indices.filter { moments[$0].chapter != nil }
         guard places.count > most else { return moments }

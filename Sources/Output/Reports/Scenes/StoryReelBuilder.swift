@@ -1,12 +1,12 @@
 import Results
 import Wording
 
-/// Goes through a result's story and through what changes, side by side.
+/// Walks through a result's story and its scene changes in parallel.
 struct StoryReelBuilder {
     private let initialLines: [InitialNodeLine]
     private let horizon: Double
     private let lines: [Double: [StoryEvent]]
-    /// In the order of time.
+    /// In chronological order.
     private let changes: [SceneChange]
     private var reader: SceneReader
     private var applied = 0
@@ -25,7 +25,7 @@ struct StoryReelBuilder {
 
     private static func clock(_ time: Double) -> String { "\(Digits.fixed(time / 1e3, 3)) s" }
 
-    /// - Parameter end: how it ends, in a sentence.
+    /// - Parameter end: a sentence that describes the outcome.
     mutating func reel(end: String) -> StoryReel {
         let beginning = reader.scene
         let times = times
@@ -108,7 +108,7 @@ struct StoryReelBuilder {
 
     // MARK: Cues
 
-    /// In the order in which a page has them.
+    /// The parts in page order.
     private var parts: [ScenePart] {
         reader.scene.machines.indices.map(ScenePart.machine) + servers + reader.scene.slots.indices.map(ScenePart.slots)
             + [.summary]

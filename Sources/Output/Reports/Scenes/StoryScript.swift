@@ -1,7 +1,7 @@
 import CCrypto
 
-/// The script that plays stories. It knows nothing of clusters: the data says which trait of which part changes with
-/// each moment.
+/// The script that plays stories. It has no cluster logic: the data says which trait of which part changes at each
+/// moment.
 enum StoryScript {
     static let text = #"""
         (() => {
@@ -163,7 +163,7 @@ enum StoryScript {
         })();
         """#
 
-    /// By which the page's policy knows this script, and no other: base64 of its SHA-256.
+    /// The script's SHA-256 in base64, by which the page's content security policy allows this script and no other.
     static var digest: String {
         let bytes = Array(text.utf8)
         var digest = [UInt8](repeating: 0, count: 32)

@@ -1,4 +1,4 @@
-/// How a story looks: the picture with what plays it beside the list, or above it where there is no room.
+/// The style of a story: the picture and its controls beside the list, or above it if there is no room.
 enum StoryStyle {
     static let text = """
         [hidden]{display:none!important}

@@ -17,7 +17,7 @@ enum StoryWords {
         }
     }
 
-    /// One line as it is. In a large cluster it stands for all servers that say the same.
+    /// One line without merging. In a large cluster it represents all servers that report the same.
     static func line(_ event: StoryEvent) -> Line {
         Line(
             time: event.time, who: event.who, text: event.text, changes: event.clusterNodes, others: event.others ?? 0,
@@ -31,7 +31,7 @@ enum StoryWords {
     static func gathered(_ story: [StoryEvent]) -> [Line] {
         var lines: [Line] = []
         var known: [String: (place: Int, latest: Double, speakers: Set<String>)] = [:]
-        /// Where each server spoke last.
+        /// The index of each server's last line.
         var places: [String: Int] = [:]
         for value in story {
             let line = line(value)
@@ -40,7 +40,8 @@ enum StoryWords {
                 lines.append(line)
                 continue
             }
-            // That others report a server, or no longer do, is not news each time (`reported`, `reportWithdrawn`).
+            // Repeated failure reports about a server, and their withdrawals, are not new events (`reported`,
+            // `reportWithdrawn`).
             let isReport = news.hasPrefix("report")
             let former = known[news].flatMap { line.time - $0.latest < episode ? $0 : nil }
             guard let former, !former.speakers.contains(who) || isReport else {
@@ -54,7 +55,7 @@ enum StoryWords {
                 lines[former.place].others += 1
                 lines[former.place].until = line.time
             }
-            // The last thing that a server says at a moment has the changes of all.
+            // A server's last line at a moment gets the changes of all its lines at that moment.
             if let place = places[who], lines[place].time == line.time { lines[place].changes += line.changes }
         }
         return lines

@@ -36,7 +36,7 @@ package struct OmittedIfNil<Value: Codable & Sendable>: Codable, Sendable, Optio
 
 private protocol NullableField {}
 
-/// A value or an explicit null. With `@OmittedIfNil`, it tells a null field from a missing one.
+/// A value or an explicit null. With `@OmittedIfNil`, it distinguishes a null field from a missing one.
 package struct Nullable<Value: Codable & Sendable>: Codable, Sendable, NullableField {
     package var value: Value?
 

@@ -2,9 +2,9 @@ package import JSON
 
 /// A field of a result that is missing or has the wrong kind of value.
 package struct FieldError: Error, Equatable, CustomStringConvertible {
-    /// Such as `rows[2].lost.mean`; empty for the result as a whole.
+    /// For example, `rows[2].lost.mean`; empty for the result as a whole.
     package let path: String
-    /// Such as "is missing".
+    /// For example, "is missing".
     package let problem: String
 
     package var description: String { path.isEmpty ? "the result \(problem)" : "the field \(path) \(problem)" }

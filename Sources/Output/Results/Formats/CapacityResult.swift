@@ -115,7 +115,7 @@ package struct CapacityResult: CommandResult {
             }
         }
 
-        /// The worker that is lost; nil if all are there.
+        /// The worker that is lost; nil if all are up.
         package var lost: String?
         package var asTheyAre: Count
         package var withVolumes: Count
@@ -162,7 +162,7 @@ package struct CapacityResult: CommandResult {
     package var unknown: [String]
     package var memoryNeeded: MemoryNeeded?
     package var demand: Workload
-    /// The nearest first.
+    /// Sorted nearest first.
     package var limits: [CapacityLimit]
     package var servers: [ServerUsage]
     package var workers: [WorkerUsage]
@@ -175,11 +175,11 @@ package struct CapacityResult: CommandResult {
     /// The CPU limit, if it is low enough to stall a server while its child runs.
     @OmittedIfNil package var coreLimit: Double?
     @OmittedIfNil package var later: FutureCapacity?
-    /// These three are for the time of `later`, or for today without it.
+    /// These three fields refer to the time of `later`, or to today if there is none.
     @OmittedIfNil package var sizes: [ResourceSize]?
     @OmittedIfNil package var trends: [ResourceTrend]?
     @OmittedIfNil package var losses: [LoadAfterLoss]?
-    /// The names of the limits that are reached by then, and that no size lifts.
+    /// The names of the limits that are reached by then, and that no resizing removes.
     @OmittedIfNil package var unsolved: [String]?
     @OmittedIfNil package var gate: OverviewResult.Gate?
     /// The folder of `--patch`.

@@ -1,4 +1,4 @@
-/// The findings on a model, and how its files were understood.
+/// The findings on a model, and how its files were interpreted.
 package struct CheckResult: CommandResult {
     package static let format = "rehearse.check/v1"
 

@@ -1,6 +1,6 @@
 /// One cluster of an overview. Times are ms.
 package struct ClusterOverview: Codable, Sendable {
-    /// The best first.
+    /// Ordered from best to worst.
     package enum Status: String, Codable, Sendable, CaseIterable { case ok, close, unknown, warn, down }
 
     package struct Counts: Codable, Sendable {
@@ -102,7 +102,7 @@ package struct ClusterOverview: Codable, Sendable {
         package var id: String
         @Inline package var verdict: VerdictValue
         package var simulated: Bool
-        /// The verdict as a clause, if it is no survival and no event shows it.
+        /// The verdict as a clause, if the fault is not survived and no event shows it.
         @OmittedIfNil package var remark: String?
 
         package init(id: String, verdict: VerdictValue, simulated: Bool, remark: String? = nil) {
@@ -117,7 +117,7 @@ package struct ClusterOverview: Codable, Sendable {
     package struct Loss: Codable, Sendable {
         package var name: String
         @Inline package var verdict: VerdictValue
-        /// The probability that all slots take writes again, with their keys.
+        /// The probability that all slots accept writes again, with their keys.
         package var survival: Double
 
         package init(name: String, verdict: VerdictValue, survival: Double) {
@@ -144,7 +144,7 @@ package struct ClusterOverview: Codable, Sendable {
         }
     }
 
-    /// The write downtime that one or several steps save together. The last of them has it.
+    /// The write downtime that one or several steps save together. It is stored on the last of them.
     package struct Saving: Codable, Sendable {
         package var minutesPerYear: Double
         package var steps: [Int]

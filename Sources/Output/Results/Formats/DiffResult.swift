@@ -33,7 +33,7 @@ package struct DiffResult: CommandResult {
     package struct Change: Codable, Sendable {
         package enum Direction: String, Codable, Sendable { case worse, better }
 
-        /// As `--fail-on` takes it; `now` for downtime before any fault.
+        /// The ID that `--fail-on` accepts; `now` for downtime before any fault.
         package var id: String
         package var words: String
         package var verdict: Direction
@@ -41,7 +41,7 @@ package struct DiffResult: CommandResult {
         package var after: String
         /// Unknown facts could change this line.
         @OmittedIfNil package var undecided: Bool?
-        /// It is worse only in that it was survived, and is now undecided.
+        /// The only regression is that the event was survived, and is now undecided.
         @OmittedIfNil package var becomesUndecided: Bool?
 
         package init(

@@ -48,7 +48,7 @@ package struct LossesResult: CommandResult {
 
     @Inline package var header: ResultHeader
     @Inline package var study: StudySummary
-    /// Writes per second and master.
+    /// Writes per second per master.
     package var load: Double
     package var waitLatency: WaitLatency
     package var rows: [Row]

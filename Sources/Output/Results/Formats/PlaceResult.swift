@@ -34,10 +34,10 @@ package struct PlaceResult: CommandResult {
     }
 
     package struct Outcome: Codable, Sendable {
-        /// The node of each pod; nil if it has none.
+        /// The worker of each pod; nil if it has none.
         package var nodes: [String?]
         package var probability: Probability
-        /// The indices of the pods that are never created. The other pods without a node are Pending.
+        /// The indices of the pods that are never created. The other pods without a worker are Pending.
         @OmittedIfNil package var notCreated: [Int]?
 
         package init(nodes: [String?], probability: Probability, notCreated: [Int]? = nil) {

@@ -1,4 +1,4 @@
-/// The scheduler's decision for one pod, with each node's filters and scores.
+/// The scheduler's decision for one pod, with each worker's filters and scores.
 package struct PodPlacementResult: CommandResult {
     package static let format = "rehearse.place-one/v1"
 

@@ -7,7 +7,7 @@ package struct ReplayResult: CommandResult {
         case tooLittleData = "too little data"
     }
 
-    /// A change of the model with which it would fit better.
+    /// A change of the model that would fit the recordings better.
     package struct Explanation: Codable, Sendable {
         package var ifOnly: String
         package var gain: Double?

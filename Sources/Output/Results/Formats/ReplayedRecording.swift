@@ -15,7 +15,7 @@ package struct ReplayedRecording: Codable, Sendable {
         }
     }
 
-    /// An observation that no run has.
+    /// An observation that occurs in no run.
     package struct Unpredicted: Codable, Sendable {
         package var time: Double
         package var seen: String

@@ -13,7 +13,7 @@ package struct RestartResult: CommandResult {
     }
 
     package struct Point: Codable, Sendable {
-        /// The time for which the master is away, in ms.
+        /// The time for which the master is down, in ms.
         package var away: Double
         @Inline package var outcome: Outcome
 
@@ -27,7 +27,7 @@ package struct RestartResult: CommandResult {
         /// `sameAddress` or `newAddress`.
         package var returns: String
         package var words: String?
-        /// The time away at which half of the runs have a promotion.
+        /// The master's time down at which half of the runs have a promotion.
         package var crossing: EstimateValue?
         package var points: [Point]
 

@@ -63,7 +63,7 @@ package struct RunResult: CommandResult {
         package var unended: Bool
         package var recovered: Bool
         package var milestones: OrderedMap<Double>
-        /// The periods in which some slot takes no writes.
+        /// The periods in which some slot accepts no writes.
         package var unserved: [Bounds]
 
         package init(

@@ -24,7 +24,7 @@ package struct ResultProvenance: FieldGroup {
     package struct Assumption: Codable, Sendable {
         package enum Kind: String, Codable, Sendable {
             case guess, `default`, stated
-            /// A decision that a reader made because the files leave it open.
+            /// A choice that a reader made because the files don't specify it.
             case reader
             /// A value from `--set`.
             case set

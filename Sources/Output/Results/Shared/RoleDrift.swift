@@ -1,4 +1,4 @@
-/// A worker or zone that an event makes fatal to lose.
+/// A worker or zone whose loss becomes fatal after an event.
 package struct RoleDrift: Codable, Sendable {
     /// `lose-worker` or `lose-zone`.
     package var loss: String

@@ -52,7 +52,7 @@ package struct Scene: FieldGroup {
     package struct SlotRange: Codable, Sendable {
         package var slots: String
         package var shard: Int
-        /// Nil if no server takes writes to these slots.
+        /// Nil if no server accepts writes to these slots.
         package var master: String?
         /// The reply to a write.
         package var clients: String

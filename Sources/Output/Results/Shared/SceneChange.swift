@@ -1,4 +1,4 @@
-/// One change in a scene. In JSON, the keys that are present tell the events apart.
+/// One change in a scene. In JSON, the keys that are present identify the event.
 package struct SceneChange: Sendable {
     /// One server's view of another: healthy, PFAIL or FAIL.
     package enum Opinion: String, Codable, Sendable { case well, suspected, failed }
@@ -13,10 +13,10 @@ package struct SceneChange: Sendable {
         case opinion(server: String, Opinion, observer: String)
         case role(server: String, ServerRole, shard: Int)
         case clusterState(server: String, Scene.ClusterState)
-        /// The machine is nil while the pod is Pending.
+        /// The worker is nil while the pod is Pending.
         case move(server: String, machine: String?)
         case machine(String?, MachineState)
-        /// The master is nil while no server takes writes.
+        /// The master is nil while no server accepts writes.
         case slots(String, master: String?, reply: String)
     }
 

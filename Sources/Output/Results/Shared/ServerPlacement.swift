@@ -2,7 +2,7 @@
 package struct ServerPlacement: Codable, Sendable {
     package struct Server: Codable, Sendable {
         package var name: String
-        /// From 1.
+        /// One-based.
         package var shard: Int
         package var role: ServerRole
 

@@ -15,7 +15,7 @@ package struct VerdictValue: Codable, Sendable {
     }
 }
 
-/// Something that the input does not show, and how to add it.
+/// A fact that the input does not show, and how to add it.
 package struct EvidenceGap: Codable, Sendable {
     package var id: String
     /// A clause in lower case.

@@ -1,6 +1,6 @@
-/// A change that was tried.
+/// A change that was evaluated.
 package struct ProposedChange: Codable, Sendable {
-    /// The change as it was tried alone.
+    /// The change as evaluated on its own.
     @Inline package var alone: ChangeTrial
     /// For a later step of the plan: the change after the steps before it.
     @OmittedIfNil package var afterEarlierSteps: ChangeTrial?

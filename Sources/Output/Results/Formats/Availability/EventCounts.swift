@@ -1,4 +1,4 @@
-/// `rehearse.counts/v1`: the events that `watch` has seen in one cluster, and for how long it has looked.
+/// `rehearse.counts/v1`: the events that `watch` has seen in one cluster, and how long it has observed it.
 package struct EventCounts: Codable, Sendable, Equatable {
     package static let currentFormat = "rehearse.counts/v1"
     /// Its name in the folder of `watch`.

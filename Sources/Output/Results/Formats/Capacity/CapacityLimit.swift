@@ -2,7 +2,7 @@
 package struct CapacityLimit: Codable, Sendable {
     package enum Kind: String, Codable, Sendable {
         case hard
-        /// Nothing enforces it.
+        /// A limit that is not enforced.
         case agreed
     }
 

@@ -3,7 +3,7 @@ package struct ResourceSize: Codable, Sendable {
     package enum Unit: String, Codable, Sendable { case bytes, cores, count }
 
     package var resource: String
-    /// For people.
+    /// The display name.
     package var name: String
     package var unit: Unit
     /// Nil if it is not set, or not known.
@@ -50,7 +50,7 @@ package struct ResourceTrend: Codable, Sendable {
 package struct LoadAfterLoss: Codable, Sendable {
     package struct Worker: Codable, Sendable {
         package var name: String
-        /// Its own pods and their peak memory; then the same with the pods that it takes over.
+        /// The worker's own pods and their peak memory, then the same including the pods that it takes over.
         package var pods: Int
         package var largest: Double
         package var podsWithAll: Int

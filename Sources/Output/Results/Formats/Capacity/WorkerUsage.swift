@@ -1,7 +1,7 @@
-/// The load on one worker, with all workers there and after the loss of each other one.
+/// The load on one worker, with all workers up and after the loss of each other worker.
 package struct WorkerUsage: Codable, Sendable {
     package struct Situation: Codable, Sendable {
-        /// The worker that is lost; nil if all are there.
+        /// The worker that is lost; nil if all are up.
         package var lost: String?
         package var pods: Int
         package var masters: Int
