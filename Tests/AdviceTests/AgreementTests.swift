@@ -11,11 +11,11 @@ import Testing
 
 @testable import Advice
 
-/// What a rule says of a fault, and what the simulation makes of it, are the same on clusters that nobody chose.
+/// The rules and the simulation give the same verdict for a fault on randomly generated clusters.
 @Suite struct AgreementTests {
     private let effort = Effort(replications: 3, seed: 1, workers: 2)
 
-    /// Three to five masters with none to two replicas, on two to five hosts, in any order.
+    /// Three to five masters with zero to two replicas, on two to five hosts, in any order.
     private static func draw(_ number: Int) -> SystemModel? {
         var dice = RandomStream(seed: 20, replication: UInt64(number), purpose: .scheduler, entity: 0)
         let (masters, replicas, hosts) = (3 + dice.below(3), dice.below(3), 2 + dice.below(4))
@@ -55,7 +55,7 @@ import Testing
         }
     }
 
-    /// Done one after the other, each step still gains something, and none takes back what an earlier one gave.
+    /// When the steps are applied in order, each still improves something, and none undoes an earlier gain.
     @Test func stepsHoldOneAfterTheOther() throws {
         let model = try Models.load("two-nodes-six-pods")
         let study = AdviceStudy(Advisor(model, runs: 4))
@@ -66,7 +66,7 @@ import Testing
     }
 }
 
-/// What an operator can do is tried before it is said.
+/// An operator's action is simulated before it is recommended.
 @Suite struct InterventionTests {
     private let effort = Effort(replications: 4, seed: 1, workers: 2)
 

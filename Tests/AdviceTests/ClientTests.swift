@@ -22,7 +22,7 @@ import Testing
 
     @Test func noFaultNoTrouble() throws {
         let model = try Models.load("six-processes")
-        // Nothing that anybody notices: a replica is stopped for a moment.
+        // A fault that no client notices: a replica is briefly frozen.
         let scenario = StandardFaults(model).scenario("nothing", .freeze(.process(5), duration: 1_000_000))
         let effort = Effort(replications: 2, seed: 1, workers: 2)
         let study = ClientStudy(model, scenario, clients: ClientBehaviour.presets, effort)
@@ -30,7 +30,7 @@ import Testing
         #expect(study.servers?.p99.value == 0)
     }
 
-    /// Those that ask any other server are back with the servers; the others when they next ask for the topology.
+    /// Clients that ask any other server recover with the servers. The others recover at their next topology refresh.
     @Test func eachIsBackWhenItLearns() throws {
         let model = try Models.load("six-processes")
         let study = try study(
@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    /// What the documentation says of the real libraries stands beside what is forecast now.
+    /// Compares the documented results of the real libraries with the current forecast.
     @Test func forecastsAreThoseThatWereCompared() throws {
         let model = try Models.load("six-processes")
         let clients = ClientBehaviour.presets.filter { $0.measured != nil }
@@ -56,7 +56,8 @@ import Testing
         }
     }
 
-    /// What waits on the connection to the dead master waits for the command's timeout, whatever is learnt meanwhile.
+    /// Commands on the connection to the dead master wait for their timeout, even if the topology is refreshed
+    /// meanwhile.
     @Test func lettuceWaitsForTheDead() throws {
         let model = try Models.load("six-processes")
         let study = try study(model, lossOfMaster(model), "lettuce", "lettuce-both")
@@ -65,7 +66,8 @@ import Testing
         #expect(study.rows[1].back.p99.value < servers.p99.value + 7e9)
     }
 
-    /// A frozen server keeps its connections: who asks for the topology only after a lost one never does.
+    /// A frozen server keeps its connections, so a client that refreshes the topology only after a lost connection
+    /// never does.
     @Test func frozenMaster() throws {
         let model = try Models.load("six-processes")
         let freeze = StandardFaults(model).scenario("frozen", .freeze(.masters(count: 1), duration: nil))
@@ -76,8 +78,8 @@ import Testing
         #expect(study.rows[2].back.p50.value == .infinity)
     }
 
-    /// Before 6.2.8 a write that comes while a manual failover pauses writes is answered when the pause has had its
-    /// full 10 s. A pool gives it up after its timeout, and asks on another connection.
+    /// Before 6.2.8, a write that arrives while a manual failover pauses writes is answered only after the full 10 s
+    /// pause. A pool abandons it after its timeout, and retries on another connection.
     @Test(arguments: [("redis:6.2.7", 9e9...10.5e9, 4.5e9...6e9), ("redis:7.0", 0...1.5e9, 0...1.5e9)])
     func manualFailover(engine: String, waits: ClosedRange<Double>, givesUp: ClosedRange<Double>) throws {
         let model = try Models.load("six-processes", "engine=\(engine)")

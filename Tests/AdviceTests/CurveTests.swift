@@ -42,7 +42,7 @@ import Testing
         #expect(MaintenanceStudy.charges(changes, pods: 3, until: 100) == [0, 20, 60])
     }
 
-    /// A pause that is shorter than 0.8 timeouts promotes nobody; one of twice the timeout does.
+    /// A pause shorter than 0.8 node timeouts causes no promotion; one of twice the timeout does.
     @Test(arguments: [(0.8, 0.0), (2.5, 1.0)])
     func pausesPromoteByTheirLength(_ multiple: Double, _ share: Double) throws {
         let model = try Models.load("six-processes")

@@ -8,15 +8,15 @@ import SystemModel
 import Testing
 @testable import Advice
 
-/// What stands first in an answer: how long a work takes, what is still wrong at its end, and what helps.
+/// The headline of a result: how long an operation takes, the problems that remain at its end, and the best fix.
 @Suite struct HeadlineTests {
     private let effort = Effort(replications: 12, seed: 1, workers: 2)
-    /// A server needs so long to read its data, and a replica twice that for a copy.
+    /// Long times for loading the dataset and for a full resync.
     private let large = ["environment.process.loading=100s", "environment.process.fullCopy=120s"]
 
     private let brief = Effort(replications: 6, seed: 1, workers: 2)
 
-    /// Those of four replications.
+    /// The end states of four runs.
     private func looks(_ model: SystemModel, _ scenario: Scenario) -> LastLooks {
         let looks = LastLooks(model, scenario)
         _ = Runner(model: model, scenario: scenario, seed: 1, onEnd: { looks.note($0, $1) })
@@ -34,12 +34,12 @@ import Testing
         let row = try restart(model)
         #expect(row.end == .done && row.done.count == row.done.trials)
         let length = try #require(row.length)
-        // Six turns in each of which 100 s are spent on reading.
+        // Six restarts, each of which spends 100 s loading.
         #expect(length.p50.value > 600e9 && length.p50.value < 1500e9)
         #expect(length.unended == 0)
     }
 
-    /// Six servers, each of which is away for 3 s, and a look at all of them once a second.
+    /// Six servers, each of which is down for 3 s. All of them are checked once a second.
     @Test func serversRestartsTakeUntilTheLastIsBack() throws {
         let loaded = try ModelReader.read(directory: "\(Models.directory)/six-processes", overrides: [])
         let scenario = try loaded.scenario(named: "rolling-restart")
@@ -136,21 +136,21 @@ import Testing
         #expect(EndState(model, deletion, replications: [0, 1, 2], effort) == nil)
     }
 
-    /// A hook that hands over makes the deletion of a master's pod cost milliseconds.
+    /// With a handover hook, deleting a master's pod costs only milliseconds.
     @Test func theBestChangeIsTriedOnTheSameQuestion() throws {
         let model = try Models.load("two-nodes-six-pods")
         let fault = StandardFaults(model).lose(.masters(count: 1), named: "a master")
         let best = try #require(ChangeSearch(model, fault, effort)?.best(effort))
         #expect(best.title.contains("preStop hook"))
         #expect(best.measure.before.value > 5e9 && best.measure.after.value < 0.5e9)
-        // Nothing to say where nothing is wrong, and where replications are too few to tell.
+        // There is no advice if nothing is wrong, or if there are too few runs to decide.
         let few = Effort(replications: 5, seed: 1, workers: 2)
         #expect(ChangeSearch(model, fault, few) == nil)
         let idle = StandardFaults(model).scenario("nothing", .freeze(.process(5), duration: 1_000_000))
         #expect(ChangeSearch(model, idle, effort)?.best(effort) == nil)
     }
 
-    /// Replicas 3 and 4 follow each other's master: they stay on their workers, and keep their names.
+    /// Replicas 3 and 4 swap masters. They stay on their workers and keep their names.
     @Test func serversThatChangePlacesKeepTheirNames() throws {
         let model = try Models.load("two-nodes-six-pods")
         let best = try #require(ChangeSearch(model, StandardFaults(model).crash("node1"), effort)?.best(effort))
@@ -171,7 +171,7 @@ import Testing
 }
 
 extension EndState {
-    /// Of these replications.
+    /// Built from the given runs.
     fileprivate init?(_ model: SystemModel, _ scenario: Scenario, replications numbers: [Int], _ effort: Effort) {
         let reader = EndStateReader(model, scenario)
         let found = effort.map(model, scenario, numbers: numbers) { reader.sentence($0, $0.replicate($1)) }

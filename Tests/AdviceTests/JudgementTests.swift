@@ -26,7 +26,7 @@ struct JudgementTests {
         return .init(disturbance: disturbance, perMonth: 10, probability: Estimate(value: value, interval: interval))
     }
 
-    /// Fork and copy-on-write pauses rest on the same simulated strata: where one errs, so does the other.
+    /// Fork and copy-on-write pauses are based on the same simulated strata, so their errors are correlated.
     @Test("Errors of the same simulations add up, those of others join as squares")
     func errors() {
         let alike = FalseFailovers(parts: [
@@ -116,10 +116,10 @@ struct JudgementTests {
         #expect(!proposals.contains { $0.kind == .setPerShard })
     }
 
-    /// Made as the proposal prints it, and placed by the scheduler.
+    /// The manifests are built as the proposal prints them, and the scheduler places the pods.
     @Test("A StatefulSet for each shard survives what was promised")
     func setPerShard() throws {
-        // A cluster that runs is not made anew.
+        // A running cluster is not recreated.
         #expect(!Advisor(try Models.load("two-nodes-six-pods")).proposals.contains { $0.kind == .setPerShard })
         let before = try Self.kubernetes { $0.placement = nil }
         let proposal = try #require(Advisor(before).proposals.first { $0.kind == .setPerShard })
@@ -168,7 +168,7 @@ struct JudgementTests {
             idle.name = "idle"
             idle.labels["kubernetes.io/hostname"] = "idle"
             idle.unschedulable = true
-            // As Kubernetes has it for the time of a cordon.
+            // Kubernetes sets this taint while a worker is cordoned.
             idle.taints.append(Taint(key: "node.kubernetes.io/unschedulable", effect: .noSchedule))
             deployment.objects.nodes.append(idle)
         }
@@ -178,7 +178,7 @@ struct JudgementTests {
         )
     }
 
-    /// A rollout would promote others, and a master that has slots refuses CLUSTER REPLICATE.
+    /// A rollout would promote other servers, and a master that has slots refuses CLUSTER REPLICATE.
     @Test("A worker more is filled without a restart of masters, and ids are asked for")
     func worker() throws {
         let proposals = Advisor(try Models.load("two-nodes-six-pods")).proposals
@@ -207,7 +207,7 @@ struct JudgementTests {
         #expect(proposal.apply.contains { $0.contains("CLUSTER REPLICATE") })
         let shards = SafetyTable(proposal.model).machines.map(\.losesShard)
         #expect(shards.allSatisfy { $0 == 0 }, "\(shards)")
-        // Held against the same placement without it, not against all that there are.
+        // The baseline is the same placement without the change, not all possible placements.
         #expect(try Advisor(model, runs: 2).judge(proposal).measures.first?.before.value == 0)
     }
 
@@ -222,7 +222,7 @@ struct JudgementTests {
         #expect(try #require(effort.settledOutcomes(model.underLoad, busy)).allSatisfy { $0.anySlotOutage > 50e9 })
     }
 
-    /// One makes drains cheaper, the other only orders them: each is tried for what it does itself.
+    /// The handover makes drains cheaper, and the PDB only serializes them. Each is evaluated for its own effect.
     @Test("The hand-over is judged apart from the budget")
     func handOver() throws {
         let model = try Models.load("two-nodes-six-pods")
@@ -252,7 +252,7 @@ struct JudgementTests {
         #expect(Verdict([measure(affectsSurvival: true, 1, 1), better]) == .helps)
     }
 
-    /// As many pods as workers, and no two of them on one.
+    /// As many pods as workers, and at most one pod per worker.
     @Test("Replicas that would find no node bring their workers, and what leaves a pod without one harms")
     func roomForReplicas() throws {
         let model = try ThreeZones().load("min-replicas-to-write=1").model

@@ -6,7 +6,8 @@ import Testing
 @testable import Advice
 
 @Suite struct LossTests {
-    /// Cut off with its clients, a master acknowledges until it notices; WAIT would not have returned for those writes.
+    /// A master that is cut off with its clients acknowledges writes until it notices. WAIT would not have returned for
+    /// those writes.
     @Test func aConfirmedWriteOutlivesACut() throws {
         let model = try Models.load("two-hosts")
         let study = WriteLossStudy(model, load: 100, Effort(replications: 10, seed: 1, workers: 2))

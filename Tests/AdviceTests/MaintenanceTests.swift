@@ -33,7 +33,8 @@ import Testing
         #expect(caused[0] > 0.9 * mean && caused[1] + caused[2] + caused[4] < 0.05 * mean)
     }
 
-    /// node2 holds two of three masters: evicted together they leave no majority, one at a time they are replaced.
+    /// node2 holds two of three masters. Evicting them together loses the quorum; evicted one at a time, they fail
+    /// over.
     @Test func aBudgetKeepsTheMajority() throws {
         let together = try row(.drain(workers: ["node2"]), failover: false, budget: false)
         let inTurn = try row(.drain(workers: ["node2"]), failover: true, budget: true)
@@ -52,7 +53,7 @@ import Testing
         #expect(bound.count == 3 && bound.allSatisfy { $0.text.hasPrefix("pod is bound to node1") })
     }
 
-    /// Pods that are evicted together are all the drain's doing, whoever goes first.
+    /// Pods that are evicted together are all attributed to the drain, whichever goes first.
     @Test func whatADrainTakesAwayIsNoFalseFailover() throws {
         let loaded = try ModelReader.read(directory: "\(Models.directory)/two-nodes-six-pods")
         let simulation = ClusterSimulation(
@@ -89,7 +90,7 @@ import Testing
         #expect(outcome.recovered && outcome.missing == .drain)
     }
 
-    /// Restarted together, a master and its replica may be away at the same time.
+    /// If the StatefulSets restart together, a master and its replica may be down at the same time.
     @Test func severalSetsCanBeRestartedInTurn() throws {
         let several = try Models.load("../Tests/FixedModels/leaders-and-followers")
         let one = try Models.load("two-nodes-six-pods")

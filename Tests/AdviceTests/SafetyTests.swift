@@ -61,7 +61,7 @@ import Testing
         #expect(judged.problems.isEmpty && judged.verdict == .costs)
     }
 
-    /// Two replicas go to the new machine, one of them is promoted there: nothing is fatal any more.
+    /// Two replicas move to the new worker, and one of them is promoted there. No loss is fatal any more.
     @Test func fillsANewMachineWithReplicas() throws {
         let machines = ["node1", "node2", "node3"]
         let plan = try #require(Relocation(of: reference, to: "node3", among: machines))
@@ -71,7 +71,8 @@ import Testing
         #expect(Relocation(of: plan.result, to: "node3", among: machines) == nil)
     }
 
-    /// The rules say never, the simulation says never; the rules say yes, the simulation says nearly always.
+    /// If the rules say that the loss is never survived, no run survives it. If they say that it is, nearly all runs
+    /// do.
     @Test(arguments: ["node1", "node2"]) func agreesWithTheSimulation(_ worker: String) throws {
         let model = try Models.load("two-nodes-six-pods")
         let situation = try #require(Rearrangement(separating: reference)).result

@@ -7,14 +7,14 @@ import SystemModel
 struct ThreeZones {
     var policy = "Parallel"
     var names = ["a", "b", "c"]
-    /// Further lines of the pods' spec.
+    /// Additional lines of the pods' spec.
     var podLines = ""
     private let directory = FileManager.default.temporaryDirectory
         .appending(path: "rehearse-zones-\(UUID().uuidString)")
 
     /// - Parameters:
-    ///   - set: further lines of the StatefulSet's spec.
-    ///   - overrides: as `--set` takes them.
+    ///   - set: additional lines of the StatefulSet's spec.
+    ///   - overrides: in the syntax of `--set`.
     func load(set: String = "", _ overrides: String...) throws -> LoadedModel {
         defer { try? FileManager.default.removeItem(at: directory) }
         let manifests = directory.appending(path: "kubernetes")
@@ -40,7 +40,7 @@ struct ThreeZones {
         }
     }
 
-    /// Redis-4 follows redis-0 and so on: redis-cli attaches replicas so that none shares a worker with its master.
+    /// redis-4 replicates redis-0, and so on. redis-cli assigns replicas so that none shares a worker with its master.
     private var pods: [String] {
         zip(0..<6, [1, 2, 3, 6, 4, 5]).map { pod, worker in
             """

@@ -110,7 +110,7 @@ struct ZoneTests {
         #expect(SafetyTable(moved.model).domains.allSatisfy { $0.verdict.recovers })
     }
 
-    /// Whatever two zones hold, one of them has two of three masters.
+    /// With two zones, one of them always has two of the three masters.
     @Test("Of two zones one is always fatal: a worker in a third one takes a master")
     func thirdZone() throws {
         let model = try Self.model([0, 1, 2, 3, 4, 5]) { deployment in

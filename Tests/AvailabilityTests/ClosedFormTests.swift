@@ -18,7 +18,7 @@ struct ClosedFormTests {
             + instant.map { "environment.\($0)" }
     }
 
-    /// On three workers the first event leaves one without masters, and no later one evens them out.
+    /// On three workers, the first event leaves one worker without masters, and no later event rebalances them.
     @Test(arguments: [(0.76, 0.0), (0.76, 12), (0.16, 12), (2.8, 12), (0.05, 1)])
     func exposureBeginsWithTheFirstEvent(failures: Double, upgrades: Double) throws {
         let forecast = try Ring(pod: Ring.spread).state(Self.settings(failures: failures, upgrades: upgrades))
@@ -63,7 +63,7 @@ struct ClosedFormTests {
         let state = try Ring(workers: 6).state(Ring.only("rates.rollingRestart=12/year"))
         let forecast = try state.forecast(years: 3000, costs: FixedCosts(seconds: 100))
         #expect(abs(forecast.downtime.value / 1200 - 1) < 0.01)
-        // The budget holds 12 restarts a year, and one a month.
+        // The error budget allows 12 restarts a year, and one a month.
         let met = forecast.probability(ofMeeting: 1 - 1250 / YearForecast.secondsPerYear)
         #expect(abs(met.year - 0.576) < 0.02 && abs(met.month - 2 * exp(-1.0)) < 0.02)
     }

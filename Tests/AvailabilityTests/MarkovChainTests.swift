@@ -36,7 +36,7 @@ struct MarkovChainTests {
             }
         }
 
-        /// The fractions of a year, from the state in which everything runs, by small steps of the forward equation.
+        /// The fractions of a year, starting with everything up, computed by small steps of the forward equation.
         func solve() -> (exposed: Double, unavailable: Double) {
             let steps = 20_000
             let moves = states.map { state in

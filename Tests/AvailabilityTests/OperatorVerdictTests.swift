@@ -7,7 +7,7 @@ import Survival
 import SystemModel
 import Testing
 
-/// What operators do to their clusters, and the verdicts that depend on it.
+/// The actions of Kubernetes operators on their clusters, and the verdicts that depend on them.
 struct OperatorVerdictTests {
     private typealias Resource = OperatorManifests
 

@@ -9,7 +9,7 @@ import SystemModel
 struct Ring {
     var shards = 3
     var workers = 3
-    /// The zones of the workers, in turn; 0 gives them none.
+    /// The number of zones, which workers are assigned to in turn; 0 means no zones.
     var zones = 0
     var isKubernetes = true
     /// Fields of the pod's spec and of its container, in YAML's flow style.

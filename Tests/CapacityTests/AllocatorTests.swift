@@ -17,7 +17,8 @@ struct AllocatorTests {
         #expect(Allocator(quantum: quantum).usable(bytes) == usable)
     }
 
-    /// Measured with MEMORY USAGE on Debian's redis-server 7.0.15 outside of a cluster: without table, entry 32.
+    /// Measured with MEMORY USAGE on Debian's redis-server 7.0.15 without cluster mode. The table is excluded, and an
+    /// entry takes 32 bytes.
     @Test(
         "A string with its key takes what MEMORY USAGE says",
         arguments: [
@@ -25,7 +26,7 @@ struct AllocatorTests {
         ])
     func strings(length: Double, usage: Double) {
         let memory = KeyMemory(layout: StorageLayout(ServerVersion(.redis, 7, 0)), allocator: .system)
-        // 7.0 counts a dictionary entry as 24 bytes there, not as what the allocator gives.
+        // MEMORY USAGE in 7.0 counts a dictionary entry as 24 bytes, not as its allocated size.
         #expect(memory.string(length, name: 1, expires: false) + 24 == usage)
     }
 

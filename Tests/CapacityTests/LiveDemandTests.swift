@@ -9,7 +9,7 @@ import Testing
 
 @Suite("A live cluster's numbers and what the user sets against them")
 struct LiveDemandTests {
-    /// One master with keys of 250 bytes, which 1000 SETs of 150 bytes and 500 reads reach between the looks.
+    /// One master with keys of 250 bytes. It gets 1000 SETs of 150 bytes and 500 reads between the two readings.
     static func reading(keys: Int, _ lines: String...) -> ClusterReading {
         let before = "role:master\r\nmaster_repl_offset:0\r\n"
         let after = """

@@ -7,10 +7,10 @@ import Testing
 @testable import Capacity
 @testable import LiveCapacity
 
-/// What INFO's counters say of traffic, and a sample's values of a snapshot.
+/// Traffic is measured from INFO's counters, and snapshot size from sampled values.
 @Suite("A live cluster's load and files are measured, not reckoned from its keys")
 struct LiveTrafficTests {
-    /// A server that was looked at twice in ten seconds.
+    /// A server that was read twice, 10 s apart.
     private static func server(
         _ role: String, _ lines: String..., keys: [ServerReading.SampledKey] = []
     ) -> ServerReading {
@@ -80,7 +80,7 @@ struct LiveTrafficTests {
         (large.bytes, large.saved) = (20_000, nil)
         let keys = [ServerReading.SampledKey](repeating: key, count: 19) + [large]
         let demand = try Self.demand(Self.server("master", keys: keys))
-        // Nineteen of 500 bytes, and one that is ten times as large; each has a name of 13.
+        // Nineteen values of 500 bytes, and one that is ten times as large. Each has a 13-byte name.
         #expect(demand.server.snapshotPerKey == 738)
         #expect(SnapshotBytes.perKey(demand) == demand.server.snapshotPerKey)
         // If most values were not inspected, the formula is used.
@@ -108,7 +108,7 @@ struct LiveTrafficTests {
                 nameLength: 12, type: kind.rawValue, bytes: memory.collection(value) + memory.name(12))
             key.elements = count
             let found = SampledElements(layout).size(in: key, kind)
-            // Size classes leave room for some more.
+            // Size classes leave some slack.
             #expect((found / size - 1).magnitude < 0.25, "\(kind): \(found)")
         }
     }

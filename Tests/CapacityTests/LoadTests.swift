@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Load by simulation")
 struct LoadTests {
-    /// One master without files and without housekeeping worth mentioning: 10 us for a request.
+    /// One master without files and with negligible housekeeping. A request takes 10 µs.
     static func setup(
         reads: Double, writes: Double = 0, servers: Int = 1, appendFsync: RedisConf.AppendFsync? = nil,
         commit: Distribution = .constant(1e6)
@@ -49,7 +49,7 @@ struct LoadTests {
         let times = try loads.map { try Self.quantile("p99", Self.study(Self.setup(reads: $0), replications: 2)) }
         #expect(times == times.sorted())
         #expect(times[0] < 50_000)
-        // A fifth too much for 20 s leaves seconds of queue.
+        // An overload of 20 % for 20 s builds up a queue of several seconds.
         #expect(times[3] > 1e9)
     }
 
@@ -62,7 +62,7 @@ struct LoadTests {
         #expect(everySecond < 100_000)
     }
 
-    /// Redis 7.0.15, aof.c: a write is put off for two seconds while an fsync runs, then made, and waits.
+    /// Redis 7.0.15, aof.c: a write is postponed for 2 s while an fsync runs. It is then issued, and blocks.
     @Test("Storage that needs four seconds for an fsync freezes the server for about two")
     func freeze() throws {
         let setup = Self.setup(reads: 100, writes: 50, appendFsync: .everysec, commit: .constant(4e9))
@@ -78,7 +78,7 @@ struct LoadTests {
         let (alone, shared) = (try Self.quantile("p90", one), try Self.quantile("p90", six))
         #expect(shared > alone * 1.2)
         let commits = try #require(six.answers()).commitsPerSecond
-        // Writes that arrive during a commit share the next.
+        // Writes that arrive during a commit share the next commit.
         #expect(commits > 400 && commits < 600)
     }
 
@@ -122,11 +122,11 @@ struct LoadTests {
         let second: Int64 = 1_000_000_000
         var alone = ProcessorQuota(cores: 0.15, hasChild: false)
         #expect(alone.run(second / 100, at: 0) == second / 100)
-        // 5 ms are left of this period, 15 of the next.
+        // 5 ms of quota remain in this period, and 15 ms in the next.
         #expect(alone.run(second / 100, at: second / 50) == second / 10 + second / 200)
         var beside = ProcessorQuota(cores: 0.15, hasChild: true)
         #expect(beside.run(second / 100, at: 0) == second / 10 + second / 400)
-        // The child has used it all by now.
+        // The child has used up the quota by now.
         #expect(beside.run(1, at: second / 5 + second / 50) == 3 * second / 10 + 1)
         var free = ProcessorQuota(cores: 2, hasChild: true)
         #expect(free.run(5 * second, at: 7) == 5 * second + 7)

@@ -5,10 +5,11 @@ import Testing
 
 @testable import Capacity
 
-/// Formulas for which a mechanism of the server or its allocator is the reason.
+/// Formulas that follow from a mechanism of the server or its allocator.
 @Suite("What the server does is what the formulas count")
 struct MechanismTests {
-    /// Places of 10 KiB, one after the other from a page on, begin at 0 and 2048 of one: each reaches into three pages.
+    /// Consecutive 10 KiB allocations that start at a page boundary begin at page offsets 0 and 2048, so each touches
+    /// three pages.
     @Test(
         "An allocation touches the pages that it lies in",
         arguments: [
@@ -19,7 +20,7 @@ struct MechanismTests {
         #expect(CopyOnWrite.pages(of: allocation) == pages)
     }
 
-    /// fdatasync calls of 7.0.15 in four minutes of writes that came at random, at (writes, commits) a second.
+    /// The fdatasync calls of 7.0.15 during 4 minutes of randomly timed writes, as (writes, commits) per second.
     @Test(
         "Under everysec a write that comes second is made stable in the next second",
         arguments: [(0.454, 0.417), (0.929, 0.742), (1.975, 0.971)])
@@ -58,7 +59,8 @@ struct MechanismTests {
         #expect((times().loading.mean / 1e9 - 100).magnitude < 0.001)
         // Written at 60 MB/s, then loaded.
         #expect((times().fullCopy.mean / 1e9 - 10_000 / 60.0 - 100).magnitude < 0.001)
-        // A quarter of a core: one thread's work takes four times as long, and no more than a core makes it faster.
+        // With a quarter of a core, single-threaded work takes four times as long. More than one core does not speed it
+        // up.
         #expect((times(cores: 0.25).loading.mean / 1e9 - 400).magnitude < 0.001)
         #expect(times(cores: 0.25).fullCopy.mean == 4 * times().fullCopy.mean && times(cores: 2) == times())
         directives.savePoints = []

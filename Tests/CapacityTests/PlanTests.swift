@@ -26,7 +26,7 @@ struct PlanTests {
             demand: demand)
     }
 
-    /// Without requests nothing is simulated, which takes seconds: limits of memory and files don't need it.
+    /// Without requests the simulation, which takes seconds, is skipped. Memory and file limits don't need it.
     static func quiet(_ demand: inout Demand) {
         demand.reads.value = 0
         demand.writes.value = 0
@@ -74,7 +74,7 @@ struct PlanTests {
         let scratch = FileManager.default.temporaryDirectory.appending(path: "rehearse-volumes-\(UUID().uuidString)")
         defer { try? FileManager.default.removeItem(at: scratch) }
         try FileManager.default.copyItem(at: Self.models.appending(path: "two-nodes-six-pods"), to: scratch)
-        /// Bytes that node2 gets of the pods of node1.
+        /// The bytes that move to node2 with the pods of node1.
         func arriving() throws -> Double {
             let model = try Self.model(scratch.path)
             let other = model.situations(model.demand, model.uses(model.demand), without: [0])[1]
@@ -153,7 +153,7 @@ struct PlanTests {
         for state in [MemoryState.doubling, .rewrite, .snapshot, .resync] {
             #expect(use.memory.stack(state).resident > steady, "\(state)")
         }
-        // Writes at a hundred times the rate copy more, but never more than there is.
+        // A hundred times the write rate copies more pages, but never more than exist.
         var busy = use.memory
         busy.writesPerSecond *= 1e9
         let copied = try #require(busy.stack(.rewrite).parts.first { $0.name == "copy on write" }).bytes
@@ -206,7 +206,7 @@ struct PlanTests {
         let everySecond = try commits("appendfsync=everysec") - children
         #expect((everySecond - 6).magnitude < 0.001)
         #expect(try commits("appendfsync=always") - children > everySecond)
-        // One disk makes no more than its time allows, however much is written.
+        // A disk's commit time limits its commit rate, however much is written.
         let most = 1e9 / (try Self.model()).model.environment.nfs.commit.mean
         let busiest = try commits("appendfsync=always", writes: 1e5) - commits("appendfsync=no", writes: 1e5)
         #expect((busiest / most - 1).magnitude < 0.001)
@@ -236,7 +236,7 @@ struct PlanTests {
         let plan = CapacityPlan(try Self.model { Self.quiet(&$0) }, seed: 1, replications: 2)
         #expect(plan.fits.map(\.lost) == [nil, "node1", "node2"])
         #expect(plan.fits[0].pods.most == 6)
-        // 100m each of two times 2 cores; and 100Mi of 4Gi would be 40 on each.
+        // Each pod requests 100m, on two workers with 2 cores. Memory (100Mi of 4Gi) would allow 40 pods on each.
         #expect(plan.fits.map(\.podsWithVolumes.most) == [40, 20, 20])
         #expect(plan.fits[0].podsWithVolumes.reason?.contains("Insufficient cpu") == true)
     }

@@ -11,8 +11,8 @@ import Testing
 
 @Suite("Busy pods on a worker leave a server its request's part, and what they don't want")
 struct ProcessorShareTests {
-    /// The shares measured on Linux 6.18 for busy loops in cgroups with these requests, and for a server that loaded
-    /// 800,000 keys.
+    /// The CPU fractions measured on Linux 6.18 for busy loops in cgroups with these requests, and for a server that
+    /// loaded 800,000 keys.
     static let parts: [(cores: Int, request: Int, others: Int, part: Double)] = [
         (1, 102, 922, 0.1), (1, 512, 512, 0.5), (1, 256, 768, 1 / 3.9), (2, 102, 1946, 0.097), (2, 512, 1536, 0.5),
         (2, 205, 1843, 0.208),
@@ -102,7 +102,7 @@ struct ProcessorShareTests {
         #expect((after.loading.mean / before.loading.mean * Self.half - 1).magnitude < 0.01)
         #expect((after.tickCost.mean / before.tickCost.mean * Self.half - 1).magnitude < 0.01)
         #expect(crowded.assumed.contains { $0.text.contains("gets 50.6 % of a core") })
-        // Two without any request: 4 cores × 1 of 119, halved.
+        // Two servers without any request: 4 cores × 1 of 119, halved.
         let starved = try Self.model("").read(Self.busy("1")).withDataset
         #expect(starved.assumed.contains { $0.text.contains("gets 1.7 % of a core") })
         // Unlisted pods may have requested the rest of the worker.
@@ -127,7 +127,7 @@ struct ProcessorShareTests {
         let loading = limited.model.environment.process.loading.mean
         #expect((loading / free.model.environment.process.loading.mean - 5).magnitude < 0.01)
         #expect(try Self.model("limits: {cpu: '1'}").read().withDataset.withMoreProcessor == nil)
-        // Each worker has 800m left for two of them: of 4 cores 500m out of 4 are half a core.
+        // Each worker has 800m left for two servers. A request of 500m out of 4 cores gives half a core.
         let crowded = try Self.model("requests: {cpu: 100m}").read(Self.busy("1")).withDataset
         let more = try #require(crowded.withMoreProcessor)
         #expect(more.rise.limit == nil && more.rise.request?.now == 100 && more.rise.request?.then == 500)

@@ -8,7 +8,7 @@ import Statistics
 import SystemModel
 import Testing
 
-/// What is measured on a real redis-server while the tests run; `make capacity-checks` measures more and longer.
+/// Measurements on a real redis-server during the tests. `make capacity-checks` measures more, and for longer.
 @Suite(
     "The formulas hold on a real server",
     .enabled(
@@ -26,7 +26,7 @@ struct RealServerFormulaTests {
         cases.append((.hash, 200, 40, 100, false))
         try await Self.measurements.withServer { server in
             for (kind, elements, size, keys, expiring) in cases {
-                // A server that gets no processor time gives buffers back meanwhile.
+                // A server that gets no CPU time releases buffers meanwhile.
                 let check = try await nearest(0.03) {
                     try await Self.measurements.memory(
                         server, kind, elements: elements, size: size, keys: keys, expiring: expiring
@@ -42,7 +42,7 @@ struct RealServerFormulaTests {
         try await Self.measurements.withServer { server in
             let snapshot = try await Self.measurements.snapshot(server, size: 1000, keys: 1000).check
             #expect(snapshot.error.magnitude < 0.01)
-            // A server that gets no processor time gives buffers back meanwhile.
+            // A server that gets no CPU time releases buffers meanwhile.
             let connection = try await nearest(0.1) {
                 try await Self.measurements.connection(server, count: 100).check
             }
@@ -56,7 +56,7 @@ struct RealServerFormulaTests {
             try await Self.measurements.appendOnly(server, size: 100, writes: 500).check
         }
         #expect(growth.error.magnitude < 0.001, "\(growth.measured)")
-        // Three to five boundaries of a second lie in four seconds.
+        // Four seconds contain three to five second boundaries.
         let commits = try await nearest(0.35) {
             try await Self.measurements.commits(writes: 20, atRandom: false, seconds: 4).check
         }
@@ -104,7 +104,7 @@ struct RealServerFormulaTests {
         #expect(demand.values.map(\.kind) == [.string])
         #expect(demand.values[0].size.mean == 100)
         let perKey = try #require(demand.server.bytesPerKey)
-        // The reading also sees what else a server has come to hold since its start.
+        // The reading also includes other memory that the server has allocated since its start.
         #expect((perKey / key.value - 1).magnitude < 0.1, "\(perKey), measured \(key.value)")
         #expect(live.directives.contains("cluster-node-timeout=15000"))
         #expect(demand.provenance.contains { $0.path == "keys" && $0.source.hasPrefix("live:") })

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Capacity
 
-/// What `make capacity-checks` measured on real servers, against today's formulas.
+/// Compares the current formulas with the measurements of `make capacity-checks` on real servers.
 @Suite("Memory follows from how each server keeps keys")
 struct StorageLayoutTests {
     @Test("What was measured stays within the error that the report prints: memory 3 %, the rest a tenth")
@@ -33,7 +33,7 @@ struct StorageLayoutTests {
         KeyCosts(Demand(), directives: SizingDirectives(), layout: StorageLayout(version)).keyspace(of: keys, in: slots)
     }
 
-    /// A million keys are 183 in each of 5461 slots: one more makes no table double but its slot's.
+    /// A million keys are 183 in each of 5461 slots. One more key can double only its own slot's table.
     @Test("One table for all keys doubles at once, slots' tables one by one")
     func doubling() {
         let (old, new) = (ServerVersion(.redis, 7, 2), ServerVersion(.redis, 7, 4))

@@ -6,11 +6,11 @@ import Testing
 
 @testable import ClusterModel
 
-/// Acknowledged writes that are gone, and who takes writes meanwhile.
+/// Lost acknowledged writes, and which servers accept writes meanwhile.
 struct DataLossTests {
     private static let load = 100.0
 
-    /// Processes on hosts of their own, or, with `hosts`, where that says.
+    /// Servers on their own hosts, or placed as `hosts` specifies.
     private func model(
         replicas: Int = 0, hosts: [Int]? = nil, _ configure: (inout RedisConf) -> Void = { _ in }
     ) -> SystemModel {
@@ -43,7 +43,7 @@ struct DataLossTests {
     private let kill = Action.kill(.process(0), restartAfter: 1_000_000_000, newAddress: false)
     private let crash = Action.crashNode(.node("h0"), duration: 1_000_000_000)
 
-    /// What one master had been given before the fault: a node timeout and a minute at least.
+    /// The writes that one master received before the fault, over at least a node timeout and a minute.
     private let everything = DataLossTests.load * 62
 
     @Test("a killed server finds in its AOF all that it wrote")
@@ -88,15 +88,15 @@ struct DataLossTests {
 
     @Test("a master that is cut off loses what it acknowledges until it notices, less with min-replicas")
     func cut() {
-        // Master 0 alone on one host; the others are the majority, and go on serving.
+        // Master 0 is alone on one host. The others are the majority, and keep serving.
         let hosts = [0, 1, 1, 1, 1, 1]
         let apart = Action.cutNode(.node("h0"), duration: 15_000_000_000)
         let lost = outcome(model(replicas: 1, hosts: hosts), apart)
-        // It goes on for a node timeout.
+        // It keeps accepting writes for a node timeout.
         #expect(lost.writesLost > 1.5 * Self.load && lost.writesLost < 3.5 * Self.load, "\(lost.writesLost)")
         #expect(lost.recovered && lost.promoted)
         #expect(lost.writesLost == lost.writesLost.rounded(), "writes are whole")
-        // Slots are served again with the promotion, long before the cut ends.
+        // Slots are served again after the promotion, long before the partition ends.
         #expect(lost.anySlotUnserved < 8_000_000_000)
         let careful = model(replicas: 1, hosts: hosts) {
             $0.minReplicasToWrite = 1
@@ -136,7 +136,7 @@ struct DataLossTests {
     func withoutFiles() {
         let cache = { (conf: inout RedisConf) in conf.appendOnly = false }
         #expect(outcome(model(cache), kill)[.shardsEmptied] == 1)
-        // It is back before anybody suspects it, and its replica copies what it has: nothing.
+        // The master is back before any server flags it PFAIL, and its replica copies its empty dataset.
         #expect(outcome(model(replicas: 1, cache), kill)[.shardsEmptied] == 1)
         let late = Action.kill(.process(0), restartAfter: 20_000_000_000, newAddress: false)
         #expect(outcome(model(replicas: 1, cache), late)[.shardsEmptied] == 0)

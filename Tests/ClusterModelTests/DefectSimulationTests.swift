@@ -32,7 +32,7 @@ struct DefectSimulationTests {
         }
     }
 
-    /// Without a word of their master they have data that is too old for ever, unless nobody asks how old it is.
+    /// Replicas that never heard from their master always have data that is too old, unless the age check is disabled.
     @Test func replicasThatNeverSynchronised() {
         let refused = outcome(.refusedReplicas, Self.death)
         #expect(refused.promotions == 0)

@@ -6,12 +6,12 @@ import Testing
 
 @testable import ClusterModel
 
-/// What Nagle's rule holds back while the receiver delays its acknowledgement.
+/// The data that Nagle's algorithm holds back while the receiver delays its acknowledgement.
 struct DelayedAcknowledgementTests {
     private static let millisecond: Int64 = 1_000_000
 
-    /// clusterWriteHandler hands all that has been queued to the kernel in one write; since 7.2 each message in one of
-    /// its own.
+    /// clusterWriteHandler passes all queued messages to the kernel in one write. Since 7.2 each message has its own
+    /// write.
     @Test(arguments: [("redis:7.0", true), ("redis:7.2", false), ("valkey:9.1", false)])
     func `what one iteration queues leaves together up to 7 0, and what comes later waits`(
         engine: String, together: Bool

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// What is told of the end.
+/// The report on the end state.
 struct EndingTests {
     private static func model(placement: [Int], hosts: Int) -> SystemModel {
         var deployment = ProcessDeployment(
@@ -24,7 +24,7 @@ struct EndingTests {
         return (simulation, simulation.replicate(0))
     }
 
-    /// Six hosts bear any loss; once one master is away its successor has nobody behind it.
+    /// Six hosts survive any single loss. Once one master is down, its successor has no replica.
     @Test func theNextLossIsFatalWhereNobodyIsLeft() {
         let model = Self.model(placement: [0, 1, 2, 3, 4, 5], hosts: 6)
         let (simulation, outcome) = Self.end(model, .kill(.process(0), restartAfter: nil, newAddress: false))

@@ -3,7 +3,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// Servers without room for their files.
+/// Servers whose disk is full.
 struct FullDiskTests {
     private static let minute: Int64 = 60_000_000_000
 
@@ -12,7 +12,7 @@ struct FullDiskTests {
         return try PodsReference.simulation([(0, action)], horizon: 300, overrides).replicate(0)
     }
 
-    /// It refuses writes until there is room, and nobody takes them in its place: it answers all the while.
+    /// The master refuses writes until there is room. There is no failover, because it keeps responding.
     @Test func writesAreRefused() throws {
         let outcome = try outcome()
         #expect(outcome.recovered && !outcome.promoted && outcome.anySlotUnserved == Self.minute)
@@ -20,14 +20,14 @@ struct FullDiskTests {
         #expect(endless.obstacle == .diskFull && endless.unservedAtHorizon)
     }
 
-    /// Who promises that each write is on the disk ends; who writes nothing notices nothing.
+    /// A server that must sync each write to disk exits. A server that writes no files is unaffected.
     @Test func whatFollowsFromTheConfiguration() throws {
         #expect(try outcome(["appendfsync=always"]).victims == [0])
         #expect(try outcome(["appendonly=no", "save="]).anySlotUnserved == 0)
     }
 
-    /// Without an AOF it notices at the next snapshot, which with many writes is due within a minute; and hears of new
-    /// room up to 5 s late.
+    /// Without an AOF the server notices at the next snapshot, which is due within a minute under many writes. It
+    /// notices free space up to 5 s late.
     @Test func snapshotsFailLater() throws {
         let action = Action.fillDisk(.pod("redis-app-0"), duration: 2 * Self.minute)
         func outages(_ overrides: [String]) throws -> [Double] {
@@ -40,7 +40,7 @@ struct FullDiskTests {
         #expect(try outages(["environment.load=1000", "stop-writes-on-bgsave-error=no"]).allSatisfy { $0 == 0 })
     }
 
-    /// A start script that asks for the others by name mends what six new addresses at once have broken.
+    /// A start script that resolves its peers by name repairs a cluster in which all six addresses changed at once.
     @Test func refreshedPeersFindEachOther() throws {
         try PodsReference.inParallel { path in
             for isRefreshed in [false, true] {

@@ -7,9 +7,8 @@ import Statistics
 import SystemModel
 import Testing
 
-/// The simulation against real clusters of Redis 7.0.15 on loopback (3 + 3 nodes, node timeout 5 s, idle).
-///
-/// Each file holds the milestones of measured trials, ms after the fault, read from the servers' own logs.
+/// Validates the simulation against real clusters of Redis 7.0.15 on loopback (3 + 3 nodes, node timeout 5 s, idle).
+/// Each file holds the milestones of measured trials in ms after the fault, read from the servers' own logs.
 struct MeasuredTruthTests {
     struct Case: CustomTestStringConvertible, Sendable {
         let file: String
@@ -38,7 +37,8 @@ struct MeasuredTruthTests {
             let simulated = (0..<Self.replications).compactMap { table.time(of: milestone, in: $0) }
                 .map { Double($0) / 1e6 }
             let comment = "seed \(Self.seed), \(example.scenario), \(milestone.name)"
-            // Times compare only what got there: how many did is told apart from it.
+            // Times are compared only for the runs that reached the milestone. The fraction that did is checked
+            // separately.
             let reached = try #require(Proportion(trials.count, of: count)).clopperPearson(confidence: 0.99)
             let expected = try #require(Proportion(simulated.count, of: Self.replications))
                 .clopperPearson(confidence: 0.99)
@@ -71,7 +71,8 @@ struct MeasuredTruthTests {
         URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../models/six-processes").path
     }
 
-    /// Columns by milestone with the number of trials; an empty cell is one that never happened in that trial.
+    /// The columns by milestone, and the number of trials. An empty cell means that the milestone did not occur in that
+    /// trial.
     private static func measured(
         _ file: String
     ) throws -> [(milestone: Milestone, trials: [Double], count: Int)] {

@@ -3,7 +3,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// Containers that the kernel ends for want of memory.
+/// Containers that the kernel kills for lack of memory.
 struct MemoryShortageTests {
     private static let minute: Int64 = 60_000_000_000
 
@@ -19,7 +19,7 @@ struct MemoryShortageTests {
         #expect(story.times("process starts", of: 0).count == 1)
     }
 
-    /// CrashLoopBackOff: 10 s, 20 s, 40 s and so on between one end and the next start, or until that is looked at.
+    /// CrashLoopBackOff: 10 s, 20 s, 40 s and so on from one exit to the next start, or until the kubelet next checks.
     @Test func dataWithoutRoomKillAgainAndAgain() throws {
         let loading = ["environment.process.loading=5s"]
         let ended = try tell(
@@ -31,7 +31,7 @@ struct MemoryShortageTests {
         #expect(endless.outcome.obstacle == .outOfMemory && endless.outcome.unservedAtHorizon)
     }
 
-    /// A replica that was away for too long asks for a full copy, and the master dies of it.
+    /// A replica that was down for too long requests a full resync, which gets the master OOM-killed.
     @Test func aCopyWithoutRoomKillsTheMaster() throws {
         let simulation = try PodsReference.simulation(
             [

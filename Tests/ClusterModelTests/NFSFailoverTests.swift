@@ -5,12 +5,12 @@ import Testing
 
 @testable import ClusterModel
 
-/// Failovers whose saves go to the NFS server, and masters whose storage alone goes away.
+/// Failovers whose saves go to the NFS server, and masters that lose only their storage.
 struct NFSFailoverTests {
     private static let kill = Action.kill(.masters(count: 1), restartAfter: nil, newAddress: false)
 
-    /// Two serial saves between asking and winning: candidate, then voters. Measured 23, 60, 324 and 1101 ms, on a
-    /// machine whose six saves at once took 10 ms more each.
+    /// Two serial saves happen between the vote request and the win: the candidate's, then the voters'. Measured 23,
+    /// 60, 324 and 1101 ms, on a machine where six concurrent saves took 10 ms longer each.
     @Test(arguments: zip([0.03, 5, 50, 200], [0.023, 0.060, 0.324, 1.101]))
     func `an election costs two saves`(rtt: Double, measured: Double) {
         let simulation = NFSWorld(load: 0, rtt: rtt).simulation([(at: 0, action: Self.kill)], until: 15)
@@ -26,12 +26,13 @@ struct NFSFailoverTests {
         let median = quantile(duration, 0.5)
         #expect(median >= 4 * roundTrip && median <= 6 * roundTrip + 0.03, "\(median) s, measured \(measured) s")
         #expect(abs(median - measured) <= 0.04 + 0.12 * measured, "\(median) s, measured \(measured) s")
-        // One save of the winner's before its news leave.
+        // The winner saves once before it announces its promotion.
         let last = quantile(heal, 0.5)
         #expect(last >= 2 * roundTrip && last <= 3 * roundTrip + 0.06, "\(last) s at a round trip of \(rtt) ms")
     }
 
-    /// The dying process holds its bus port while its files close: p90 of the first suspicion 6.36 s, then 5.12 s.
+    /// The dying process holds its bus port while its files close: the p90 of the first PFAIL falls from 6.36 s to 5.12
+    /// s.
     @Test func `slow storage makes the first suspicion earlier and tighter`() {
         var p90: [Double] = []
         for rtt in [0.03, 200] {
@@ -43,8 +44,8 @@ struct NFSFailoverTests {
         #expect(p90[1] > 5 && p90[1] < 5.2, "p90 with 200 ms: \(p90[1]) s")
     }
 
-    /// A server that shuts down has closed its ports when its files are closed. Measured on 7.0.15 whose files took
-    /// round trips of 50 ms: condemned after 7.20 s (30 trials, median), as without them.
+    /// A server that shuts down has already closed its ports when it closes its files. Measured on 7.0.15 with file
+    /// round trips of 50 ms: FAIL after 7.20 s (30 trials, median), the same as without them.
     @Test func `slow storage does not hasten the suspicion of a server that shuts down`() {
         func p90(_ steps: [(at: Double, action: Action)], rtt: Double) -> Double {
             let simulation = NFSWorld(load: 0, rtt: rtt).simulation(steps, until: 9)
@@ -54,12 +55,13 @@ struct NFSFailoverTests {
         let kill = Action.kill(.process(0), restartAfter: nil, newAddress: false)
         let slow = p90([(at: 0, action: terminate)], rtt: 200)
         #expect(slow > 5.9, "p90 with 200 ms: \(slow) s")
-        // A SIGKILL that comes while it still writes finds the ports open.
+        // If SIGKILL arrives while the server is still writing, its ports are still open.
         let killed = p90([(at: 0, action: terminate), (at: 0.15, action: kill)], rtt: 200)
         #expect(killed > 5.1 && killed < 5.4, "p90 where it is killed meanwhile: \(killed) s")
     }
 
-    /// 34 of 34; demoted at most 305 ms after the later of thaw and win.
+    /// Measured in 34 of 34 trials. The demotion came at most 305 ms after the thaw or the election win, whichever was
+    /// later.
     @Test func `a master frozen for long is replaced, demoted at its thaw and resynchronised in full`() {
         let simulation = NFSWorld().outage(.stall, of: .masters(count: 1), for: 16, until: 40)
         for replication in 0..<34 {
@@ -72,7 +74,7 @@ struct NFSFailoverTests {
             #expect(wait >= 0 && wait < 0.305, "\(situation): demoted after \(wait) s")
             #expect(simulation.links[victim].fullSyncs == 1, "\(situation)")
             #expect(simulation.links[victim].partialSyncs == 0, "\(situation)")
-            // The time line is that of a frozen process, counted from the freeze.
+            // The timeline is that of a frozen process, counted from the freeze.
             let suspected = Double(outcome[.firstSuspected]) / 1e9 - (simulation.freezes.first ?? 0)
             #expect(suspected > 4.9 && suspected < 7.7, "\(situation): suspected \(suspected) s after the freeze")
         }
@@ -96,7 +98,8 @@ struct NFSFailoverTests {
             let situation = "seed \(NFSWorld.seed) replication \(replication)"
             #expect(outcome.promotions == 1, "\(situation)")
             #expect(simulation.instants(of: .voteGranted).allSatisfy { $0 > 30 }, "\(situation)")
-            // Whoever reaches a majority blocks before its message leaves, stays mute, and is suspected by others.
+            // A server that reaches the quorum blocks before it sends its message. It stays silent, and others flag it
+            // PFAIL.
             let failed = simulation.instants(of: .failed)
             #expect((failed.first ?? 99) < 12, "\(situation)")
             #expect(simulation.instants(of: .failLearned).allSatisfy { $0 > 30 }, "\(situation)")

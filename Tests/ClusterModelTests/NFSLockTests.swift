@@ -6,9 +6,9 @@ import Testing
 
 @testable import ClusterModel
 
-/// The lock on nodes.conf: who gets it, and when. Every case was measured n of n on knfsd.
+/// The lock on nodes.conf: which server gets it, and when. Every case was measured on knfsd, and held in all trials.
 struct NFSLockTests {
-    /// What a replacement on another host meets, asked again every half second until it starts; s after its first try.
+    /// When a replacement on another host starts, in seconds after its first attempt. It retries every 0.5 s.
     private func wait(
         _ version: Environment.NFS.Version, createdFile: Bool, hostReturnsAfter: Double? = nil, on host: Int16 = 1,
         key: UInt64
@@ -94,7 +94,7 @@ struct NFSLockTests {
         }
     }
 
-    /// The old server's host is cut off, its lease ends, a replacement starts elsewhere; the cut heals.
+    /// The old server's host is cut off, its lease expires, a replacement starts elsewhere, and the partition heals.
     private func doubleWriter(load: Double) -> ClusterSimulation {
         let world = NFSWorld(load: load, hosts: ["a", "b"])
         let simulation = world.simulation([(at: 0, action: NFSWorld.nothing)], until: 0)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// Outages of the NFS server under six processes, against what was measured on 7.0.15.
+/// Outages of the NFS server under six servers, validated against measurements on 7.0.15.
 struct NFSOutageTests {
     static let kinds: [NFSFault] = [.stall, .drop, .restart]
 
@@ -37,11 +37,11 @@ struct NFSOutageTests {
         #expect(abs(quantile(first, 0.1) - 2.15) < 0.1, "p10 \(quantile(first, 0.1))")
         #expect(abs(quantile(first, 0.5) - 2.54) < 0.1, "p50 \(quantile(first, 0.5))")
         #expect(abs(quantile(first, 0.9) - 2.92) < 0.1, "p90 \(quantile(first, 0.9))")
-        // A cut within an fsync freezes those whose fsync it was a second before the others.
+        // If the cut comes during an fsync, the servers in that fsync freeze 1 s before the others.
         #expect(together >= 190, "all six within 0.1 s in \(together) of 200")
     }
 
-    /// 102 of 102 loaded outages of 1 to 30 s.
+    /// Measured in 102 of 102 outages of 1 to 30 s under load.
     @Test(arguments: kinds, [1.0, 3, 8, 12, 20, 30])
     func `six frozen together accuse nobody`(kind: NFSFault, duration: Double) {
         let back = kind == .drop ? 2 * duration + 16 : duration + 6
@@ -52,7 +52,7 @@ struct NFSOutageTests {
             #expect(simulation.instants(of: .failed).isEmpty, "\(situation)")
             #expect(outcome.elections == 0 && outcome.promotions == 0 && outcome.recovered, "\(situation)")
             #expect((0..<6).allSatisfy { simulation.nodes[$0].currentEpoch == 6 }, "\(situation)")
-            // Stray suspicions at the thaw are possible, and gone within 0.6 s.
+            // Stray PFAIL flags are possible at the thaw, and clear within 0.6 s.
             let thawed = simulation.thaws.last ?? 0
             #expect(simulation.instants(of: .suspected).allSatisfy { $0 < thawed + 0.6 }, "\(situation)")
             #expect(
@@ -71,7 +71,7 @@ struct NFSOutageTests {
         }
     }
 
-    /// As measured 3.4, 14, 28 or 56 s after the packet that was lost first, which is the fsync of the next second.
+    /// Measured 3.4, 14, 28 or 56 s after the first lost packet, which is the fsync of the next second.
     @Test(arguments: [(3.0, 3.2...4.5), (8, 13.6...15), (20, 27.4...29), (30, 55.0...58.2)])
     func `dropped packets come back with a retransmission`(duration: Double, range: ClosedRange<Double>) {
         let simulation = NFSWorld().outage(.drop, for: duration, until: 60)

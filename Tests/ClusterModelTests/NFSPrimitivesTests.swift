@@ -5,11 +5,11 @@ import Testing
 
 @testable import ClusterModel
 
-/// What one operation on the NFS server costs, against medians measured on knfsd (ms) with the round trip set by netem.
+/// The cost of one NFS operation, validated against medians measured on knfsd (ms) with the round trip set by netem.
 struct NFSPrimitivesTests {
     private static let roundTrips = [0, 0.2, 5, 50, 200]
 
-    /// Median in ms of an operation done alone, far from the last one.
+    /// The median in ms of an isolated operation, long after the previous one.
     private func median(
         _ world: NFSWorld, _ operation: (inout Storage, Int64) -> Int64
     ) -> Double {
@@ -22,7 +22,7 @@ struct NFSPrimitivesTests {
         return quantile(sample, 0.5)
     }
 
-    /// Within 15 %, or 0.3 ms of a machine that was doing other things too.
+    /// Within 15 %, or within 0.3 ms, because the measuring machine was also doing other work.
     private func expect(_ value: Double, near measured: Double, _ what: String) {
         #expect(abs(value - measured) <= max(0.15 * measured, 0.3), "\(what): \(value) ms, measured \(measured) ms")
     }

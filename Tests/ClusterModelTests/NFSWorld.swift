@@ -4,7 +4,7 @@ import SystemModel
 
 @testable import ClusterModel
 
-/// The measured set-up: six processes of one host, each on its own mount of one NFS server.
+/// The measured setup: six servers on one host, each with its own mount of one NFS server.
 struct NFSWorld {
     var load = 60.0
     var rtt = 0.2
@@ -16,7 +16,7 @@ struct NFSWorld {
     static let second: Int64 = 1_000_000_000
     static let seed: UInt64 = 42
 
-    /// A fault that hits nobody: there is no such process.
+    /// A fault that hits no server, because its target does not exist.
     static let nothing = Action.freeze(.process(99), duration: nil)
 
     static func seconds(_ value: Double) -> Int64 { Int64(value * 1e9) }
@@ -57,7 +57,7 @@ struct NFSWorld {
 }
 
 extension ClusterSimulation {
-    /// Instants in s after the fault at which a process began, or ceased, to wait for storage for long.
+    /// The times, in seconds after the fault, at which a server began or ended a long wait for storage.
     var freezes: [Double] { instants(of: "waits for storage") }
     var thaws: [Double] { instants(of: "storage answers") }
 

@@ -5,9 +5,9 @@ import Testing
 
 @testable import ClusterModel
 
-/// Why a cluster is not well again.
+/// The reasons why a cluster does not recover.
 struct ObstacleTests {
-    /// The promoted replica is the last of its shard, and min-replicas-to-write asks for another.
+    /// The promoted replica is the last server of its shard, and min-replicas-to-write requires another.
     @Test(arguments: [("1", Outcome.Obstacle.tooFewReplicas), ("0", .none)])
     func aMasterWithoutReplicas(needed: String, obstacle: Outcome.Obstacle) throws {
         let path = URL(fileURLWithPath: PodsReference.path).deletingLastPathComponent()

@@ -6,11 +6,11 @@ import Testing
 
 @testable import ClusterModel
 
-/// What becomes of servers that operators tell something.
+/// The effects of operator commands on servers.
 struct OrderTests {
     private static let second: Int64 = 1_000_000_000
 
-    /// Three masters with a replica each, on hosts of their own; replicas stay where they are put.
+    /// Three masters with one replica each, on their own hosts. Replicas don't migrate.
     private func simulation(
         _ steps: [(at: Int64, action: Action)], engine: Engine = .redis70, seconds: Int64 = 30,
         isOnOneHost: Bool = false, nodeTimeout: Int64 = 2000
@@ -34,7 +34,7 @@ struct OrderTests {
         simulation.nodes[p].table.index(of: simulation.processes[q].nodeID) != noPeer
     }
 
-    /// The process whose replica `q` is, as `p` sees it.
+    /// The master of `q` in the view of `p`.
     private func master(_ simulation: ClusterSimulation, of q: Int, seenBy p: Int) -> Int? {
         let table = simulation.nodes[p].table.index(of: simulation.processes[q].nodeID)
         guard table != noPeer else { return nil }
@@ -58,8 +58,8 @@ struct OrderTests {
         #expect(outcome.missing.contains(.replica) && outcome[.serversAway] == 0)
     }
 
-    /// When the other five saw a replica with its new master, s after CLUSTER REPLICATE: eight trials on Redis 7.0.15
-    /// over loopback, with a node timeout of 5 s, asked every 50 ms.
+    /// When the other five servers saw a replica with its new master, in seconds after CLUSTER REPLICATE. Eight trials
+    /// on Redis 7.0.15 over loopback, with a node timeout of 5 s, polled every 50 ms.
     private static let heard = [
         0.05, 0.05, 0.05, 0.18, 0.26, 0.27, 0.29, 0.30, 0.33, 0.38, 0.39, 0.47, 0.48, 0.50,
         0.52, 0.52, 0.52, 0.55, 0.55, 0.57, 0.58, 0.59, 0.59, 0.62, 0.62, 0.81, 1.06, 1.07,
@@ -82,7 +82,7 @@ struct OrderTests {
         }
         #expect(times.count == 500)
         let distance = try #require(KolmogorovSmirnov(Self.heard, times)).distance
-        // The 1 % level.
+        // The critical value at the 1 % level.
         #expect(distance <= 1.63 / Double(Self.heard.count).squareRoot(), "\(distance)")
     }
 
@@ -96,7 +96,7 @@ struct OrderTests {
         #expect(slots(simulation, of: 0, seenBy: 1) == 5461)
     }
 
-    /// Who was not told brings it back after a minute; since 7.2 one word is enough.
+    /// A server that did not get CLUSTER FORGET gossips the node back after a minute. Since 7.2, one FORGET is enough.
     @Test func gossipBringsAForgottenServerBack() {
         let step: (Int64, Action) = (0, .forget(.process(5), by: .process(0)))
         let early = simulation([step], seconds: 50)
@@ -107,12 +107,12 @@ struct OrderTests {
         #expect(knows(late, 0, 5))
         let newer = simulation([step], engine: .init(rawValue: "redis:7.2")!, seconds: 90)
         _ = newer.replicate(0)
-        // Its own master tells it nothing, and it is told of nobody.
+        // Its own master sends it nothing, and it learns of no other node.
         #expect((0..<5).allSatisfy { !knows(newer, $0, 5) })
         #expect(newer.replicate(0).recovered)
     }
 
-    /// Taken out, and put back as somebody else.
+    /// A server is removed, and added again with a new identity.
     @Test(arguments: [false, true])
     func aServerLeavesAndJoins(isHard: Bool) {
         let out: [(at: Int64, action: Action)] = [
@@ -128,11 +128,11 @@ struct OrderTests {
         let joined = back.replicate(0)
         #expect((0..<6).allSatisfy { master(back, of: 5, seenBy: $0) == 2 })
         #expect(joined.recovered && joined.missing.isEmpty && back.role(of: 5) == .replica)
-        // Its storage is used again, as it was.
+        // Running the simulation again reuses its storage and gives the same result.
         #expect(back.replicate(0) == joined)
     }
 
-    /// While others still know its former id at its address.
+    /// The server meets the cluster while others still know its former ID at its address.
     @Test func aServerMeetsThoseWhoHaveNotMissedIt() {
         let simulation = simulation([
             (0, .reset(.process(5), isHard: true)), (0, .meet(.process(5), with: .process(0))),
@@ -155,7 +155,8 @@ struct OrderTests {
         #expect(simulation.replicate(0) == outcome && simulation.replicate(1).recovered)
     }
 
-    /// A master that has given all away follows who got the last slot, with its replica; unless it may not.
+    /// A master that has given away all its slots becomes a replica of the receiver of the last slot, and so does its
+    /// replica, unless migration is disabled.
     @Test func anEmptiedMasterFollows() {
         let step = Action.moveSlots(from: .process(0), to: .process(1), count: nil, duration: 0)
         let kept = simulation([(0, step)])
@@ -168,7 +169,7 @@ struct OrderTests {
         #expect((0..<6).allSatisfy { master(moved, of: 0, seenBy: $0) == 1 && master(moved, of: 3, seenBy: $0) == 1 })
     }
 
-    /// A new master gets its share of all.
+    /// A new master gets its share of the slots from all masters.
     @Test func aMasterIsAdded() {
         let simulation = simulation([
             (0, .reset(.process(5), isHard: false)), (1, .meet(.sameAs(step: 0), with: .process(0))),
@@ -177,14 +178,14 @@ struct OrderTests {
         #expect(simulation.replicate(0).recovered)
         #expect((0..<6).allSatisfy { slots(simulation, of: 5, seenBy: $0) == 4096 })
         #expect(simulation.nodes[0].size == 4 && simulation.role(of: 5) == .master)
-        // It has no replica, and neither has the master that it followed.
+        // The new master has no replica, and neither has its former master.
         #expect(Set(simulation.lonelyServers) == [2, 5])
         let pieces = simulation.slotPieces
         #expect(pieces.map(\.master) == [0, 1, 2, 1, 0, 2])
         #expect(pieces.reduce(0) { $0 + $1.slots.count } == 16384)
         #expect(pieces.dropFirst(3).allSatisfy { $0.origin?.time == 4 * Self.second })
     }
-    /// Its slots leave one by one: the last one comes alone, and who must not migrate stays where it is.
+    /// The slots move one by one, so the last one arrives alone. A server that must not migrate stays where it is.
     @Test(arguments: [false, true])
     func anEmptyMasterGetsAll(mayMigrate: Bool) {
         let kept = simulation([
@@ -199,7 +200,7 @@ struct OrderTests {
         #expect(simulation.nodes[0].isMaster != mayMigrate)
     }
 
-    /// `cluster-blacklist-ttl` says for how long.
+    /// `cluster-blacklist-ttl` sets how long a node stays forgotten.
     @Test func aForgottenServerReturnsWhenItsTimeIsOver() throws {
         let kept = simulation([(0, .forget(.process(4), by: .process(0)))], seconds: 20)
         var model = kept.model

@@ -6,9 +6,9 @@ import Testing
 
 @testable import ClusterModel
 
-/// Networks that are parted: nobody is hit, and everybody goes on.
+/// Network partitions, in which no server is hit and all keep running.
 struct PartitionTests {
-    /// Master 2 is alone with replicas of the others; its own is with the majority.
+    /// Master 2 is isolated with replicas of the other masters. Its own replica is with the majority.
     @Test func theOldMasterStepsDownWhenTheNetworkIsWhole() throws {
         let path = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../models/two-hosts").path
         let second = PodsReference.second

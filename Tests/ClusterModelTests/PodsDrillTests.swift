@@ -5,7 +5,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// `kubectl delete pod redis-app-0` against what was observed on the reference deployment.
+/// `kubectl delete pod redis-app-0`, validated against observations of the reference deployment.
 struct PodsDrillTests {
     /// The observed lines without the times of pings and pongs, sorted by node id.
     static let before = [
@@ -31,7 +31,7 @@ struct PodsDrillTests {
             + "5b53a30a686909e94f5d26fedef4e774ee501883 5",
     ]
 
-    /// What is to be compared of a view: everything but times.
+    /// The parts of a view that are compared: everything except times.
     private func lines(_ view: ClusterView) -> [String] {
         view.nodes.map { node in
             let slots = node.slots.map { "\($0.lowerBound)-\($0.upperBound)" }
@@ -49,7 +49,7 @@ struct PodsDrillTests {
         #expect((0..<6).allSatisfy { simulation.nodes[$0].stateIsOk })
     }
 
-    /// Where the replica is promoted, the end is the observed one, down to the new address.
+    /// If the replica is promoted, the end state matches the observed one, including the new address.
     @Test(arguments: [UInt64(1), 2, 3])
     func endsAsObserved(seed: UInt64) throws {
         let long = PodsReference.fixedReturn(removal: "8s")
@@ -65,8 +65,8 @@ struct PodsDrillTests {
         #expect(outcome[.demoted] > outcome[.promoted] && outcome[.resynchronised] > outcome[.demoted], "seed \(seed)")
     }
 
-    /// The longer the pod takes to go, the likelier the promotion: never where it is back within the node timeout
-    /// (0 of 48 were measured on 7.0.15 after 3 s), always where it is away for twice as long.
+    /// The longer the pod takes to terminate, the likelier the promotion. It never happens if the pod is back within
+    /// the node timeout (0 of 48 trials on 7.0.15 after 3 s), and always if the pod is down for twice as long.
     @Test func promotionDependsOnTheTimeInTerminating() throws {
         let trials = 8
         let promotions = try ["0s", "1s", "2s", "3s", "5s", "8s"].map { removal in
@@ -80,7 +80,7 @@ struct PodsDrillTests {
         #expect(promotions == promotions.sorted(), "\(promotions)")
     }
 
-    /// Not promoted: the master keeps its epoch, its slots and its id, under a new address that all learn.
+    /// Without a promotion, the master keeps its epoch, its slots and its ID, and all servers learn its new address.
     @Test func withoutPromotionOnlyTheAddressChanges() throws {
         let short = PodsReference.fixedReturn(removal: "0s")
         let simulation = try PodsReference.simulation("delete-pod", horizon: 40, short)
@@ -90,7 +90,7 @@ struct PodsDrillTests {
         #expect(lines(simulation.nodes[1].clusterView(simulation.bus)) == expected)
     }
 
-    /// The placement that was observed is one of eight, and a pod made anew goes back to where there are fewer.
+    /// The observed placement is one of eight. A recreated pod returns to the worker that has fewer pods.
     @Test func returnsToItsWorkerWhateverThePlacement() throws {
         var placements: [[Int]] = []
         try PodsReference.withoutPlacement { path in

@@ -5,7 +5,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// What a server finds of its files, and of its address, when its pod or its container starts again.
+/// Which files and which address a server keeps when its pod or its container restarts.
 struct PodsFilesTests {
     private static let delete = Action.deletePod(.pod("redis-app-0"), graceSeconds: nil)
     private static let crash = Action.kill(.pod("redis-app-0"), restartAfter: nil, newAddress: false)
@@ -33,7 +33,8 @@ struct PodsFilesTests {
         { $0.files = [ServerFiles(identity: survival, dataset: survival)] }
     }
 
-    /// Back within 4 s with its files, a master is never replaced; without them it always is, and is nobody's replica.
+    /// A master that is back within 4 s with its files is never replaced. Without them it always is, and does not
+    /// become a replica.
     @Test func podsWithoutTheirFilesAreStrangers() throws {
         let kept = try story(Self.delete, change: lasting(.volume))
         #expect(kept.outcome.recovered && kept.outcome.promotions == 0)
@@ -44,8 +45,8 @@ struct PodsFilesTests {
         #expect(!lost.outcome.unservedAtHorizon)
     }
 
-    /// A container's own layer goes with the container. At its old address the others find somebody else: they forget
-    /// the address, suspect nobody, and the slots stay without a master.
+    /// A container's writable layer is lost with the container. The other servers find a different node at the old
+    /// address. They forget the address and flag no node PFAIL, so the slots stay without a master.
     @Test func crashesTakeOnlyWhatTheContainerHad() throws {
         #expect(try story(Self.crash, change: lasting(.pod)).outcome.recovered)
         let lost = try story(Self.crash, change: lasting(.container))
@@ -53,7 +54,7 @@ struct PodsFilesTests {
         #expect(lost.outcome.obstacle == .filesLost)
     }
 
-    /// An emptyDir in memory is empty after a boot, one on a disk is not.
+    /// An in-memory emptyDir is empty after a reboot; one on a disk is not.
     @Test func machinesThatBootTakeWhatWasInMemory() throws {
         let reboot = Action.crashNode(.node("node1"), duration: PodsReference.second)
         let boot = ["environment.kubernetesTimings.reboot=1s"]
@@ -61,7 +62,7 @@ struct PodsFilesTests {
         #expect(try story(reboot, boot, change: lasting(.memory)).times("finds no nodes.conf").count == 3)
     }
 
-    /// On its worker's network a pod that returns there is found where it was. No two of them share a worker.
+    /// A pod on the host network that returns to its worker has the same address. No two such pods share a worker.
     @Test func podsOnTheHostsNetworkKeepItsAddress() throws {
         let host = try story(Self.delete) { deployment in
             deployment.changeRoster { roster in roster.changeSets { $0.template.spec.hostNetwork = true } }
@@ -80,7 +81,7 @@ struct PodsFilesTests {
         #expect(pod.times("Running and Ready at 10.244.1.77", of: 0).isEmpty)
     }
 
-    /// A ReplicaSet does not wait for the end of the old pod before it makes the next.
+    /// A ReplicaSet creates the new pod without waiting for the old one to terminate.
     @Test func successorsOfDeploymentsAreSooner() throws {
         let slow = ["environment.kubernetesTimings.removal=2s"]
         let set = try story(Self.delete, slow) { _ in }
@@ -91,7 +92,7 @@ struct PodsFilesTests {
         #expect(try ready(set) - ready(deployment) > 1.5)
     }
 
-    /// Pods that don't run when the rehearsal begins have long been replaced as masters, and stay away.
+    /// Pods that are not running when the simulation begins were replaced as masters long ago, and stay down.
     @Test func clustersThatAreShortOfServers() throws {
         let again = Action.kill(.pod("redis-app-1"), restartAfter: nil, newAddress: false)
         let whole = try story(again) { _ in }
@@ -99,7 +100,7 @@ struct PodsFilesTests {
         let short = try story(again, down: [0])
         #expect(short.outcome.recovered && short.outcome.missing.contains(.replica))
         #expect(short.outcome.promotions == 0)
-        // Its replica was promoted before, and there is no other.
+        // The master's replica was already promoted, and there is no other.
         let successor = try story(.deletePod(.replicas(count: 3), graceSeconds: 0), down: [0])
         #expect(successor.times("process starts", of: 0).isEmpty)
     }

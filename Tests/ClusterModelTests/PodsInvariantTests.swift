@@ -5,8 +5,8 @@ import Testing
 
 @testable import ClusterModel
 
-/// Random faults of pods and machines, all of which end: what must never happen doesn't, and afterwards the cluster
-/// works again, or the obstacle has a name.
+/// Random temporary faults of pods and workers. No invariant is violated, and afterwards the cluster either works again
+/// or has a named obstacle.
 struct PodsInvariantTests {
     private static let second = 1_000_000_000.0
 
@@ -64,14 +64,14 @@ struct PodsInvariantTests {
         #expect(pods.allSatisfy { $0.ready && $0.phase == .running }, context)
     }
 
-    /// Addresses with more than one living process.
+    /// Addresses with more than one live process.
     private func sharedAddresses(_ simulation: ClusterSimulation) -> [String] {
         let living = (0..<6).filter { simulation.processes[$0].isAlive }
             .map { simulation.bus.addresses[Int(simulation.network.addresses[$0])].ip }
         return living.filter { address in living.count { $0 == address } > 1 }
     }
 
-    /// Living processes whose pod does not run, whose machine has no power, or whose address is another machine's.
+    /// Live processes whose pod is not running, whose worker has no power, or whose address belongs to another worker.
     private func misplaced(_ simulation: ClusterSimulation, _ world: PodWorld) -> [Int] {
         (0..<6).filter { p in
             guard simulation.processes[p].isAlive else { return false }
@@ -84,7 +84,7 @@ struct PodsInvariantTests {
         }
     }
 
-    /// Pods that came into being while a lower ordinal was missing, neither then nor a moment ago being complete.
+    /// Pods that were created while a lower ordinal was not Running and Ready, either at that time or a moment earlier.
     private func createdOutOfOrder(_ before: [PodWorld.PodRecord], _ now: [PodWorld.PodRecord]) -> [Int] {
         now.indices.filter { p in
             guard before[p].phase == .absent, now[p].phase != .absent else { return false }

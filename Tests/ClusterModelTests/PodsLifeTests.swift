@@ -5,12 +5,12 @@ import Testing
 
 @testable import ClusterModel
 
-/// Containers that end, pods that are deleted, roll-outs and returns.
+/// Container exits, pod deletions, rollouts and restarts.
 struct PodsLifeTests {
     private func kill(_ pod: String) -> Action { .kill(.pod(pod), restartAfter: nil, newAddress: false) }
 
-    /// Same pod, same address; 0, 10 and 20 s of back-off, looked at every 10 to 16 s, and what relist, registry and
-    /// start take.
+    /// The pod and its address stay the same. The back-off is 0, 10 and 20 s and is checked every 10 to 16 s. The
+    /// relist, the registry and the start add to that.
     @Test func containersRestartInPlaceWithBackOff() throws {
         let simulation = try PodsReference.simulation(
             [(0, kill("redis-app-5")), (30, kill("redis-app-5")), (70, kill("redis-app-5"))], horizon: 120)
@@ -39,8 +39,8 @@ struct PodsLifeTests {
         }
     }
 
-    /// A pod is Ready after as many answers as its probe asks for, and the next one's turn comes when it has been for
-    /// as long as the set wants; v1.17 doesn't know the latter.
+    /// A pod is Ready after as many successes as its probe requires. The next pod's turn comes once it has been Ready
+    /// for as long as the StatefulSet requires, which v1.17 does not support.
     @Test(arguments: [("1.36", 20.0), ("1.17", 0.0)])
     func aRollingRestartWaitsForReadiness(version: String, minimum: Double) throws {
         let probe = "          readinessProbe: {periodSeconds: 5, initialDelaySeconds: 10, successThreshold: 3}\n"
@@ -75,7 +75,7 @@ struct PodsLifeTests {
         #expect(story.outcome.promoted && story.outcome.recovered)
     }
 
-    /// The old master finds its successor by the node id in its nodes.conf, and follows it.
+    /// The old master finds its successor by the node ID in its nodes.conf, and becomes its replica.
     @Test func aMasterReturnsAsAReplica() throws {
         let simulation = try PodsReference.simulation("master-returns", horizon: 120)
         for replication in 0..<3 {
@@ -87,7 +87,7 @@ struct PodsLifeTests {
         }
     }
 
-    /// Everybody learns the replica's new address, and nobody is promoted.
+    /// All servers learn the replica's new address, and none is promoted.
     @Test func aReplicaReturnsUnderANewAddress() throws {
         let simulation = try PodsReference.simulation("replica-returns", horizon: 60)
         for replication in 0..<3 {
@@ -103,8 +103,8 @@ struct PodsLifeTests {
         }
     }
 
-    /// From the last ordinal down, each Running and Ready before the next is deleted; masters are promoted on the way,
-    /// and what the pods that are back by then see is counted.
+    /// Pods are deleted from the last ordinal down, each after the previous one is Running and Ready. Replicas are
+    /// promoted along the way, and the observations of pods that are already back are counted.
     @Test func aRollingRestartGoesFromTheLastToTheFirst() throws {
         let simulation = try PodsReference.simulation("rolling-restart", horizon: 240)
         let story = simulation.tell(1)
@@ -147,7 +147,7 @@ struct PodsLifeTests {
         }
     }
 
-    /// redis-cli --cluster create: slots, epochs and replicas as it gives them, learnt by all.
+    /// All servers learn the slots, epochs and replicas that redis-cli --cluster create assigns.
     @Test(arguments: [UInt64(1), 2, 3])
     func createsTheCluster(seed: UInt64) throws {
         let simulation = try PodsReference.simulation("create", horizon: 40, seed: seed)
@@ -168,8 +168,8 @@ struct PodsLifeTests {
         }
     }
 
-    /// Four masters ask for eight pods, and there are six volumes: two pods never start. The others have never met
-    /// them, keep their volumes while they are away themselves, and are well without them.
+    /// Four masters need eight pods, but there are six volumes, so two pods never start. The other servers have never
+    /// met them, keep their own volumes while they are down, and are healthy without them.
     @Test func podsThatNeverStartAreNobodysFailure() throws {
         let simulation = try PodsReference.simulation("delete-pod", horizon: 120, ["cluster.masters=4"])
         let stuck = [
@@ -183,7 +183,7 @@ struct PodsLifeTests {
             #expect(simulation.pods?.stuckPods == stuck)
             #expect(outcome.missing == [.pod, .replica])
         }
-        // Masters 2 and 3 were to have pods 6 and 7.
+        // Pods 6 and 7 would have been the replicas of masters 2 and 3.
         let lonely = ["redis-app-2", "redis-app-3"].map { "\($0) has no replica in sync" }
         #expect(simulation.tell(0).missing == stuck + lonely)
     }

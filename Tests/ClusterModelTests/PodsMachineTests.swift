@@ -5,7 +5,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// Workers and the control plane that vanish, and come back.
+/// Workers and the control plane that fail and come back.
 struct PodsMachineTests {
     private func world(_ simulation: ClusterSimulation) throws -> PodWorld { try #require(simulation.pods) }
 
@@ -42,8 +42,8 @@ struct PodsMachineTests {
         }
     }
 
-    /// 1.17 leaves a node named master out of its count: with both workers gone nothing is evicted. Now it counts, and
-    /// the second worker's pods go 10 s after the first's.
+    /// 1.17 does not count a node named master, so nothing is evicted when both workers are gone. Current releases
+    /// count it, and evict the second worker's pods 10 s after the first's.
     @Test(arguments: [("1.17", 0), ("current", 6)])
     func losingBothWorkersStopsEvictionsIn117(release: String, evicted: Int) throws {
         let simulation = try PodsReference.simulation(
@@ -56,13 +56,13 @@ struct PodsMachineTests {
         #expect(story.times("evictions are stopped").isEmpty == (evicted > 0))
     }
 
-    /// Workers that are lost together are found silent within a second.
+    /// Settings with which workers that are lost together are detected within 1 s.
     private static let quickMonitor = [
         "kubernetes=current", "environment.kubernetesTimings.leaseRenew=1ms",
         "environment.kubernetesTimings.nodeMonitorPeriod=1s",
     ]
 
-    /// Each zone has a limiter of its own: the second worker's pods need not wait for the first's token.
+    /// Each zone has its own rate limiter, so the second worker's pods need not wait for the first's token.
     @Test(arguments: [("", 10.0...12), ("    topology.kubernetes.io/zone: b\n", 0...2)])
     func workersOfDifferentZonesDoNotWaitForEachOther(label: String, apart: ClosedRange<Double>) throws {
         let labels = "  name: node2\n  labels:\n"
@@ -76,7 +76,7 @@ struct PodsMachineTests {
         }
     }
 
-    /// Three workers of a small zone's four are lost: nobody of theirs is evicted, until the fourth is lost, too.
+    /// Three of a small zone's four workers are lost. Their pods are not evicted until the fourth is lost too.
     @Test func aZoneThatIsPartlyLostWaitsUntilItIsWhollyLost() throws {
         var model = try ModelReader.read(directory: PodsReference.path, overrides: Self.quickMonitor).model
         guard case .kubernetes(var deployment) = model.deployment else { return }
@@ -97,7 +97,7 @@ struct PodsMachineTests {
         #expect(evictions.count == 6 && evictions.allSatisfy { $0 > 435 }, "\(evictions)")
     }
 
-    /// When a worker returns, the timers of the other begin anew.
+    /// When a worker returns, the other worker's timers restart.
     @Test func aReadyNodeStartsTheTimersAgain() throws {
         let simulation = try PodsReference.simulation(
             [
@@ -123,7 +123,7 @@ struct PodsMachineTests {
         #expect([0, 3, 5].map { pods[$0].address }.sorted() == ["10.244.1.81", "10.244.1.82", "10.244.1.83"])
     }
 
-    /// One after another, each Running and Ready before the next: 0, 3, 5.
+    /// Pods 0, 3 and 5 are recreated in order, each Running and Ready before the next.
     @Test func aRebootAfterTheEvictionMakesThePodsAnewInOrder() throws {
         let simulation = try PodsReference.simulation(
             [(0, .crashNode(.node("node1"), duration: 400 * PodsReference.second))], horizon: 700,
@@ -151,8 +151,8 @@ struct PodsMachineTests {
         #expect(pods.allSatisfy { $0.ready && $0.incarnation == 0 })
     }
 
-    /// A master and its replica under new addresses: where the replica learns its master's by gossip alone, it follows
-    /// the old one for good, as servers before 8.0 do.
+    /// A master and its replica get new addresses. A replica that learns its master's address only by gossip keeps
+    /// using the old one forever, as servers before 8.0 do.
     @Test func aReplicaMayFollowAnAddressThatIsNobodys() throws {
         let simulation = try PodsReference.simulation(
             [(0, .crashNode(.node("node2"), duration: 20 * PodsReference.second))], horizon: 150,
@@ -164,7 +164,7 @@ struct PodsMachineTests {
         #expect(stranded > 0 && synchronised > 0 && stranded + synchronised == 8, "\(stranded), \(synchronised)")
     }
 
-    /// Power and network are two things: a machine is back when it has both.
+    /// Power and network are independent: a worker is back when it has both.
     @Test func aShortOutageEndsNoLongerOne() throws {
         func returns(_ steps: [(at: Double, action: Action)]) throws -> [Double] {
             let reboot = "environment.kubernetesTimings.reboot=10s"
@@ -190,8 +190,8 @@ struct PodsMachineTests {
         #expect(pods[0].address == "10.244.1.77")
     }
 
-    /// The kubelet that hears again within a minute ends what was deleted meanwhile, all at once; the controller makes
-    /// it anew in order.
+    /// The kubelet regains contact within a minute, and stops all pods that were deleted meanwhile at once. The
+    /// controller recreates them in order.
     @Test func aLongCutEndsAllPodsAtOnce() throws {
         let simulation = try PodsReference.simulation(
             [(0, .cutNode(.node("node1"), duration: 400 * PodsReference.second))], horizon: 700)
@@ -207,8 +207,8 @@ struct PodsMachineTests {
 
     // MARK: OrderedReady
 
-    /// app-0, Terminating on a lost worker, keeps app-1 on the living one from being made anew; under Parallel it
-    /// doesn't, and lower ordinals are repaired under both.
+    /// app-0 is Terminating on a lost worker, and keeps app-1 on the healthy worker from being recreated. Under
+    /// Parallel it doesn't. Lower ordinals are repaired under both policies.
     @Test func aStuckOrdinalBlocksTheHigherOnes() throws {
         let blocked: [(at: Double, action: Action)] = [
             (0, .crashNode(.node("node1"), duration: nil)), (360, .deletePod(.pod("redis-app-1"), graceSeconds: nil)),
@@ -247,7 +247,8 @@ struct PodsMachineTests {
         #expect(story.times("NotReady").isEmpty)
     }
 
-    /// A hard mount whose server is away hangs, and without an API server nobody is told: either way the object stays.
+    /// A hard mount hangs while its server is down, and without an API server the deletion is never reported. Either
+    /// way the Pod object stays.
     @Test(arguments: [
         (1.3, Action.crashNode(.node("master"), duration: 50 * PodsReference.second), 61.3),
         (0.05, .nfs(.stall, .all, duration: 60 * PodsReference.second), 60.0),

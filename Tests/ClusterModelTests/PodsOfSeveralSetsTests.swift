@@ -6,7 +6,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// Several StatefulSets under one cluster: each is looked after by itself.
+/// A cluster of several StatefulSets, each of which is managed independently.
 @Suite("Pods of several StatefulSets")
 struct PodsOfSeveralSetsTests {
     private static let path = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
@@ -62,7 +62,7 @@ struct PodsOfSeveralSetsTests {
         #expect(common.count == 2 && common.allSatisfy { $0 < 5 }, "\(common)")
     }
 
-    /// Nothing makes one set wait for the other: a leader and its follower are away together.
+    /// Neither StatefulSet waits for the other, so a leader and its follower are down together.
     @Test("A rolling restart goes through all sets at the same time, through each from the last to the first")
     func rollingRestart() throws {
         let simulation = try simulation([(0, .rollingRestart())], horizon: 400)

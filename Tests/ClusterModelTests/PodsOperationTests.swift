@@ -3,9 +3,9 @@ import Testing
 
 @testable import ClusterModel
 
-/// What operators do one after the other.
+/// Sequences of operator actions.
 struct PodsOperationTests {
-    /// While nobody has taken over nobody is the successor; the successor of the successor may be the first again.
+    /// There is no successor until a replica has taken over. The successor's successor may be the original master.
     @Test func theSuccessorIsWhoeverServesNow() throws {
         let second = PodsReference.second
         let simulation = try PodsReference.simulation(
@@ -20,7 +20,7 @@ struct PodsOperationTests {
         #expect(simulation.faults.targets == [[0], [], [replica], [0]])
     }
 
-    /// Without workers all pods wait; they come back where one takes them again.
+    /// Without workers all pods are Pending. They come back once a worker accepts them again.
     @Test(arguments: [true, false])
     func podsComeBackAfterUncordon(isUncordoned: Bool) throws {
         let nodes = Target.union([.node("node1"), .node("node2")])

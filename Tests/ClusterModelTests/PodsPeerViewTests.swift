@@ -4,7 +4,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// What TCP shows a peer when a process, a pod or a host is gone.
+/// What a peer sees over TCP when a process, a pod or a host is gone.
 struct PodsPeerViewTests {
     /// app-0 and app-3 are on node1, app-1 on node2.
     private let neighbours = [1, 3]
@@ -31,7 +31,7 @@ struct PodsPeerViewTests {
         return simulation.nodes[p].table.peers[Int(index)].link == .connected
     }
 
-    /// The sandbox stands: established connections end at once, connects are refused at once.
+    /// The sandbox remains, so established connections close at once and new ones are refused at once.
     @Test func aDeadProcessRefuses() throws {
         let kill = Action.kill(.pod("redis-app-0"), restartAfter: nil, newAddress: false)
         let (simulation, address) = try after(0.7, kill)
@@ -61,7 +61,8 @@ struct PodsPeerViewTests {
         }
     }
 
-    /// No kernel says goodbye; under vxlan nobody answers for the lost machine either, under host-gw its neighbours do.
+    /// No kernel closes the connections. Under vxlan nothing answers for the lost worker either; under host-gw its
+    /// neighbours do.
     @Test(arguments: ["vxlan", "host-gw"])
     func aLostMachineIsSilent(backend: String) throws {
         let crash = Action.crashNode(.node("node1"), duration: nil)
@@ -75,7 +76,7 @@ struct PodsPeerViewTests {
         }
     }
 
-    /// A machine that boots has forgotten nothing but its pods' addresses: EHOSTUNREACH after 3 s.
+    /// A rebooted worker no longer has its pods' addresses, so connections get EHOSTUNREACH after 3 s.
     @Test func aRebootedMachineAnswersForItsOldPods() throws {
         let crash = Action.crashNode(.node("node1"), duration: 20 * PodsReference.second)
         let (simulation, address) = try after(32, crash, ["environment.kubernetesTimings.reboot=10s"])
@@ -83,7 +84,8 @@ struct PodsPeerViewTests {
         #expect(answer.acceptor < 0 && answer.at == simulation.now + 3 * PodsReference.second)
     }
 
-    /// Behind a cut the process lives on: its worker's pods reach it, the others' packets vanish.
+    /// Behind a partition the process keeps running. Pods on its worker reach it, and packets from other pods are
+    /// dropped.
     @Test func aCutOffMachineIsSilentToTheOthersOnly() throws {
         let (simulation, address) = try after(1, .cutNode(.node("node1"), duration: nil))
         #expect(connect(simulation, from: 1, to: address) == nil)

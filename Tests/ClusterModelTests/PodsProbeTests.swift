@@ -3,12 +3,12 @@ import Testing
 
 @testable import ClusterModel
 
-/// Liveness and startup probes: whom the kubelet restarts, and when.
+/// Liveness and startup probes: which containers the kubelet restarts, and when.
 struct PodsProbeTests {
     private static let ping = "exec: {command: [redis-cli, ping]}"
     private static let pong = "exec: {command: [sh, -c, \"redis-cli ping | grep PONG\"]}"
 
-    /// The reference deployment with further fields of its container.
+    /// The reference deployment with additional container fields.
     private func tell(
         _ fields: String, _ timeline: [(at: Double, action: Action)], horizon: Int64, _ overrides: [String] = [],
         kubernetes: String = "current"
@@ -25,7 +25,7 @@ struct PodsProbeTests {
     private let frozen: [(at: Double, action: Action)] = [(0, .freeze(.pod("redis-app-0"), duration: nil))]
     private let failure = "its liveness probe has failed"
 
-    /// Three tries of a second each, 5 s apart; then SIGTERM, which a stopped process does not heed.
+    /// Three attempts of 1 s each, 5 s apart. Then comes SIGTERM, which a stopped process does not act on.
     @Test(arguments: [("", 20.0), (", terminationGracePeriodSeconds: 3", 3.0)])
     func aServerThatHangsIsRestarted(grace: String, seconds: Double) throws {
         let story = try tell("livenessProbe: {\(Self.ping), periodSeconds: 5\(grace)}", frozen, horizon: 90)
@@ -39,8 +39,8 @@ struct PodsProbeTests {
         #expect(story.outcome.recovered)
     }
 
-    /// The kernel accepts connections in the server's stead; the kubelets of 1.17 wait for a command as long as it
-    /// takes, unless it has an end of its own.
+    /// The kernel accepts connections on the server's behalf. The kubelet of 1.17 waits for a command indefinitely,
+    /// unless the command has its own timeout.
     @Test(arguments: [
         ("tcpSocket: {port: 6379}", "current", 0), (ping, "1.17", 0),
         ("exec: {command: [timeout, \"5\", redis-cli, ping]}", "current", 1),
@@ -52,8 +52,8 @@ struct PodsProbeTests {
         #expect(story.times(failure, of: 0).count == restarts)
     }
 
-    /// A server that loads for a minute is stopped after ten seconds, again and again: the shard is lost for good.
-    /// Where -LOADING counts as an answer, or a startup probe waits for long enough, it comes back.
+    /// A server that loads for a minute is killed after 10 s, again and again, so the shard is lost permanently. It
+    /// comes back if the probe accepts -LOADING, or if a startup probe waits long enough.
     @Test(arguments: [
         ("livenessProbe: {\(pong), periodSeconds: 5}", false), ("livenessProbe: {\(ping), periodSeconds: 5}", true),
         (
@@ -71,7 +71,7 @@ struct PodsProbeTests {
         #expect(story.outcome.obstacle == (recovers ? .none : .stoppedByProbe))
     }
 
-    /// Until the startup probe has passed nobody asks whether the pod is Ready.
+    /// The readiness probe does not run until the startup probe has passed.
     @Test func readinessWaitsForTheStartupProbe() throws {
         let fields =
             "readinessProbe: {\(Self.ping)}\nstartupProbe: {\(Self.pong), periodSeconds: 5, failureThreshold: 20}"
@@ -84,7 +84,7 @@ struct PodsProbeTests {
         #expect(ready >= passed && ready < passed + 1)
     }
 
-    /// Storage that is away for longer than the probe allows costs a restart; a shorter wait costs none.
+    /// A storage outage that is longer than the probe allows causes a restart. A shorter one does not.
     @Test(arguments: [(60.0, true), (8.0, false)])
     func aServerThatWaitsForStorage(stall: Double, restarts: Bool) throws {
         let story = try tell(
@@ -93,7 +93,7 @@ struct PodsProbeTests {
         #expect(story.times(failure).isEmpty != restarts)
     }
 
-    /// A probe that asks for the cluster's state turns one lost majority into restarts of all.
+    /// With a probe that checks the cluster state, one lost quorum restarts all servers.
     @Test func aProbeThatAsksForTheState() throws {
         let probe = "exec: {command: [sh, -c, \"redis-cli cluster info | grep cluster_state:ok\"]}"
         let story = try tell(

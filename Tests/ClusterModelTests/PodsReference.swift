@@ -4,14 +4,14 @@ import SystemModel
 
 @testable import ClusterModel
 
-/// The reference deployment, as it ships, with what a test changes.
+/// The reference deployment as it ships, with a test's changes.
 enum PodsReference {
     static let second: Int64 = 1_000_000_000
 
     static let path = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent().appendingPathComponent("models/two-nodes-six-pods").path
 
-    /// Nothing by chance about how long a pod takes to come back: 100 ms of sandbox, `removal`, 3 s of start.
+    /// A fixed time for a pod to come back: 100 ms for the sandbox, `removal`, and 3 s for the start.
     static func fixedReturn(removal: String) -> [String] {
         [
             "environment.kubernetesTimings.removal=\(removal)", "environment.kubernetesTimings.podStart=3s",
@@ -19,10 +19,10 @@ enum PodsReference {
         ]
     }
 
-    /// environment.yaml's pods with their nodes.
+    /// The pods in environment.yaml with their workers.
     static let pins = zip(0..., [1, 2, 2, 1, 2, 1]).map { "      redis-app-\($0): node\($1)\n" }.joined()
 
-    /// The scheduler places the pods anew in each replication.
+    /// The scheduler places the pods anew in each run.
     static func withoutPlacement<Result>(_ body: (String) throws -> Result) throws -> Result {
         try withModel("environment.yaml", replacing: "    placement:\n" + pins, by: "", body)
     }
@@ -34,7 +34,7 @@ enum PodsReference {
             by: "  replicas: 6\n  podManagementPolicy: Parallel\n", body)
     }
 
-    /// - Parameter horizon: seconds; nil is the scenario's own.
+    /// - Parameter horizon: in seconds; nil uses the scenario's own.
     static func simulation(
         _ name: String, horizon: Int64? = nil, _ overrides: [String] = [], seed: UInt64 = 1, path: String = path
     ) throws -> ClusterSimulation {
@@ -44,7 +44,7 @@ enum PodsReference {
         return ClusterSimulation(model: loaded.model, scenario: scenario, seed: seed)
     }
 
-    /// Steps of a test's own; times in seconds.
+    /// Simulates a test's own steps. Times are in seconds.
     static func simulation(
         _ timeline: [(at: Double, action: Action)], horizon: Int64, _ overrides: [String] = [], seed: UInt64 = 1,
         path: String = path
@@ -79,7 +79,7 @@ enum PodsReference {
 }
 
 extension Story {
-    /// Seconds of each line about a pod (-1: about a machine) that contains the text.
+    /// The times in seconds of the lines about a pod (or about a worker, for -1) that contain the text.
     func times(_ text: String, of process: Int? = nil) -> [Double] {
         lines.filter { $0.text.contains(text) && (process == nil || $0.process == process) }
             .map { Double($0.time) / 1e9 }

@@ -3,7 +3,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// Kubelets and the control plane look again, hear again and give up in their own time.
+/// The timers by which kubelets and the control plane poll, reconnect and give up.
 struct PodsRhythmTests {
     private let kill = Action.kill(.pod("redis-app-0"), restartAfter: nil, newAddress: false)
 
@@ -15,7 +15,7 @@ struct PodsRhythmTests {
         }
     }
 
-    /// Those that are evicted together go together, or one round later.
+    /// Pods that are evicted together are removed together, or one round later.
     @Test func objectsGoInRounds() throws {
         let simulation = try PodsReference.simulation([(0, .drain(.node("node1")))], horizon: 30)
         for replication in 0..<5 {
@@ -36,7 +36,7 @@ struct PodsRhythmTests {
         #expect(first.contains { $0 > 420 })
     }
 
-    /// The object does not wait for the kubelet, however long that takes to clean up.
+    /// The Pod object is removed without waiting for the kubelet, however long its cleanup takes.
     @Test func aForcedPodIsReplacedAtOnce() throws {
         let force = Action.deletePod(.pod("redis-app-0"), graceSeconds: 0)
         let simulation = try PodsReference.simulation(
@@ -57,7 +57,7 @@ struct PodsRhythmTests {
         #expect(try bound("1.17").isEmpty)
     }
 
-    /// Its cloud knows that the machine is gone, and nobody waits until it answers.
+    /// The cloud provider knows that the worker is gone, so nothing waits for it to respond.
     @Test(arguments: [("aws:///eu-central-1a/i-0123", true), ("k3s://node1", false)])
     func aMachineOfACloudIsRemoved(identity: String, isRemoved: Bool) throws {
         let bound = try PodsReference.withModel(
@@ -71,7 +71,7 @@ struct PodsRhythmTests {
         #expect(bound.count == (isRemoved ? 1 : 0) && bound.allSatisfy { (70...135).contains($0) })
     }
 
-    /// Linux's NFS client gives a connection up after three minutes without a word.
+    /// Linux's NFS client gives up a connection after 3 minutes of silence.
     @Test func longCutsOfNFSEndWithANewConnection() {
         let second = Double(PodsReference.second)
         func waits(after length: Double) -> Double {

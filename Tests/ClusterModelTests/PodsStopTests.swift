@@ -5,7 +5,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// What stands between the deletion of a pod and the end of its server: preStop hooks, and shells.
+/// The delays between a pod's deletion and its server's exit: preStop hooks and shells.
 struct PodsStopTests {
     /// The times in seconds at which pod `p` is Terminating, gets SIGTERM and exits.
     private func end(of p: Int, _ stop: ContainerStop) throws -> (
@@ -27,7 +27,7 @@ struct PodsStopTests {
 
     private struct NoPods: Error {}
 
-    /// The reference's grace period is 20 s. The hook may use it all, and leaves two seconds at least.
+    /// The reference's grace period is 20 s. The hook may use all of it, and the server still gets at least 2 s.
     @Test(arguments: [(5.0, 5.0), (30, 20)])
     func sleeping(seconds: Double, until term: Double) throws {
         let end = try end(of: 3, ContainerStop(hook: [.sleep(Int64(seconds * 1e9), afterFailover: false)]))
@@ -36,7 +36,7 @@ struct PodsStopTests {
         #expect(end.exit - sent < 2.01)
     }
 
-    /// The role goes over before SIGTERM comes; the hook need not wait for it if it sleeps long enough.
+    /// The role is handed over before SIGTERM. The hook need not wait for that if it sleeps long enough.
     @Test(arguments: [
         ContainerStop.handover, [.failover(.plain), .sleep(5_000_000_000, afterFailover: false)],
         [.failover(.force), .sleep(5_000_000_000, afterFailover: true)],
@@ -48,7 +48,7 @@ struct PodsStopTests {
         #expect(end.story.outcome.promoted && end.story.outcome.recovered)
     }
 
-    /// Replicas have nobody to ask: only a hook that sleeps anyway keeps them.
+    /// Replicas have no role to hand over, so only a hook that always sleeps delays them.
     @Test func replicasNeedNoTakeover() throws {
         let hook: [ContainerStop.HookStep] = [
             .failover(.plain), .sleep(5_000_000_000, afterFailover: true), .awaitTakeover,
@@ -58,14 +58,14 @@ struct PodsStopTests {
         #expect(!end.story.outcome.promoted)
     }
 
-    /// A hook that means itself: the replica takes its master's role, and is gone.
+    /// A hook that sends the failover to its own server: the replica takes its master's role, and then exits.
     @Test func misdirectedFailover() throws {
         let hook: [ContainerStop.HookStep] = [.failoverOfItself(.plain), .sleep(5_000_000_000, afterFailover: false)]
         #expect(try end(of: 3, ContainerStop(hook: hook)).story.times("wins the election", of: 3).count == 1)
         #expect(try end(of: 0, ContainerStop(hook: hook)).story.times("sent to itself", of: 0).isEmpty)
     }
 
-    /// The server goes on for the whole grace period, and is killed.
+    /// The server keeps running for the whole grace period, and is then killed.
     @Test func aShellThatStays() throws {
         let end = try end(of: 3, ContainerStop(signalReachesServer: false))
         #expect(end.story.times("SIGTERM ends with the shell", of: 3).count == 1)

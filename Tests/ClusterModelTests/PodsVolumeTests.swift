@@ -6,9 +6,9 @@ import Testing
 
 @testable import ClusterModel
 
-/// Pods whose volumes are made on demand, in one zone each.
+/// Pods with dynamically provisioned volumes, each bound to one zone.
 struct PodsVolumeTests {
-    /// The reference with disks of a cloud in place of NFS, its workers in these zones, and node1 drained.
+    /// The reference with cloud disks instead of NFS, its workers in these zones, and node1 drained.
     private func drained(zones: [String], pinned: Bool, _ overrides: [String] = []) throws -> Story {
         var model = try ModelReader.read(directory: PodsReference.path, overrides: overrides).model
         guard case .kubernetes(var deployment) = model.deployment else { throw NoPods() }
@@ -31,7 +31,7 @@ struct PodsVolumeTests {
 
     private struct NoPods: Error {}
 
-    /// Whether the model pins the pods or the scheduler places them: their first place is their volume's.
+    /// A pod's first placement determines its volume's, whether the model pins the pod or the scheduler places it.
     @Test(arguments: [true, false])
     func podsStayInTheirZone(pinned: Bool) throws {
         let apart = try drained(zones: ["a", "a", "b"], pinned: pinned)
@@ -41,7 +41,7 @@ struct PodsVolumeTests {
         #expect((0..<6).count { !together.times("bound to node2", of: $0).isEmpty } == 3)
     }
 
-    /// Before another worker can mount a disk it is detached from the one that had it.
+    /// A disk must be detached from its previous worker before another can mount it.
     @Test func disksTakeTimeToMove() throws {
         let moved = try drained(
             zones: ["a", "b", "b"], pinned: true, ["environment.kubernetesTimings.diskMove=40s"])
@@ -50,7 +50,7 @@ struct PodsVolumeTests {
         #expect(ready - bound > 40 && ready - bound < 70)
     }
 
-    /// As `kubectl get pods` shows them, whatever network gave them out.
+    /// Pods keep the addresses that `kubectl get pods` shows, whichever network assigned them.
     @Test func podsKeepTheAddressesOfTheirObjects() throws {
         var model = try ModelReader.read(directory: PodsReference.path).model
         guard case .kubernetes(var deployment) = model.deployment else { throw NoPods() }
@@ -69,7 +69,7 @@ struct PodsVolumeTests {
         let simulation = ClusterSimulation(model: model, scenario: scenario, seed: 1)
         let story = simulation.tell(0)
         #expect(story.cast.contains { $0.line.contains("10.0.1.150") })
-        // The next of the worker's range.
+        // The next address in the worker's range.
         #expect(!story.times("Ready at 10.0.1.156", of: 0).isEmpty)
     }
 }

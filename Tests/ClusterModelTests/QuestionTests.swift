@@ -6,7 +6,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// Asking a server slows its timer down.
+/// Polling a server slows down its timer.
 struct QuestionTests {
     private func simulation() throws -> ClusterSimulation {
         let path = URL(filePath: #filePath).deletingLastPathComponent()
@@ -16,8 +16,8 @@ struct QuestionTests {
             model: loaded.model, scenario: try loaded.scenario(named: "kill-master"), seed: 3)
     }
 
-    /// From an unanswered ping to the suspicion it takes fifty ticks: the first of them that is beyond 5 s. With a dead
-    /// peer those of 7.0.15 came every 100.6 ms.
+    /// PFAIL comes 50 ticks after an unanswered ping, at the first tick beyond 5 s. With a dead peer, the ticks of
+    /// 7.0.15 came every 100.6 ms.
     private func clocks(askedEvery interval: Int64?) throws -> [Double] {
         let simulation = try simulation()
         var clocks: [Double] = []

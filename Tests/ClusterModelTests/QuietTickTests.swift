@@ -5,7 +5,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// Ticks that find nothing to do have no event of their own; nobody may be able to tell.
+/// Idle ticks have no event of their own. This optimization must not change any result.
 struct QuietTickTests {
     static let cases = [
         ("six-processes", "kill-master"), ("six-processes", "terminate-master"), ("six-processes", "freeze-master"),
@@ -24,7 +24,7 @@ struct QuietTickTests {
     @Test("So they are where another host refuses the connects to the dead")
     func outcomesAreTheSameBetweenHosts() throws { try compare("two-hosts", "kill-and-return", of: "six-processes") }
 
-    /// - Parameter other: the model whose scenario it is, if it is another one.
+    /// - Parameter other: the model that owns the scenario, if it is a different one.
     private func compare(
         _ model: String, _ scenario: String, of other: String? = nil, overrides: [String] = []
     ) throws {
@@ -45,9 +45,9 @@ struct QuietTickTests {
         }
     }
 
-    /// From one random ping to the next there are ten clusterCrons. Between those of idle servers of 7.0.15 lay so many
-    /// ms on average. The shipped costs are those of a processor that has slept for 100 ms; one that sleeps for 2 ms
-    /// at a time does the same in a quarter of the time.
+    /// There are ten clusterCrons between two random pings. The arguments are the mean intervals in ms on idle servers
+    /// of 7.0.15. The shipped costs are those of a CPU that has slept for 100 ms; one that sleeps for 2 ms at a time
+    /// does the same work in a quarter of the time.
     @Test(
         "clusterCron comes as often as on real servers",
         arguments: [(1, 10_042.0), (3, 3345), (10, 1007), (15, 666), (60, 971), (100, 1014), (500, 1059)])
@@ -58,7 +58,7 @@ struct QuietTickTests {
         let simulation = ClusterSimulation(model: loaded.model, scenario: nil, seed: 3)
         simulation.prepare(0)
         var (crons, last) = (0, simulation.nodes[0].ticksUntilRandomPing)
-        // No two of them are as near as 50 ms.
+        // No two clusterCrons are within 50 ms of each other.
         let (step, steps): (Int64, Int64) = (50_000_000, 1200)
         for index in 1...steps {
             simulation.run(until: index * step)

@@ -30,7 +30,7 @@ struct ReadinessTests {
         #expect(abs(try turn(release: release, policy: policy) - expected) < 1)
     }
 
-    /// The lease is up to 10 s old, and the controller looks every 5 s.
+    /// The lease is up to 10 s old, and the controller checks every 5 s.
     @Test(arguments: [("1.34", 300.0), ("1.33", 305.0)])
     func aLostWorkerIsNotReadyAfter40To55Seconds(release: String, untilEviction: Double) throws {
         let loss = Action.crashNode(.node("node1"), duration: nil)

@@ -6,11 +6,10 @@ import Testing
 
 @testable import ClusterModel
 
-/// In which order a server that was busy reads what came meanwhile.
-///
-/// On 7.0.15 it happens that a node takes the new master for a replica again until the next ping, a second later: in 4
-/// of 210 failovers of five masters on a machine whose processors were busy, in none of 288 of three masters on one
-/// where they were not.
+/// The order in which a server that was busy reads the messages that arrived meanwhile.
+/// On 7.0.15 a node sometimes treats the new master as a replica again until the next ping, 1 s later. This happened in
+/// 4 of 210 failovers with five masters on a machine with busy CPUs, and in none of 288 with three masters on a machine
+/// whose CPUs were not busy.
 struct ReadingOrderTests {
     private static let millisecond: Int64 = 1_000_000
     private static let (observer, winner) = (1, 3)
@@ -26,8 +25,8 @@ struct ReadingOrderTests {
         return simulation
     }
 
-    /// The winner asks for votes on its own link, answers a ping as the replica that it still is, and says on its own
-    /// link that it is a master now. Where that link is the one that the round before has read, it comes first anyway.
+    /// The winner requests votes on its own link, answers a ping while it is still a replica, and then announces on its
+    /// own link that it is a master. If the previous round has read that link, it comes first anyway.
     @Test(arguments: [
         (asksFirst: true, wasRead: false, isMaster: false), (asksFirst: false, wasRead: false, isMaster: true),
         (asksFirst: false, wasRead: true, isMaster: false),

@@ -8,7 +8,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// How replicas and their masters find together again: what PSYNC continues, and what a SIGTERM waits for.
+/// How replicas reconnect to their masters: when PSYNC can continue, and what a shutdown on SIGTERM waits for.
 struct ResynchronisationTests {
     private static let second: Int64 = 1_000_000_000
     private static let path = URL(filePath: #filePath).deletingLastPathComponent()
@@ -47,8 +47,8 @@ struct ResynchronisationTests {
         }
     }
 
-    /// Every full resynchronisation leaves its dataset in dump.rdb, and the first one was long ago. On 7.0.15 with
-    /// `save ""` a replica that is killed asks for what follows that, and gets it.
+    /// Every full resync leaves its dataset in dump.rdb, and the first one was long ago. On 7.0.15 with `save ""`, a
+    /// replica that was killed requests the stream from that point, and gets it.
     @Test(arguments: [
         ("save=", true), ("appendonly=yes", false), ("repl-diskless-load=on-empty-db", false),
         ("repl-diskless-load=swapdb", false), ("rdb-del-sync-files=yes", false), ("environment.load=100", false),
@@ -64,7 +64,7 @@ struct ResynchronisationTests {
             #expect(simulation.links[3].partialSyncs == (continues ? 1 : 0), "\(setting), replication \(replication)")
             #expect(simulation.links[3].fullSyncs == (continues ? 0 : 1), "\(setting), replication \(replication)")
         }
-        // Under load the file of that full resynchronisation is new enough for a second death.
+        // Under load, the file of that full resync is recent enough for a second crash.
         guard setting == "environment.load=100" else { return }
         simulation.run(until: simulation.faultTime + 12 * Self.second)
         #expect(simulation.links[3].partialSyncs == 1)
@@ -80,7 +80,7 @@ struct ResynchronisationTests {
         }
     }
 
-    /// Its replica has just come back and gets everything anew: 4 to 6 s.
+    /// The master's replica has just come back and needs a full resync, which takes 4 to 6 s.
     @Test(arguments: [("redis:6.2", false), ("redis:7.0", true)])
     func `a master that is told to end waits for a replica that is not in sync yet`(
         engine: String, waits: Bool
@@ -101,7 +101,7 @@ struct ResynchronisationTests {
         (at: 0.0, action: Action.kill(.process($0), restartAfter: nil, newAddress: false))
     }
 
-    /// Which replica of another shard then moves to it in replication 0, and when, s.
+    /// The replica of another shard that then migrates to it in run 0, and the time in seconds.
     private func migration(_ settings: [String]) throws -> (replica: Int, at: Double) {
         let simulation = try simulation(orphaning, overrides: settings, until: 60)
         simulation.prepare(0)
@@ -113,8 +113,8 @@ struct ResynchronisationTests {
         return (try #require(moved), Double(simulation.now - simulation.faultTime) / 1e9)
     }
 
-    /// Freeing the link to the old master dates its loss (replicationHandleMasterDisconnection), so the server stands,
-    /// with its old shard's data.
+    /// Freeing the link to the old master records the time of its loss (replicationHandleMasterDisconnection), so the
+    /// server can start an election with its old shard's data.
     @Test func `a replica that has moved to an orphaned master may succeed it before it is in sync`() throws {
         let settings = ["cluster.replicas-per-master=2"]
         let next = try migration(settings).at + 1
@@ -132,7 +132,7 @@ struct ResynchronisationTests {
         }
     }
 
-    /// How long after PSYNC process 3 is in sync, s.
+    /// The time from PSYNC until server 3 is in sync, in seconds.
     private func waits(_ simulation: ClusterSimulation, replications: Int) -> [Double] {
         (0..<replications).map { replication in
             _ = simulation.replicate(replication)
@@ -140,8 +140,8 @@ struct ResynchronisationTests {
         }
     }
 
-    /// Both ends of the delay are cut to whole seconds, and the master looks at it once a second: a difference of two
-    /// phases, which is nearer to 5 s than to 4 or 6. Three quarters of such differences lie within half a second.
+    /// Both ends of the delay are truncated to whole seconds, and the master checks it once a second. The delay is thus
+    /// a difference of two phases, which is nearer to 5 s than to 4 or 6. Of such differences, 75 % are within 0.5 s.
     @Test func `the delay of a full resynchronisation is reckoned in whole seconds`() throws {
         let waits = waits(try simulation([(0, restart(3))], until: 8), replications: 300)
         #expect(waits.allSatisfy { (4...6.1).contains($0) })
@@ -158,7 +158,7 @@ struct ResynchronisationTests {
         #expect(waits.allSatisfy { ends ? $0 < 1.2 : $0 > 3.9 }, "\(waits)")
     }
 
-    /// Only serverCron looks after children, ten times a second.
+    /// Only serverCron checks on child processes, ten times a second.
     @Test func `a master notices that its file is written at its next tick`() throws {
         let simulation = try simulation(
             [(0, restart(3))], "repl-diskless-sync=no", "environment.process.startUp=1ms", until: 3)
@@ -175,7 +175,7 @@ struct ResynchronisationTests {
         }
     }
 
-    /// Redis 8 streams everything on a second connection: SYN and its answer, REPLCONF and its answer, PSYNC come
+    /// Redis 8 streams everything on a second connection. SYN and its reply, REPLCONF and its reply, and PSYNC come
     /// first.
     @Test(arguments: [
         (["repl-diskless-sync=yes"], [], 245...260), (["repl-diskless-sync=no"], [], 0...0),
@@ -196,8 +196,8 @@ struct ResynchronisationTests {
         #expect(later.contains((times[1] - times[0]) / 1_000_000), "\(times)")
     }
 
-    /// An AOF tells a replica no offset. On 7.0.15 CLUSTER FAILOVER to one that has just come back ends a moment after
-    /// its synchronisation, or after 5 s without a failover.
+    /// An AOF gives a replica no offset. On 7.0.15, CLUSTER FAILOVER to a replica that has just restarted completes
+    /// shortly after its resync, or is aborted after 5 s.
     @Test func `a manual failover waits until the replica is in sync`() throws {
         let kill = Action.kill(.process(3), restartAfter: Self.second, newAddress: false)
         let order = Action.failover(.process(3), .plain)
@@ -225,12 +225,12 @@ struct ResynchronisationTests {
             _ = simulation.replicate(replication)
             return simulation.links[3].connectedAt - simulation.faultTime
         }
-        // Back after 1 s, loaded at 1.3 s; the replica's own second begins anywhere.
+        // The master is back after 1 s and has loaded at 1.3 s. The replica's 1 s timer has an arbitrary phase.
         #expect(waits.max() ?? 0 > 19 * Self.second / 10, "\(waits)")
         #expect(waits.min() ?? 0 >= 13 * Self.second / 10, "\(waits)")
     }
 
-    /// Back after a second, and with a dataset of 20 s long after the node timeout of 5 s.
+    /// The master is back after 1 s or, with a dataset that loads for 20 s, long after the node timeout of 5 s.
     @Test(arguments: [("0s", 0), ("20s", 1)])
     func `what a master has to load decides whether its replica is promoted`(loading: String, promotions: Int) throws {
         let simulation = try simulation([(0, restart(0))], "environment.process.loading=\(loading)", until: 60)
@@ -250,8 +250,8 @@ struct ResynchronisationTests {
 
     // MARK: Loading a full copy
 
-    /// Process 3 is back after a second and reads its own files until 16 s; its copy comes until 31 s and is loaded
-    /// until 46 s.
+    /// Server 3 is back after 1 s and loads its own files until 16 s. Its full resync is transferred until 31 s and
+    /// loaded until 46 s.
     private func copying(_ events: [(at: Double, action: Action)], _ settings: String...) throws -> ClusterSimulation {
         let base =
             settings + [
@@ -262,8 +262,8 @@ struct ResynchronisationTests {
 
     private func kill(_ process: Int) -> Action { .kill(.process(process), restartAfter: nil, newAddress: false) }
 
-    /// As on 7.0.15, where the replica answers pings while it loads, then takes its master for just lost, and wins.
-    /// One that has not got everything has nothing: "Disconnected from master for longer than allowed".
+    /// As on 7.0.15, the replica answers pings while it loads, then treats its master as just lost, and wins. A replica
+    /// with an incomplete transfer has no usable data: "Disconnected from master for longer than allowed".
     @Test(arguments: [("disabled", 24.0, false), ("disabled", 36, true), ("swapdb", 36, false)])
     func `a replica that has its copy and loads it outlives its master`(
         disklessLoad: String, death: Double, succeeds: Bool
@@ -280,8 +280,8 @@ struct ResynchronisationTests {
         }
     }
 
-    /// It lost its old master so lately that it might stand, and FAIL comes some 6 s after the death; but it loads for
-    /// another 13 s, and only then does an election's delay begin.
+    /// The replica lost its old master recently enough to be eligible, and FAIL comes about 6 s after the crash. But it
+    /// loads for another 13 s, and only then does the election delay begin.
     @Test(arguments: ["redis:7.0", "valkey:9"])
     func `nobody stands for election while it loads`(engine: String) throws {
         let settings = [
@@ -303,8 +303,8 @@ struct ResynchronisationTests {
         #expect(succeeds)
     }
 
-    /// On 7.0.15 a replica that got a file had all 300 writes that its master took while it loaded, and one that was
-    /// streamed to had none. Here they are 100 a second since its copy began at 16 s.
+    /// On 7.0.15 a replica that got a file had all 300 writes that its master accepted while it loaded, and one with a
+    /// diskless transfer had none. Here there are 100 writes per second since the resync began at 16 s.
     @Test(arguments: [("no", 0.0...5), ("yes", 1960...2000)])
     func `what a master takes while its replica loads is lost only after a stream`(
         disklessSync: String, lost: ClosedRange<Double>

@@ -3,10 +3,10 @@ import Testing
 
 @testable import ClusterModel
 
-/// Processes that a scenario ends, and starts again.
+/// Servers that a scenario stops and restarts.
 struct ReturnTests {
-    /// A return belongs to the process that was asked to end: one that was dead by then, or died before it could, has
-    /// none left for a later SIGTERM.
+    /// A restart belongs to the process that was asked to exit. If that process was already dead, or died before it
+    /// could exit, no restart is left over for a later SIGTERM.
     @Test(arguments: [(kill: 0.0, term: 1.0), (kill: 0.001, term: 0)])
     func aReturnDoesNotOutliveItsProcess(at: (kill: Double, term: Double)) {
         let second = NFSWorld.second

@@ -1,12 +1,12 @@
 import Foundation
 import Testing
 
-/// Who writes what, as far as a compiler does not check it.
+/// Rules about which code may write which state, where the compiler does not check it.
 struct RoomTests {
     private static let sources = URL(filePath: #filePath).deletingLastPathComponent()
         .appending(path: "../../Sources/Simulation/ClusterModel").standardizedFileURL
 
-    /// Lines of code outside a folder, each with its place.
+    /// The lines of code outside a folder, each with its location.
     private func code(outside room: String) throws -> [(place: String, text: Substring)] {
         let files = FileManager.default.enumerator(atPath: Self.sources.path)?.compactMap { $0 as? String } ?? []
         #expect(files.contains { $0.hasPrefix(room + "/") }, "there is no \(room)/")

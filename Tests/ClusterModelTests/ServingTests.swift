@@ -6,7 +6,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// From when on a new master answers its clients.
+/// When a new master begins to answer its clients.
 struct ServingTests {
     private func simulation(_ override: String, _ others: [String] = []) throws -> ClusterSimulation {
         let path = URL(filePath: #filePath).deletingLastPathComponent()
@@ -15,7 +15,7 @@ struct ServingTests {
         return ClusterSimulation(model: loaded.model, scenario: try loaded.scenario(named: "kill-master"), seed: 3)
     }
 
-    /// clusterFailoverReplaceYourMaster saves nodes.conf on the thread that answers them.
+    /// clusterFailoverReplaceYourMaster saves nodes.conf on the thread that answers clients.
     @Test func `slots are served once the new master has saved what it is`() throws {
         let simulation = try simulation("environment.disk.sync=60ms", ["environment.disk.save=1ms"])
         for replication in 0..<5 {
@@ -24,8 +24,8 @@ struct ServingTests {
             #expect((60_000_000...75_000_000).contains(saved), "replication \(replication): \(saved) ns")
         }
     }
-    /// The replica answers clients with READONLY until its cluster_state is fail, and after that only if it may; and it
-    /// lost its link to the master as that died.
+    /// The replica serves READONLY clients until its cluster_state is fail, and after that only if its configuration
+    /// allows. It lost its link to the master when the master died.
     @Test(arguments: [
         (["cluster-allow-reads-when-down=yes"], 0.0...0),
         ([], 0.3...3),
@@ -37,7 +37,7 @@ struct ServingTests {
             let outcome = simulation.replicate(replication)
             let without = outcome[.readOutageWithReplicas]
             #expect(seconds.contains(without / 1e9), "replication \(replication): \(without) ns")
-            // A new master reads before it has saved what it is, and writes after that.
+            // A new master serves reads before it has saved its promotion, and writes only afterwards.
             #expect(outcome[.readOutage] > 5e9 && Int64(outcome[.readOutage]) <= outcome.anySlotUnserved)
         }
     }

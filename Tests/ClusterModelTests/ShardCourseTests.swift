@@ -61,7 +61,7 @@ struct ShardCourseTests {
                 servers[change.part] = change.process
                 known.append((change.time, servers.count { $0 < 0 }))
             }
-            // A server that writes its files is ahead by some ms, so that around a change the order is not clear.
+            // A server that writes its files is a few ms ahead, so the order around a change is ambiguous.
             for time in stride(from: Int64(0), through: 59_900_000_000, by: 50_000_000)
             where !known.contains(where: { $0.time > 0 && ($0.time - time).magnitude < 10_000_000 }) {
                 let count = try #require(counts.last { $0.time <= time })
@@ -84,11 +84,12 @@ struct ShardCourseTests {
         #expect(outcome.promotions == 3)
         #expect(simulation.shardCounts.map(\.unwritable) == [3, 2, 1, 0])
         #expect(simulation.shardCounts.map(\.masterless) == [3, 2, 1, 0])
-        // The new master saves what it has become before it serves.
+        // The new master saves its promotion before it serves.
         #expect((0..<10_000_000).contains(simulation.shardCounts[1].time - outcome[.promoted]))
     }
 
-    /// `ss` on real servers of 7.0.15 at rest, one replica for each master: payload that a server's bus sockets sent.
+    /// The payload that a server's bus sockets sent, measured with `ss` on idle servers of 7.0.15 with one replica per
+    /// master.
     @Test(
         "At rest servers send as many bytes a second on the bus as real ones",
         arguments: [(3, 15000, 5120.0), (3, 5000, 9488), (15, 5000, 46171), (15, 15000, 13165)])

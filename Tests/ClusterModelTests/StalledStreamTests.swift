@@ -7,11 +7,11 @@ import Testing
 
 @testable import ClusterModel
 
-/// Replication over a cut that heals goes on when TCP next tries, 13.2 or 26.5 s after the first loss.
+/// After a partition heals, replication resumes at TCP's next retry, 13.2 or 26.5 s after the first loss.
 struct StalledStreamTests {
     private static let second: Int64 = 1_000_000_000
 
-    /// Hosts a and b cut off from each other for a while; process 0 is on a, its replica 3 on b.
+    /// Hosts a and b are partitioned for a while. Server 0 is on a, and its replica 3 on b.
     private func simulation(cutFor duration: Int64, _ overrides: String...) throws -> ClusterSimulation {
         let path = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../models/two-hosts").path
         let model = try ModelReader.read(
@@ -24,8 +24,8 @@ struct StalledStreamTests {
         return ClusterSimulation(model: model, scenario: scenario, seed: 3)
     }
 
-    /// What lies between the first packet and its retries, in s: on average over 20 connections whose peer was cut off
-    /// (data), and over 40 connects that nobody answered, between two namespaces of Linux 6.18.
+    /// The times from the first packet to its retries, in seconds. They are means over 20 connections whose peer was
+    /// cut off (data), and over 40 unanswered connects, between two namespaces on Linux 6.18.
     @Test(arguments: [
         (Retransmission.ofData, [0.208, 0.634, 1.467, 3.131, 6.53, 13.19, 26.51]),
         (.ofConnects(linear: 4), [1.017, 2.042, 3.065, 4.089, 5.12]),
@@ -61,7 +61,7 @@ struct StalledStreamTests {
         #expect(simulation.links[3].partialSyncs == 0 && simulation.links[3].fullSyncs == 0)
     }
 
-    /// Nobody writes: what is lost first is the master's PING of every ten seconds.
+    /// Without writes, the first lost packet is the master's PING, which it sends every 10 s.
     @Test func `an idle stream that had nothing to lose goes on at once`() throws {
         let simulation = try simulation(cutFor: Self.second / 10)
         for replication in 0..<5 {
@@ -72,7 +72,7 @@ struct StalledStreamTests {
         }
     }
 
-    /// The connection that the replica still believes in means nothing to the new kernel, which says so.
+    /// The rebooted kernel does not know the connection that the replica still holds, and resets it.
     @Test func `a replica notices that its master's host has been away`() throws {
         let path = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../models/two-hosts").path
         let model = try ModelReader.read(directory: path, overrides: ["cluster-node-timeout=100000"]).model
@@ -106,14 +106,14 @@ struct StalledStreamTests {
         #expect(simulation.links[3].state != .handshake)
     }
 
-    /// Host b has given up a's ARP entries by then, and asks for them each second: three times, until replicationCron
-    /// connects again. Four real clusters that were cut for 100 s were in sync 4.5 to 6.4 s after it, of which a full
-    /// resynchronisation's delay takes 4 to 6.
+    /// Host b has dropped a's ARP entries by then, and requests them once a second, three times, until replicationCron
+    /// connects again. Four real clusters that were partitioned for 100 s were in sync 4.5 to 6.4 s afterwards, of
+    /// which the full resync delay takes 4 to 6 s.
     @Test func `between neighbours a connect finds its way as soon as the cut is over`() throws {
         let simulation = try simulation(cutFor: 130 * Self.second, "environment.load=100")
         for replication in 0..<5 {
             simulation.prepare(replication)
-            // One that begins in the last 3 s is answered after all.
+            // A connect that begins in the last 3 s is answered after all.
             simulation.run(until: simulation.faultTime + 126 * Self.second)
             #expect([.failing, .connect].contains(simulation.links[3].state), "replication \(replication)")
             simulation.run(until: simulation.faultTime + 132 * Self.second + Self.second / 5)

@@ -24,7 +24,7 @@ struct ThawTests {
             model: try ModelReader.read(directory: path, overrides: overrides).model, scenario: scenario, seed: 3)
     }
 
-    /// epoll_wait ends with EINTR: the timer runs before a socket is looked at.
+    /// epoll_wait returns with EINTR, so the timer runs before any socket is read.
     @Test func `its timer comes before its sockets`() throws {
         let simulation = try simulation(frozenFor: 4 * Self.second)
         for replication in 0..<5 {
@@ -33,7 +33,7 @@ struct ThawTests {
             #expect(simulation.processes[0].inboxCount > 0, "pings of the others wait")
             let now = simulation.wall(simulation.faultTime + 4 * Self.second)
             for index in 1..<6 {
-                // No pong is younger than half a node timeout, and so everybody is pinged at once.
+                // No pong is more recent than half a node timeout, so all peers are pinged at once.
                 let sent = simulation.nodes[0].table.peers[index].pingSent
                 #expect(sent == now || sent == now + 1, "replication \(replication), node \(index)")
             }
@@ -51,7 +51,7 @@ struct ThawTests {
 
     // MARK: Replicas
 
-    /// On 7.0.15 it stands for election a second after its thaw: it learns only then that its link is gone, and its
+    /// On 7.0.15 the replica starts an election 1 s after its thaw. It learns only then that its link is gone, so its
     /// data counts as fresh.
     @Test func `a replica that stood still while its master died is promoted`() throws {
         let kill = Scenario.Step(
@@ -64,8 +64,9 @@ struct ThawTests {
         }
     }
 
-    /// Its master's PINGs of each 10 s wait for it, and are news when it reads them; only a replicationCron in its very
-    /// first tick does not know of them. A master that has heard nothing for so long closes the link.
+    /// The master's PINGs, sent every 10 s, are queued for the replica and count as new when it reads them. Only a
+    /// replicationCron in its very first tick misses them. A master that has heard nothing for that long closes the
+    /// link.
     @Test(arguments: [(11, 0...9), (14, 40...40)])
     func `a replica's link outlives a freeze that its master has sat out`(seconds: Int64, lost: ClosedRange<Int>) throws
     {

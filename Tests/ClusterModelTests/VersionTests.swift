@@ -11,13 +11,13 @@ import Testing
 
 @testable import ClusterModel
 
-/// What the versions' rules come to in time. The rules themselves are in the transcripts.
+/// The effects of each version's rules on timing. The rules themselves are tested in the transcripts.
 struct VersionTests {
     private static let second: Int64 = 1_000_000_000
     private static let model = URL(filePath: #filePath).deletingLastPathComponent()
         .appending(path: "../../models/six-processes").path
 
-    /// Medians of milestones, ms after the fault, with the share that got there.
+    /// The medians of milestones in ms after the fault, with the fraction of runs that reached them.
     private struct Medians {
         let table: OutcomeTable
         let replications: Int
@@ -26,7 +26,7 @@ struct VersionTests {
             quantile((0..<replications).compactMap { table.time(of: milestone, in: $0) }.map { Double($0) / 1e6 }, 0.5)
         }
 
-        /// From one milestone to another, where both came.
+        /// The times from one milestone to another, for runs that reached both.
         func from(_ first: Milestone, to second: Milestone) -> [Double] {
             (0..<replications).compactMap { index in
                 guard let start = table.time(of: first, in: index), let end = table.time(of: second, in: index) else {
@@ -45,8 +45,8 @@ struct VersionTests {
         return Medians(table: table, replications: replications)
     }
 
-    /// Of 70 masters of 5.0.14 11 were replaced four node timeouts later than the others, at a timeout of 15 s, and 1
-    /// of 12 at 3 s; none of later versions.
+    /// On 5.0.14, 11 of 70 masters were replaced four node timeouts later than the others at a timeout of 15 s, and 1
+    /// of 12 at 3 s. This never happened on later versions.
     @Test func `up to 6.0.5 a replica that counts first may ask in vain`() throws {
         func late(_ engine: String) throws -> Int {
             let times = try medians(
@@ -63,7 +63,8 @@ struct VersionTests {
         #expect(try medians("kill-master", "engine=redis:7.0", "cluster-node-timeout=3000")[.lastSuspected] > 3500)
     }
 
-    /// Held against 8.2.3 at 6 s with a frozen master: FAIL after 7.1 to 8.6 s, with 200 ms after 6.3 to 6.5 s.
+    /// Validated against 8.2.3 at 6 s with a frozen master: FAIL came after 7.1 to 8.6 s, and with 200 ms after 6.3 to
+    /// 6.5 s.
     @Test func `a short ping interval finds a silent master sooner`() throws {
         let settings = ["engine=redis:8.2", "cluster-node-timeout=6000"]
         let usual = try medians("freeze-master", settings[0], settings[1])
@@ -106,8 +107,8 @@ struct VersionTests {
         #expect(quantile(new.from(.demoted, to: .resynchronised), 0.5) > 3500)
     }
 
-    /// Three sleeps of 10 ms, by which it learns how fast the processor's clock ticks: 48 to 72 ms from exec to "Ready"
-    /// against 21 to 67 ms of 7.0.15, on the same busy machine.
+    /// The server sleeps three times for 10 ms to calibrate the CPU's clock. It took 48 to 72 ms from exec to "Ready",
+    /// against 21 to 67 ms for 7.0.15 on the same busy machine.
     @Test(arguments: [(Engine.redis70, 15.0...16), (.valkey80, 15...16), (.valkey91, 45...48)])
     func `Valkey 9 1 starts 30 ms later`(engine: Engine, expected: ClosedRange<Double>) throws {
         let overrides = ["engine=\(engine.rawValue)", "environment.process.startUp=15ms"]

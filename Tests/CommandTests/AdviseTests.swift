@@ -9,7 +9,7 @@ struct AdviseTests {
         return result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }
 
-    /// 36 placements are as likely as each other, and in two thirds of them some shard is on one worker.
+    /// 36 placements are equally likely, and in two thirds of them some shard is on one worker.
     @Test("Where the scheduler decides, the answer is over all placements")
     func placements() throws {
         let text = try advise("models/incidents/operator-pods", "--replications", "2")
@@ -38,7 +38,7 @@ struct AdviseTests {
         #expect(!text.contains("pod"), "its servers are bare processes")
     }
 
-    /// Three masters on three workers, and nobody who could take over.
+    /// Three masters on three workers, without replicas.
     private static let alone =
         (0..<3).map { number in
             """

@@ -43,7 +43,7 @@ struct AvailabilityCommandTests {
 
     @Test(arguments: [
         (["workerFailure": "1/year"], "99.9%", Int32(0)), (["workerFailure": "1/month"], "99.99%", 2),
-        // It would be met unless all workers share a zone, which the dump does not show.
+        // The target would be met unless all workers share a zone, which the dump does not show.
         (["zoneFailure": "1/year"], "99.95%", 3),
     ])
     func gate(rates: [String: String], target: String, status: Int32) throws {

@@ -1,8 +1,8 @@
-/// What kubectl prints of six pods: pod `n` runs on worker `n % workers + 1`.
+/// The kubectl output for six pods. Pod `n` runs on worker `n % workers + 1`.
 struct ClusterDump {
     var workers = 3
     var kubelet = "v1.31.4"
-    /// Further lines of redis.conf.
+    /// Additional lines of redis.conf.
     var directives: [String] = []
     var hasClaims = true
     /// False leaves the placement to the scheduler.

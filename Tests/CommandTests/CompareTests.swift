@@ -3,8 +3,8 @@ import Testing
 
 @Suite("rehearse compare", .enabled(if: LoneServer.canRun, LoneServer.advice))
 struct CompareTests {
-    /// Starts a comparison with a model's scenario `x`, whose only step is given, and runs lines once it records.
-    /// `$TOOL` is its pid, `shown` what it printed. Without replicas the forecast takes a quarter of the time.
+    /// Starts a comparison with a model's single-step scenario `x`, and runs the shell lines once it is recording.
+    /// `$TOOL` is its pid, and `shown` its output. Without replicas the forecast takes a quarter of the time.
     private func compare(_ model: String, step: String, then lines: String) throws -> Tool.Result {
         try LoneServer.shell(
             """
@@ -27,7 +27,7 @@ struct CompareTests {
             """)
     }
 
-    /// Only `record` asks kubectl: names of pods are the manifests', or to be found by their addresses.
+    /// Only `record` calls kubectl. Pod names come from the manifests, or are looked up by address.
     @Test(
         "Whoever runs in a pod is hit there",
         arguments: [

@@ -128,7 +128,7 @@ struct FalseSurvivalTests {
 }
 
 extension [String: Any] {
-    /// By the names on the way to it, with points between them.
+    /// Looks up a number by a dot-separated path of keys.
     subscript(number path: String) -> Double? {
         let value = path.split(separator: ".").reduce(self as Any?) { ($0 as? [String: Any])?[String($1)] }
         return (value as? NSNumber)?.doubleValue

@@ -9,7 +9,7 @@ struct FollowedAdviceTests {
         [try scratch.write("dump.yaml", dump.text), try scratch.write("roles.nodes", ClusterDump.roles())]
     }
 
-    /// The lines of the change that helps most where a master's pod is deleted.
+    /// The lines of the most helpful change for the deletion of a master's pod.
     private func hook(_ dump: ClusterDump) throws -> [String] {
         let scratch = try Scratch()
         let answer = try Tool.run(["run"] + files(dump, in: scratch) + ["delete-master", "-o", "json"] + Self.few)
@@ -87,7 +87,7 @@ struct FollowedAdviceTests {
 
     @Test("A later step is shown as it is after the earlier ones")
     func steps() throws {
-        // PinnedAnswerTests holds that this is what advise prints.
+        // PinnedAnswerTests checks that advise prints this.
         let answer = try Tool.shell("cat Tests/CommandTests/Answers/advise.json").object()
         let hook = try #require((answer["proposals"] as? [[String: Any]])?.first { $0["step"] as? Int == 3 })
         #expect((hook["dangerous"] as? [String])?.count == 2)

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Ctrl-C of commands that do one thing after another.
+/// Ctrl-C during commands that have several stages.
 @Suite("What Ctrl-C leaves")
 struct InterruptionTests {
     @Test("A sizing prints what formulas say")

@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// The plug-in asks a server who is master. Here a script stands in for kubectl: it prints the objects of six pods on
-/// three workers, and answers as a server would.
+/// The plug-in asks a server for the roles. Here a script stands in for kubectl: it prints the objects of six pods on
+/// three workers, and replies as a server would.
 @Suite("kubectl rehearse asks a server for the roles")
 struct KubectlRoleTests {
     private static let objects = """
@@ -31,7 +31,7 @@ struct KubectlRoleTests {
         }.joined()
     }
 
-    /// Both masters of w1 and w2 are on w1: redis-3 has taken over from redis-1.
+    /// Two masters are on w1, because redis-3 has taken over from redis-1 on w2.
     private static var nodes: String {
         let masters = [0, 3, 2]
         return [(0, 0), (3, 1), (2, 2), (5, 0), (1, 1), (4, 2)].map { pod, shard in
@@ -43,7 +43,7 @@ struct KubectlRoleTests {
         }.joined(separator: "\n") + "\n"
     }
 
-    /// - Parameter answer: what `kubectl exec` prints.
+    /// - Parameter answer: the output of `kubectl exec`.
     private func ask(_ words: String, answer: String, objects: String? = nil) throws -> Tool.Result {
         let scratch = try Scratch()
         defer { withExtendedLifetime(scratch) {} }

@@ -1,13 +1,13 @@
 import Foundation
 import Testing
 
-/// The plug-in with the real kubectl, which asks a small API server of this test's own.
+/// The plug-in with the real kubectl, which queries a small API server that this test runs.
 @Suite(
     "kubectl rehearse",
     .enabled(
         if: FileManager.default.isExecutableFile(atPath: "/usr/bin/kubectl"), "NO KUBECTL: install kubernetes-client"))
 struct KubectlTests {
-    /// - Parameter line: of a shell, for which `kubectl` knows the server.
+    /// - Parameter line: a shell line, in which `kubectl` is configured for the server.
     private func ask(_ line: String) throws -> Tool.Result {
         let scratch = try Scratch()
         let folder = scratch.url.path

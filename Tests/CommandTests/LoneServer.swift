@@ -1,12 +1,12 @@
 import Foundation
 import Testing
 
-/// A real server alone, of which CLUSTER NODES tells one line.
+/// A single real server, whose CLUSTER NODES has one line.
 enum LoneServer {
     static let canRun = FileManager.default.isExecutableFile(atPath: "/usr/bin/redis-server")
     static let advice: Comment = "NO SERVER BINARY: install redis-server"
 
-    /// Runs lines of a shell once it answers, in a directory of their own, `$DIR`. `$HOST` is its address.
+    /// Runs shell lines in their own directory, `$DIR`, once the server responds. `$HOST` is its address.
     static func shell(_ lines: String) throws -> Tool.Result {
         try Tool.shell(
             """

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("The manual")
 struct ManualTests {
-    /// Pages under docs/ that are for those who change the source.
+    /// The pages under docs/ for developers.
     static let developersPages: Set = ["architecture", "contributing"]
 
     @Test("Every command and every guide has its page, which mandoc and groff take without a complaint")

@@ -5,7 +5,7 @@ import Testing
     "Servers whose certificates are for names", .enabled(if: LoneServer.canRun, LoneServer.advice),
     .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/openssl"), "NO OPENSSL: install openssl"))
 struct NamedServerTests {
-    /// Two masters at `$NET.1` and `$NET.2` that speak TLS alone and announce the names of their certificates.
+    /// Two masters at `$NET.1` and `$NET.2` that accept only TLS and announce the names in their certificates.
     private static let pair = """
         DIR=$(mktemp -d); NET=127.$((RANDOM % 254 + 1)).$((RANDOM % 254 + 1)); cd $DIR
         trap 'kill -9 $(cat *.pid); rm -rf $DIR' EXIT

@@ -5,7 +5,7 @@ import Testing
 struct PatchScriptTests {
     private static let masters = [" 0-5460", " 5461-10922", " 10923-16383"]
 
-    /// CLUSTER NODES of masters on hosts of their own, of which the first three have slots.
+    /// CLUSTER NODES for masters on their own hosts. The first three have slots.
     private static func listing(of count: Int) -> String {
         (0..<count).map { number in
             "\(String(repeating: "\(number + 1)", count: 40)) 192.0.2.\(number + 1):6379@16379 master - 0 1 "

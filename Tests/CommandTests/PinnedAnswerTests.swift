@@ -1,18 +1,17 @@
 import Foundation
 import Testing
 
-/// What commands print of the shipped models, to the byte: here a change of the code shows what it moves.
-///
-/// `make answers` writes the files anew, and git shows what has changed.
+/// Pins the exact output of commands on the shipped models, so that the effects of a code change are visible.
+/// `make answers` regenerates the files, and git shows what has changed.
 @Suite("Answers stay as they are")
 struct PinnedAnswerTests {
     static let directory = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Answers")
 
-    /// Without a word on who is master, and where.
+    /// Manifests without roles or placement.
     private static let manifests = "Tests/FixedModels/two-nodes-six-pods/kubernetes"
 
-    /// A command with a name for its files; few replications, for the words and the fields are what is held.
-    /// `_` stands for a blank in a word.
+    /// The commands, each with a name for its files. They use few runs, because only the wording and the fields are
+    /// checked. `_` stands for a space within a word.
     private static let commands: [(name: String, line: String)] = [
         ("overview", "overview models/two-nodes-six-pods --replications 4"),
         ("availability", "availability models/two-hosts --replications 2 --years 50 --slo 99.95%"),
@@ -95,7 +94,7 @@ struct PinnedAnswerTests {
     }
 
     private func output(of result: Tool.Result) -> String {
-        // A missed expectation (2) and an undecided one (3) are answers too.
+        // A missed expectation (2) and an undecided one (3) are valid results too.
         #expect([0, 2, 3].contains(result.status), "\(result.errors)")
         return result.output
     }

@@ -35,7 +35,7 @@ struct PlaceTests {
         #expect((claims["masterBesideOwnReplica"]?["interval"] as? [Double])?.count == 2)
     }
 
-    /// Two nodes, one pod bound to the first, one that waits.
+    /// Two workers, one pod bound to the first, and one Pending pod.
     static let objects = """
         apiVersion: v1
         kind: List
@@ -75,7 +75,8 @@ struct PlaceTests {
         }
         let name = version == "1.17" ? "NodeResourcesLeastAllocated" : "NodeResourcesFit"
         let scores = nodes.compactMap { ($0["scores"] as? [String: Int])?[name] }
-        // Free shares: a has 1/4 of its cpu and 1/2 of its memory left, b 3/4 of both; the mean of the two, in percent.
+        // Worker a has 1/4 of its CPU and 1/2 of its memory free, and b 3/4 of both. The score is the mean of the two,
+        // in percent.
         #expect(scores == [37, 75])
     }
 

@@ -1,11 +1,11 @@
 import Foundation
 import Testing
 
-/// What the README and the pages under docs/ promise: commands that work as printed, links that lead somewhere.
+/// Checks the README and the pages under docs/: commands work as printed, and links resolve.
 @Suite("The pages' claims")
 struct ReadmeTests {
     struct Page: Sendable, CustomTestStringConvertible {
-        /// From the package's directory.
+        /// Relative to the package's directory.
         let path: String
         let lines: [String]
 
@@ -13,10 +13,10 @@ struct ReadmeTests {
 
         /// Lines within code blocks.
         var code: [String] { fenced(true) }
-        /// The others.
+        /// The lines outside code blocks.
         var prose: [String] { fenced(false) }
 
-        /// What links within a page, or from another one, may name: its headings as GitHub spells them.
+        /// The anchors that links may name: the page's headings as GitHub spells them.
         var anchors: Set<String> {
             Set(
                 prose.filter { $0.hasPrefix("#") }.map { heading in
@@ -26,7 +26,7 @@ struct ReadmeTests {
                 })
         }
 
-        /// Where a link of the page leads, from the package's directory.
+        /// The target of a link, relative to the package's directory.
         func path(of link: Substring) -> String {
             if link.isEmpty { return path }
             var steps = path.split(separator: "/").dropLast()
@@ -57,13 +57,13 @@ struct ReadmeTests {
         }
     }()
 
-    /// Lines of the pages' code blocks that call the tool on a shipped model, from the subcommand on. Those on
-    /// `cluster.yaml` get a dump of that name; `models/mine` and addresses stand for the reader's own cluster.
+    /// The lines of the pages' code blocks that run the tool on a shipped model, from the subcommand on. Commands on
+    /// `cluster.yaml` get a dump of that name. `models/mine` and addresses refer to the reader's own cluster.
     static let commands: [String] = {
         var found: [String] = []
         for line in pages.flatMap(\.code) {
             guard let call = line.prefixMatch(of: /(?:\.build\/release\/)?rehearse +/) else { continue }
-            // Without what is said of it.
+            // Drop the trailing comment.
             let command = line[call.range.upperBound...].split(separator: "#")[0].split(separator: " ")
                 .joined(separator: " ")
             let hasModel = [" models/", " cluster.yaml", " my.yaml"].contains(where: command.contains)
@@ -73,7 +73,7 @@ struct ReadmeTests {
         return found
     }()
 
-    /// Commands that repeat something.
+    /// Commands that simulate many runs.
     static let replicating = [
         "run", "sweep", "compare-models", "advise", "tradeoff", "restart", "maintenance", "losses", "clients",
     ]
@@ -86,18 +86,18 @@ struct ReadmeTests {
 
     @Test("Every command works as printed", arguments: commands)
     func works(command: String) throws {
-        // The last one counts: a few replications show that a command works.
+        // The last option wins. A few runs are enough to show that a command works.
         let name = String(command.prefix { $0 != " " })
         let (fewer, statuses): (String, [Int32]) =
             switch name {
-            // So few leave an expectation undecided.
+            // So few runs leave an expectation undecided.
             case "run": (" --replications 2", command.contains("--expect") ? [3] : [0])
             case "tradeoff": (" --replications 2 --timeouts 5s", [0])
             case "rare": (" --round 100 --max-replications 100", [0, 3])
             case _ where ReadmeTests.replicating.contains(name): (" --replications 2", [0])
             default: ("", [0])
             }
-        // Where nothing that a command writes stays behind.
+        // Run in a temporary directory, so that no output stays behind.
         let scratch = try Scratch()
         try FileManager.default.createSymbolicLink(
             at: scratch.url.appending(path: "models"), withDestinationURL: Tool.package.appending(path: "models"))
@@ -130,7 +130,7 @@ struct ReadmeTests {
         let answers = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Answers")
         for name in try FileManager.default.contentsOfDirectory(atPath: answers.path) where name.hasSuffix(".json") {
             let answer = try JSONSerialization.jsonObject(with: Data(contentsOf: answers.appending(path: name)))
-            // Others are names of the model's, of statistics, or of settings.
+            // Other keys are names from the model, statistics or settings.
             let fields = ReadmeTests.keys(of: answer).filter { $0.allSatisfy { $0.isLetter || $0.isNumber } }
             #expect(fields.subtracting(known).sorted() == [], "\(name)")
         }

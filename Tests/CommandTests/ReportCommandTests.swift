@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// What reports show of results is held by ReportTests; here is how the tool makes them.
+/// ReportTests checks the content of reports. This suite checks how the tool produces them.
 @Suite("report, completion and man")
 struct ReportCommandTests {
     private static let forecast = ["run", Tool.sixProcesses, "--scenario", "kill-master", "--replications", "4"]
@@ -20,7 +20,7 @@ struct ReportCommandTests {
         let text = try String(contentsOfFile: direct, encoding: .utf8)
         #expect(text == (try String(contentsOfFile: later, encoding: .utf8)))
         #expect(text.contains("rehearse run models/six-processes --scenario kill-master --replications 4 --seed 1"))
-        // Samples are not shown, and threads reach nothing.
+        // Samples are not shown, and the thread count does not affect the result.
         let sampled = try Tool.run(
             ReportCommandTests.forecast + ["-o", "json", "--samples", "--jobs", "2", "--report", later] + drawn)
         #expect(sampled.status == 0)
@@ -42,8 +42,8 @@ struct ReportCommandTests {
         #expect(later == (try String(contentsOfFile: page, encoding: .utf8)) && !later.isEmpty)
     }
 
-    /// What commands printed of the shipped models, and with `-o markdown`. Left out are those whose tables are shorter
-    /// there.
+    /// The pinned output of commands on the shipped models, also with `-o markdown`. Commands whose tables are shorter
+    /// there are left out.
     @Test(
         "A result that is read from a file draws the page of the command that made it",
         arguments: [
@@ -54,7 +54,7 @@ struct ReportCommandTests {
         let answers = "Tests/CommandTests/Answers"
         let page = try SavedResult(pinned: command).report.split(separator: "\n")
         let printed = try String(contentsOfFile: "\(Tool.package.path)/\(answers)/\(command).md", encoding: .utf8)
-        // Words that open a terminal's page stand elsewhere in a report; its tables are the same.
+        // The opening of a terminal's page appears elsewhere in a report, but the tables are the same.
         let isOpenedAlike = !["place", "sweep", "run-pod", "run-restart", "check"].contains(command)
         var rest = page[...]
         for line in printed.split(separator: "\n") where isOpenedAlike || line.hasPrefix("| ") {
@@ -136,7 +136,7 @@ struct ReportCommandTests {
         let script = try Tool.run("completion", shell)
         #expect(script.status == 0)
         for word in ["timeline", "replications", "completion"] { #expect(script.output.contains(word), "\(word)") }
-        // A key's value follows without a blank.
+        // A key's value follows without a space.
         #expect(shell != "zsh" || script.output.contains("compadd -S ''"))
         guard shell == "bash" else { return }
         #expect(try Tool.shell("\"$REHEARSE\" completion bash | bash -n").status == 0)

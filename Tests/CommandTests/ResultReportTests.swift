@@ -2,7 +2,7 @@ import Foundation
 import Testing
 import Wording
 
-/// What the tool's own results say must stand in the reports that are made of them: the real command, its real JSON.
+/// Runs the real commands, and checks that the content of their JSON appears in the reports made from it.
 @Suite("Every command's result makes a report")
 struct ResultReportTests {
     /// A result, and the Markdown that `report` makes of it.

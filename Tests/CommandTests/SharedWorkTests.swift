@@ -39,7 +39,7 @@ struct SharedWorkTests {
             let part = try Tool.run(rare + ["--part", "\(index + 1)/3", "--resume", file])
             #expect(part.status == 0, "\(part.errors)")
         }
-        // One that was killed within a line goes on there.
+        // A part that was killed in the middle of a line resumes there.
         let done = try Data(contentsOf: URL(filePath: files[1]))
         try done.prefix(done.count / 2).write(to: URL(filePath: files[1]))
         #expect(try Tool.run(rare + ["--part", "2/3", "--resume", files[1]]).status == 0)
@@ -83,7 +83,7 @@ struct SharedWorkTests {
             ((run["tool"] as? [String: Any])?["driver"] as? [String: Any])?["rules"] as? [[String: Any]])
         let named = Set(rules.compactMap { $0["id"] as? String })
         #expect(named == Set(results.compactMap { $0["ruleId"] as? String }) && named.count > 5, "\(named)")
-        // They are made of the names of Swift properties, and users' baselines have them.
+        // The rule IDs are derived from Swift property names, and users' baselines contain them.
         #expect(
             named.sorted() == [
                 "append-only-on-n-f-s", "clients-from-outside", "full-coverage", "majority-in-one-place", "no-budget",

@@ -147,7 +147,7 @@ struct SweepCommandTests {
         let lines = result.output.split(separator: "\n")
         #expect(lines.contains { $0.hasPrefix("## ") } && lines.contains { $0.hasPrefix("| ---") }, "\(result.output)")
         #expect(!result.output.contains("\u{1b}"))
-        // Every row of a table has the columns of its rule.
+        // Every row of a table has as many columns as its separator line.
         var columns = 0
         for line in lines where line.hasPrefix("| ") {
             let cells = line.replacing("\\|", with: "").count { $0 == "|" }

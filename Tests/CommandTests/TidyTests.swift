@@ -12,7 +12,7 @@ struct TidyTests {
         var module: String { String(path.split(separator: "/")[isSource ? 2 : 1]) }
         var isSource: Bool { path.hasPrefix("Sources/") }
 
-        /// Lines without what follows `//`, numbered from 1.
+        /// The lines without `//` comments, numbered from 1.
         var code: [(number: Int, text: Substring)] {
             lines.enumerated().map { index, line in
                 (index + 1, line.range(of: "//").map { line[..<$0.lowerBound] } ?? line)
@@ -40,7 +40,7 @@ struct TidyTests {
         "Findings", "Dataset", "Clients",
     ]
 
-    /// Those that read or write files or run threads on the way to such results.
+    /// Targets that read or write files, or run threads, while they compute such results.
     static let studyTargets: Set = ["Capacity", "Experiments", "Advice", "Replay"]
 
     @Test("The files are found at all")
@@ -60,7 +60,7 @@ struct TidyTests {
             for (start, line) in file.lines.enumerated() {
                 guard !line.hasSuffix("}"), let match = try opening.prefixMatch(in: line) else { continue }
                 let end = file.lines[start...].firstIndex { $0 == match.1 + "}" }
-                // A requirement of a protocol ends before any such brace of its own.
+                // A protocol requirement has no closing brace of its own.
                 let next = file.lines[(start + 1)...].firstIndex {
                     (try? opening.prefixMatch(in: $0)) != nil && $0.hasPrefix(match.1)
                 }
@@ -122,7 +122,7 @@ struct TidyTests {
 
     @Test("Nothing is left for later")
     func leftovers() {
-        // Taken apart, so that this file is not a leftover itself.
+        // The strings are split, so that this file does not match them.
         let marks = ["TO" + "DO:", "TO" + "DO(", "// TO" + "DO", "FIX" + "ME", "XX" + "X:", "HA" + "CK"]
         for file in TidyTests.files {
             for (index, line) in file.lines.enumerated() {
@@ -133,7 +133,7 @@ struct TidyTests {
 
     @Test("No test is switched off")
     func switchedOff() {
-        // Taken apart, so that this file does not name it itself.
+        // The string is split, so that this file does not match it.
         let mark = ".dis" + "abled("
         for file in TidyTests.files where !file.isSource {
             for (number, text) in file.code where text.contains(mark) {

@@ -20,7 +20,7 @@ enum Tool {
     static let sixProcesses = "models/six-processes"
     static let twoNodes = "models/two-nodes-six-pods"
 
-    /// Runs to the end, in the package's directory.
+    /// Runs the tool to completion, in the package's directory.
     static func run(_ arguments: [String], environment: [String: String] = [:]) throws -> Result {
         try finish(start(executable, arguments, environment))
     }
@@ -32,7 +32,7 @@ enum Tool {
         try finish(start(URL(filePath: "/bin/bash"), ["-c", line], ["REHEARSE": executable.path], in: directory))
     }
 
-    /// Runs, interrupts after a while as Ctrl-C does, and waits for the end.
+    /// Runs the tool, interrupts it after a delay as Ctrl-C does, and waits for it to exit.
     static func interrupt(after seconds: Double, _ arguments: [String]) throws -> Result {
         let running = try start(executable, arguments, [:])
         Thread.sleep(forTimeInterval: seconds)
@@ -46,7 +46,7 @@ enum Tool {
         var errors: URL
     }
 
-    /// The streams go to files: a pipe that nobody empties would stop the tool.
+    /// The streams go to files, because an undrained pipe would block the tool.
     private static func start(
         _ program: URL, _ arguments: [String], _ environment: [String: String], in place: URL = package
     ) throws -> Running {
@@ -66,7 +66,7 @@ enum Tool {
         return running
     }
 
-    /// Long enough for any command here on a busy machine; a tool that hangs fails its test instead of hanging it.
+    /// Long enough for any command here on a busy machine. A tool that hangs fails its test instead of blocking it.
     private static let patience: TimeInterval = 300
 
     private static func finish(_ running: Running) throws -> Result {
@@ -103,7 +103,7 @@ struct Scratch: ~Copyable {
 
     deinit { try? FileManager.default.removeItem(at: url) }
 
-    /// Writes a file, and the directories above it; the path.
+    /// Writes a file, creating its parent directories, and returns its path.
     @discardableResult
     func write(_ name: String, _ text: String) throws -> String {
         let file = url.appending(path: name)

@@ -1,11 +1,11 @@
 import Foundation
 import Testing
 
-/// What commands say of live clusters that are not well, or are none.
+/// The output of commands for live clusters that are unhealthy, or are not clusters.
 @Suite("Clusters that are not well", .enabled(if: LoneServer.canRun, LoneServer.advice))
 struct UnwellClusterTests {
-    /// A master with all slots and a key at `$HOST`, and its replica at port 6380, which announces another port where
-    /// `$ANNOUNCED` says so. `serve PORT` starts one again.
+    /// A master with all slots and a key at `$HOST`, and its replica at port 6380, which announces another port if
+    /// `$ANNOUNCED` is set. `serve PORT` restarts a server.
     private static let pair = """
         echo "$SERVER" >6379.pid; trap 'kill -9 $(cat *.pid); rm -rf $DIR' EXIT
         redis-cli -h $HOST config set bind-source-addr $HOST protected-mode no cluster-node-timeout 1000 >/dev/null

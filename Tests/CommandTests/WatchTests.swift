@@ -38,8 +38,8 @@ struct WatchTests {
         }
     }
 
-    /// Six servers, three of them masters, with this node timeout in ms. `$NET.1` to `$NET.6` are theirs, `$WEB` is
-    /// for the recorder; `start N` and `kill -9 ${SERVER[N]}` are for single ones.
+    /// Six servers, three of them masters, with this node timeout in ms. They are at `$NET.1` to `$NET.6`, and the
+    /// recorder at `$WEB`. `start N` and `kill -9 ${SERVER[N]}` start and kill one server.
     private static func shell(timeout: Int = 3000, _ lines: String) throws -> Tool.Result {
         try Tool.shell(
             """
@@ -95,7 +95,7 @@ struct WatchTests {
         #expect(lines.contains("rehearse_failovers_total{reason=\"election\"} 0"))
         #expect(lines.contains("ended 0"))
         let end = lines.drop { $0 != "ended 0" }.dropFirst()
-        // One recording in two parts, and for how long shard 1 was without writes.
+        // One recording in two parts, and the write downtime of shard 1.
         #expect(end.first == "1" && end.last == "2", "\(result.output) \(result.errors)")
         #expect(end.contains { $0.contains("s without writes") }, "\(result.output)")
     }

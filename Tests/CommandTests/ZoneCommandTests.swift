@@ -3,7 +3,8 @@ import Testing
 
 @Suite("Zones stand beside machines in what check, place and advise say")
 struct ZoneCommandTests {
-    /// Six pods on six workers, w0 to w5, in zones a, b, c, a, b, c; redis-4, which follows redis-0, is in its zone.
+    /// Six pods on six workers, w0 to w5, in zones a, b, c, a, b, c. redis-4 is in the same zone as its master,
+    /// redis-0.
     static func write(into scratch: borrowing Scratch, placed: Bool = true) throws {
         var objects = (0..<6).map { index in
             """

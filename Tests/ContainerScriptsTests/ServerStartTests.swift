@@ -4,11 +4,12 @@ import Testing
 
 @testable import ContainerScripts
 
-/// How containers come to run their server, in the ways in which charts and people write it.
+/// The ways in which charts and hand-written manifests start a server.
 struct ServerStartTests {
     // MARK: Scripts
 
-    /// Measured by the process ids that the last command reports: bash 5.2.15, busybox 1.35.0, Debian's dash 0.5.12.
+    /// Measured by the process IDs that the last command reports, with bash 5.2.15, busybox 1.35.0 and Debian's dash
+    /// 0.5.12.
     @Test(arguments: [
         ("a", true, true), ("a\n", true, false), ("a\n\n", false, false), ("b; a", true, true), ("b\na", true, true),
         ("b && a", true, true), ("a > f", false, true), ("if b; then a; fi", false, true), ("X=1 a", true, true),

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ContainerScripts
 
-/// What a script runs, in order, with what can be known of its words.
+/// The commands that a script runs, in order, with their words as far as they are known.
 struct ShellRunTests {
     private static let scripts = [
         "/s/lib.sh": "greet() { hello $1; }\nNAME=lib\n", "/s/run.sh": "#!/bin/sh\ncd /s\n./more.sh \"$@\"\n",
@@ -23,7 +23,7 @@ struct ShellRunTests {
         return run
     }
 
-    /// One line for each command; `?` marks what may run.
+    /// One line for each command. `?` marks conditional commands.
     private func lines(_ text: String, hostname: String? = nil) -> [String] {
         run(text, hostname: hostname).commands.map { command in
             (command.isDoubtful ? "? " : "") + command.words.map(ShellText.plain).joined(separator: " ")
@@ -61,7 +61,7 @@ struct ShellRunTests {
         ])
     func loops(text: String, expected: [String]) { #expect(lines(text) == expected) }
 
-    /// What only the pod knows stays as the script has it, in one word.
+    /// A value that is known only inside the pod keeps its source form, as one word.
     @Test(
         arguments: [
             ("a $PORT ${PORT} \"$SECRET\" $(b c)", ["b c", "a 7000 7000 $SECRET $(b c)"]),
@@ -96,7 +96,7 @@ struct ShellRunTests {
         ])
     func programsThatRunOthers(text: String, expected: [String]) { #expect(lines(text) == expected) }
 
-    /// Loops whose rounds only the pod knows are gone through once.
+    /// Loops whose iteration count is known only inside the pod are traced once.
     @Test func openLoops() {
         let commands = run(
             "until a; do sleep 1; done; while true; do sleep 2; done; for i in 1 2; do b && break; sleep 3; done")

@@ -8,7 +8,7 @@ import Testing
 struct WrittenFileTests {
     private static let mounted = ["/m/redis.conf": "port 1\nsave 60 1\n", "/m/add.sh": "echo z 1 >> /f\n"]
 
-    /// What a script leaves in `/f`, with which it starts the server.
+    /// The content that a script leaves in `/f`, with which it starts the server.
     private func written(_ script: String, image: String = "redis:7.2") -> WrittenFile? {
         let container = Container(
             image: image, command: ["sh", "-c", script + "\nexec redis-server /f"],
@@ -63,7 +63,7 @@ struct WrittenFileTests {
         #expect(known(written) == lines && written?.original?.path == "/f" && written?.unfollowed == [])
     }
 
-    /// Debian's sh and busybox's don't agree on what echo does.
+    /// echo behaves differently in Debian's sh and in busybox's.
     @Test func linesInOneWord() {
         #expect(known(written(#"echo "a 1\nb 2" > /f"#)) == ["a 1", "b 2"])
         #expect(known(written(#"echo "a 1\nb 2" > /f"#, image: "redis:7-alpine")) == [#"a 1\nb 2"#])

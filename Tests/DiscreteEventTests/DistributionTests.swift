@@ -7,7 +7,7 @@ private func stream(_ seed: UInt64) -> RandomStream {
     RandomStream(seed: seed, replication: 0, purpose: .test, entity: 7)
 }
 
-/// A distribution beside its distribution function, in closed form and independent of the library under it.
+/// A distribution with its cumulative distribution function, in closed form and independent of the underlying library.
 struct KnownDistribution: Sendable, CustomStringConvertible {
     let distribution: Distribution
     let probabilityBelow: @Sendable (Double) -> Double
@@ -52,7 +52,7 @@ struct KnownDistribution: Sendable, CustomStringConvertible {
             let p = known.probabilityBelow(value)
             distance = max(distance, p - Double(index) / Double(n), Double(index + 1) / Double(n) - p)
         }
-        // 2.2 / sqrt(n) is passed by chance once in ten thousand.
+        // The distance exceeds 2.2 / sqrt(n) by chance once in 10,000 times.
         #expect(distance < 2.2 / Double(n).squareRoot(), "\(known), seed \(seed)")
     }
 
@@ -71,7 +71,7 @@ struct KnownDistribution: Sendable, CustomStringConvertible {
         #expect((tally.mean - known.distribution.mean).magnitude < 5 * error, "\(known): \(tally.mean)")
     }
 
-    /// Every sample lies within a tenth of a per cent of the quantile of its uniform, deep into both tails.
+    /// Every sample is within 0.1 % of the quantile of its uniform draw, far into both tails.
     @Test(arguments: KnownDistribution.all) func chordsStayCloseToTheQuantiles(known: KnownDistribution) {
         var dice = stream(12)
         for _ in 0..<20_000 {

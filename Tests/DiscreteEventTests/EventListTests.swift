@@ -2,12 +2,12 @@ import DiscreteEvent
 import Randomness
 import Testing
 
-/// What `EventList` must do, written without any cleverness: an array kept in descending (time, order).
+/// A naive reference implementation of `EventList`: an array sorted by descending (time, order).
 private struct NaiveList {
     var pending: [(time: Int64, order: Int, payload: Int64)] = []
     var order = 0
 
-    /// Where an event of this key stands, or would stand.
+    /// The index at which an event with this key is, or would be inserted.
     private func place(_ time: Int64, _ order: Int) -> Int {
         var (low, high) = (0, pending.count)
         while low < high {
@@ -37,7 +37,7 @@ private struct NaiveList {
     }
 }
 
-/// `#expect` captures what it examines, which a noncopyable list does not allow: a reference to one does.
+/// `#expect` captures its operands, which a noncopyable list does not allow, so this class wraps the list.
 private final class ListUnderTest<Payload: BitwiseCopyable> {
     private var list: EventList<Payload>
 
@@ -70,7 +70,8 @@ private final class ListUnderTest<Payload: BitwiseCopyable> {
         let list = ListUnderTest<Int>(minimumCapacity: 4)
         for index in 0..<count { list.schedule(index, at: 7) }
         var taken: [Int] = []
-        // Each first handler files a successor at the same instant: it must come after all that wait already.
+        // Each initial handler schedules a successor at the same instant, which must come after all events that already
+        // wait.
         while let payload = list.next() {
             taken.append(payload)
             if payload < count { list.schedule(payload + count, at: list.now) }
@@ -138,7 +139,7 @@ private final class ListUnderTest<Payload: BitwiseCopyable> {
         let list = ListUnderTest<Int64>(minimumCapacity: 0)
         var naive = NaiveList()
         var tokens: [(EventToken, (time: Int64, order: Int))] = []
-        // Few distinct times make ties; phases that fill and phases that drain make growth and reuse.
+        // Few distinct times produce ties. Alternating fill and drain phases exercise growth and reuse.
         for step in 0..<2500 {
             let filling = step / 250 % 2 == 0
             switch dice.below(filling ? 6 : 12) {
@@ -168,7 +169,7 @@ private final class ListUnderTest<Payload: BitwiseCopyable> {
         }
     }
 
-    /// Cheaper than `#expect`, which examines even what holds.
+    /// Cheaper than `#expect`, which also inspects conditions that hold.
     private func check(_ holds: Bool, _ seed: UInt64, _ step: Int, line: Int = #line) {
         if !holds { Issue.record("seed \(seed), step \(step), line \(line)") }
     }
@@ -218,7 +219,7 @@ private final class ListUnderTest<Payload: BitwiseCopyable> {
         var tokens: [(EventToken, (time: Int64, order: Int))] = []
         for round in 0..<2 {
             for step in 0..<12_000 {
-                // Filled to its size, held there, and drained at the end.
+                // Fill the list to its size, hold it there, and drain it at the end.
                 let target = step < 9000 ? size : 0
                 if naive.pending.count < target || dice.chance(0.5) && step < 9000 {
                     let time = list.now + increments.next(&dice, step)

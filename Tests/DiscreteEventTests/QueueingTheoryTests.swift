@@ -71,8 +71,8 @@ private struct QueueSimulation: ~Copyable {
 }
 
 @Suite struct QueueingTheoryTests {
-    /// The interval of a simulated mean delay holds the theoretical one as often as it promises: the replications come
-    /// in groups, each group makes a 95 % interval, and the count of intervals that hold is binomial.
+    /// The interval of a simulated mean delay contains the theoretical value as often as it should. Runs come in
+    /// groups, each group gives a 95 % interval, and the count of intervals that contain the value is binomial.
     @Test(arguments: KnownQueue.all) func delaysAreWhatTheoryPromises(queue: KnownQueue) throws {
         let (groups, replications, seed) = (80, 8, UInt64(20_231))
         var held = 0
@@ -92,7 +92,7 @@ private struct QueueSimulation: ~Copyable {
         #expect((means.mean - queue.meanDelay).magnitude < 4 * error, "\(queue): \(means.mean), seed \(seed)")
     }
 
-    /// A facility knows on arrival what the event list finds out: both give every customer the same delay.
+    /// A facility computes on arrival the same delay that the event list finds for each customer.
     @Test(arguments: KnownQueue.all) func facilitiesAgreeWithTheEventList(queue: KnownQueue) {
         var simulation = QueueSimulation(queue, seed: 9, replication: 0)
         let simulated = simulation.run(from: 0, to: 2000)

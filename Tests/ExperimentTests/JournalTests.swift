@@ -123,7 +123,7 @@ struct JournalTests {
         #expect(error.line == 4 && error.description.hasPrefix("\(path):4:1: "))
     }
 
-    /// Others' files, which a careless command line names: a document without a final line feed, or its beginning.
+    /// Unrelated files that a mistaken command line names: a document without a final line feed, or its beginning.
     @Test(
         "What is not the beginning of a journal is refused, and left as it is",
         arguments: ["{\"format\": \"rehearse.run/v1\"}", "{", "{\"alternatives\":[\"mine\"]"])
@@ -142,7 +142,7 @@ struct JournalTests {
 
     @Test("A journal that can't be read is not taken for an empty one")
     func unreadable() throws {
-        // A regular file whose first byte no process may read: nothing is mapped there.
+        // A regular file whose first byte no process can read, because nothing is mapped there.
         let error = try #require(throws: JournalError.self) {
             try SweepJournal(path: "/proc/self/mem", digest: "d", alternatives: ["a"])
         }

@@ -9,7 +9,8 @@ import Testing
 
 @Suite("Rare events")
 struct RareEventTests {
-    /// The sum of `count` exponential delays of mean 1 s, with as many that do not matter, against a limit in s.
+    /// The sum of `count` exponential delays with mean 1 s, alongside as many irrelevant ones, compared with a limit in
+    /// seconds.
     private func sampler(_ count: Int, limit: Double, seed: UInt64) -> RareEventSampler {
         let delay = Distribution.exponential(mean: 1e9)
         return RareEventSampler(delays: ["matters", "does not"], threshold: 1) { proposal in
@@ -29,7 +30,8 @@ struct RareEventTests {
         }
     }
 
-    /// The chance that the sum of `count` exponentials of mean 1 exceeds x: Poisson's of fewer than `count` at mean x.
+    /// The probability that the sum of `count` exponentials with mean 1 exceeds x. It equals the Poisson probability of
+    /// fewer than `count` events at mean x.
     private func gammaTail(_ count: Int, _ x: Double) -> Double {
         var (term, sum) = (exp(-x), 0.0)
         for index in 0..<count {
@@ -77,7 +79,7 @@ struct RareEventTests {
                     exploration: 300, maximum: 1000, precision: 0.3, workers: 1))
             return found.estimate.interval.contains(truth)
         }
-        // 95 % of 200 are 190; fewer than 180 would happen once in a thousand times.
+        // 95 % of 200 is 190. Fewer than 180 would happen once in 1,000 times.
         #expect(covered >= 180, "\(covered) of 200")
     }
 

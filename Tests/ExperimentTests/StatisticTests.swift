@@ -59,7 +59,7 @@ struct StatisticTests {
         #expect(Verdict(expectation(share, .atLeast, 0.95), yes).answer == .undecided)
         #expect(Verdict(expectation(share, .atLeast, 0.99), yes).answer == .missed)
         #expect(Verdict(expectation(share, .below, 0.99), yes).answer == .met)
-        // Ten cases say nothing of the 99th percentile's upper end.
+        // Ten runs give no upper bound for the 99th percentile.
         let few = (1...10).map { Double($0) * 1e9 }
         #expect(Verdict(expectation(.quantile(.milestone(.healed), 0.99), .below, 60e9), few).answer == .undecided)
         #expect(Verdict(expectation(.mean(.figure(.elections)), .atMost, 2), []).answer == .undecided)

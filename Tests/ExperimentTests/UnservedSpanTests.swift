@@ -14,7 +14,7 @@ struct UnservedSpanTests {
         ServingChange(time: time, part: part, process: process)
     }
 
-    /// Process 0 goes at 10 and is back at 50; 1 stays, and refuses from 30 to 60 because of it.
+    /// Server 0 is down from 10 to 50. Server 1 stays up, and refuses writes from 30 to 60 because of that.
     @Test("A master that only refuses because another is gone answers for nothing")
     func refusal() {
         let changes = [
@@ -44,7 +44,7 @@ struct UnservedSpanTests {
         }
     }
 
-    /// On storage without a tail, since a new master that waits for its nodes.conf answers for that itself.
+    /// Uses storage without a latency tail, since a new master's wait for its nodes.conf is attributed to that master.
     @Test("Together the spans are the outage that a replication tells")
     func sum() throws {
         let loaded = try ModelReader.read(

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// A finding that the list forgets would never be told.
+/// A finding that is missing from the list would never be reported.
 struct FindingListTests {
     private static let directory = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent().appendingPathComponent("Sources/Analysis/Findings")

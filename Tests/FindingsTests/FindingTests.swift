@@ -6,7 +6,7 @@ import Testing
 
 @testable import Findings
 
-/// The findings of `check`: each is there where it is true, and not where it isn't.
+/// The findings of `check`: each is reported if and only if it applies.
 struct FindingTests {
     private func findings(_ model: ScratchModel, _ overrides: [String] = []) throws -> [Finding] {
         try model.read(overrides).findings
@@ -36,7 +36,7 @@ struct FindingTests {
         #expect(order == order.sorted())
     }
 
-    /// The placement that was observed: node1 holds a shard, node2 a shard and the majority.
+    /// The observed placement: node1 holds a shard, and node2 a shard and the majority.
     @Test func ofAKnownPlacement() throws {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         let nodes = ["node1", "node2", "node2", "node1", "node2", "node1"]
@@ -55,12 +55,12 @@ struct FindingTests {
                 "node/node2 it holds too many masters: when it is lost, nothing is promoted "
                     + "(it has 2 of the 3)",
             ])
-        // What the scheduler might have done is the same fact again.
+        // The finding about the scheduler's possible placements would repeat the same fact.
         let all = try findings(model)
         #expect(!has(all, "a master can share") && !has(all, "always holds") && !has(all, "preferred anti-affinity"))
     }
 
-    /// What holds for nearly everybody is marked, and problems never are.
+    /// Findings that apply to nearly every cluster are marked as common, but problems never are.
     @Test func whatIsCommon() throws {
         let findings = try findings(ScratchModel(copyOf: "two-nodes-six-pods"))
         let common = findings.filter(\.isCommon).map(\.headline)
@@ -73,7 +73,7 @@ struct FindingTests {
         #expect(once.count == 1 && once[0].sentence.hasPrefix("a master can share a worker"))
     }
 
-    /// A server that forgets who it is changes every other answer.
+    /// A server that loses its identity affects every other result.
     @Test func vanishingFilesFirst() throws {
         let model = try SmallManifests.model(container: "args: [redis-server, --dir, /tmp, --cluster-enabled, \"yes\"]")
         let findings = try findings(model)
@@ -113,7 +113,7 @@ struct FindingTests {
         #expect(has(try findings(model), "no volume has its access modes (ReadWriteMany)"))
     }
 
-    /// Listings often go without classes; where there are some, one that is missing is a slip.
+    /// Listings often omit StorageClasses. If some are listed, a missing one is probably a typo.
     @Test func classesThatAreNotThere() throws {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         try model.replace(
@@ -136,7 +136,7 @@ struct FindingTests {
         #expect(finding?.advice == "did you mean kubernetes.io/hostname?")
     }
 
-    /// Volumes that nobody has claimed yet keep their pods too.
+    /// Unclaimed volumes also tie pods to their worker.
     @Test func volumesOfOneWorker() throws {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         #expect(!has(try findings(model), "volumes tie pods"))
@@ -252,7 +252,7 @@ struct FindingTests {
         #expect(has(current, "NFS may block its servers for 105s while it waits for a lost client"))
     }
 
-    /// Nodes written by hand often have no labels; each kubelet gives its node this one.
+    /// Hand-written Nodes often have no labels, but each kubelet sets this one.
     @Test func ofNodesWithoutLabels() throws {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         let file = "kubernetes/nodes.yaml"
@@ -270,7 +270,7 @@ struct FindingTests {
         #expect(has(try findings(model), "it holds master 1 and all its replicas"))
     }
 
-    /// What holds for all sets is remarked once.
+    /// A finding that applies to all StatefulSets is reported once.
     @Test func ofSeveralSets() throws {
         let findings = try findings(ScratchModel(copyOf: "three-shards"))
         let budget = findings.filter { $0.sentence.hasPrefix("no PodDisruptionBudget") }
@@ -287,7 +287,7 @@ struct FindingTests {
         #expect(PodsThatWait.warnings(of: try model.read().model, path: "here").isEmpty)
     }
 
-    /// What NFS does to a server depends on what waits for it.
+    /// The effect of NFS on a server depends on which operations wait for it.
     @Test(arguments: [
         (["appendfsync=always"], "appendfsync always on NFS"), (["appendfsync=everysec"], "appendonly on NFS"),
         (["appendonly=no"], "nodes.conf is on NFS"),

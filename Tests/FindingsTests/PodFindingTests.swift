@@ -4,7 +4,7 @@ import Testing
 
 @testable import Findings
 
-/// Findings about pods, on manifests as short as they can be.
+/// Findings about pods, on minimal manifests.
 struct PodFindingTests {
     private static let mount = "volumeMounts: [{name: data, mountPath: /data}]"
     private static let server = "command: [redis-server, --cluster-enabled, 'yes'], \(mount)"
@@ -25,7 +25,7 @@ struct PodFindingTests {
         #expect(finding?.severity == .problem && finding?.object == "poddisruptionbudget/a")
     }
 
-    /// Three workers take a pod each, and the fourth pod waits for the node that takes none.
+    /// Three workers take one pod each, and the fourth pod waits for the worker that accepts none.
     @Test func spreadOverATaintedNode() throws {
         let tainted =
             "kind: Node\nmetadata: {name: own, labels: {kubernetes.io/hostname: own}}\n"
@@ -60,7 +60,7 @@ struct PodFindingTests {
         #expect(try told(both, "2 pods use this one claim (redis-0, backup)")?.severity == .problem)
     }
 
-    /// Who it is stays on the volume, what it knows doesn't.
+    /// The server's identity is on the volume, but its dataset is not.
     @Test func aDatasetBesideTheVolume() throws {
         let model = try SmallManifests.model(
             container: "command: [redis-server, --cluster-enabled, 'yes', --dir, /tmp, --cluster-config-file, "
@@ -70,7 +70,7 @@ struct PodFindingTests {
         #expect(try told(SmallManifests.model(container: Self.server), "on a persistent volume") == nil)
     }
 
-    /// A minute of loading under a probe that wants PONG; a startup probe may bear with it.
+    /// A minute of loading under a probe that requires PONG. A startup probe may tolerate it.
     @Test func probesThatStopServersThatOnlyLoad() throws {
         let pong = "exec: {command: [sh, -c, 'redis-cli ping | grep PONG']}, periodSeconds: 5"
         let plain = try SmallManifests.model(container: "\(Self.server), livenessProbe: {\(pong)}")

@@ -19,7 +19,7 @@ struct AgendaTests {
         #expect(agenda.next(at: 120 * Self.second) == .forecast)
         agenda.end(at: 121 * Self.second, cost: 0, hasFailed: false)
         #expect(agenda.next(at: 5000 * Self.second) == nil)
-        // Demand grows while nothing else changes.
+        // The workload grows even if nothing else changes.
         #expect(agenda.next(at: 90_000 * Self.second) == .forecast)
     }
 

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("The flight recorder")
 struct FlightRecorderTests {
-    /// Runs a recorder by the clock: signs of life once a second, whole views every 30 s.
+    /// Runs a recorder on a simulated clock, with heartbeats once a second and full views every 30 s.
     struct Flight {
         var recorder = FlightRecorder()
         var cluster = SmallCluster()
@@ -78,7 +78,7 @@ struct FlightRecorderTests {
         #expect(zip(entries, entries.dropFirst()).allSatisfy { $0.time <= $1.time })
         let length = try #require(entries.last?.time) - entries[sign].time
         #expect((120_000_000...122_000_000).contains(length - (calm - killed)))
-        // And as a file it can be read.
+        // The recording can also be read back as a file.
         let text = Recording(header: .init(startedAt: 1, interval: 50_000), entries: entries).text
         #expect(try RecordingReader.read(Array(text.utf8), file: "it").entries == entries)
     }
@@ -88,7 +88,7 @@ struct FlightRecorderTests {
         var flight = Flight()
         flight.pass(seconds: 60)
         var batches = flight.cluster.killFirst()
-        // The last six are its return.
+        // The last six batches are the server's return.
         batches.removeLast(6)
         for batch in batches { flight.take(batch) }
         flight.pass(seconds: 400)
@@ -197,7 +197,7 @@ struct FlightRecorderTests {
     func retention() {
         let rule = Retention(longest: 100, largest: 50)
         let kept = (0..<6).map { Retention.Kept(name: "\($0)", bytes: 20, time: Int64($0) * 30) }
-        // Of 120 bytes 50 may stay; the first one grows, the second one is too old besides.
+        // Only 50 of 120 bytes may stay. The first incident is still growing, and the second is also too old.
         #expect(rule.outdated(kept, now: 150, growing: "0").map(\.name) == ["1", "2", "3", "4"])
         #expect(rule.outdated(Array(kept.prefix(2)), now: 130, growing: nil).map(\.name) == ["0"])
         #expect(rule.outdated(Array(kept.prefix(2)), now: 30, growing: nil).isEmpty)

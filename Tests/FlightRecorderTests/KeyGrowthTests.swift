@@ -12,7 +12,7 @@ struct KeyGrowthTests {
         #expect((30...31).contains(growth.days.count))
         #expect(KeyGrowth(growth.text) == growth)
         let now: Int64 = 60 * 86_400
-        // 24 a day.
+        // 24 keys a day.
         #expect(try abs(#require(growth.perMonth(at: now, keys: 1000 + 24 * 60)) - 730.56) < 1)
         #expect(growth.perMonth(at: now, keys: 5) == nil)
         #expect(KeyGrowth("no number\n1 2 3\n").days.isEmpty)

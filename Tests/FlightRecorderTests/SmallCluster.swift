@@ -3,9 +3,10 @@ import RedisCluster
 
 @testable import FlightRecorder
 
-/// Three shards with a replica each, as a recorder would report them: nodes 1 to 3 are masters, 4 to 6 follow them.
+/// Three shards with one replica each, as a recorder would report them. Nodes 1 to 3 are masters, and 4 to 6 their
+/// replicas.
 struct SmallCluster {
-    /// µs.
+    /// In µs.
     var now: Int64 = 0
     /// The master of each shard.
     var masters = [1, 2, 3]
@@ -62,7 +63,7 @@ struct SmallCluster {
         .silence(ObservedSilence(interval: interval, observer: Self.id(node), kind: kind, isRefusal: isRefusal))
     }
 
-    /// How `observer` shows `nodes` now.
+    /// The current lines for `nodes` in the view of `observer`.
     func change(_ observer: Int, _ nodes: [Int]) -> Recording.Entry {
         .change(
             ObservedChange(
@@ -70,7 +71,7 @@ struct SmallCluster {
                 gone: []))
     }
 
-    /// Everything that the servers which run say.
+    /// The full views of all running servers.
     func whole(without away: Set<Int> = []) -> [Recording.Entry] {
         Self.nodes.filter { !away.contains($0) }.flatMap { node in
             [
@@ -85,7 +86,7 @@ struct SmallCluster {
         }
     }
 
-    /// What is seen when node 1 is killed at `now`: node 4 takes over 8 s later, and 2 s after that node 1 is back.
+    /// The entries for killing node 1 at `now`: node 4 takes over 8 s later, and node 1 is back 2 s after that.
     mutating func killFirst() -> [[Recording.Entry]] {
         var batches = [[silence(1, .refused)]]
         now += 6_000_000

@@ -1,4 +1,4 @@
-/// Ends the run where `condition` does not hold. Unlike `precondition` it says why in optimised builds too.
+/// Aborts the run unless `condition` holds. Unlike `precondition`, it prints the message in optimised builds too.
 func demand(_ condition: Bool, _ message: @autoclosure () -> String) {
     if !condition { fatalError(message()) }
 }

@@ -1,4 +1,5 @@
-/// The parser of CLUSTER NODES under libFuzzer: what is printed reads back the same, and prints the same.
+/// Fuzzes the CLUSTER NODES parser with libFuzzer: printed output must parse to the same value, and print the same
+/// again.
 @_cdecl("LLVMFuzzerTestOneInput")
 public func fuzz(_ start: UnsafePointer<UInt8>?, _ count: Int) -> CInt {
     let input = UnsafeBufferPointer(start: start, count: count)

@@ -1,9 +1,10 @@
-/// The decoder under libFuzzer: the same bytes give the same, in whatever pieces, and what is printed reads back.
+/// Fuzzes the decoder with libFuzzer: the result must not depend on how the bytes are split, and printed values must
+/// parse back.
 @_cdecl("LLVMFuzzerTestOneInput")
 public func fuzz(_ start: UnsafePointer<UInt8>?, _ count: Int) -> CInt {
     let input = UnsafeBufferPointer(start: start, count: count)
     guard let first = input.first else { return 0 }
-    // The first byte chooses the cut and the limits.
+    // The first byte chooses the chunk size and the limits.
     let bytes = Array(input.dropFirst())
     let limits =
         first & 1 == 0

@@ -5,25 +5,26 @@ import Statistics
 import SystemModel
 import Testing
 
-/// What was observed of real incidents, held against what is forecast of them.
+/// Validates the forecasts against observations of real incidents.
 @Suite("Incidents")
 struct IncidentTests {
-    /// What the model and the incident disagree about; models/incidents/README.md says what is known of each.
+    /// The known disagreements between model and incident. models/incidents/README.md describes each.
     static let disagreeing: Set = [
         "freeze-15s: milestones.demoted", "freeze-15s: milestones.resynchronised",
         "lab-nt-15s: milestones.failed", "lab-nt-15s: outage.anySlot", "prestop-race: milestones.promoted > 5s",
         "two-node-poc: outage.anySlot",
     ]
 
-    /// Enough to place an observation, and few enough for a test; what is not here has the usual number.
+    /// Run counts that are enough to rank an observation, and small enough for a test. Unlisted incidents use the
+    /// default.
     static let replications = [
-        // 120 servers: half a minute for one.
+        // With 120 servers, one run takes 30 s.
         "mass-failover": 1,
-        // Found in one of forty.
+        // Occurs in one run in 40.
         "epoch-tie": 80,
         "nfs-lock": 10, "prestop-race": 30, "restart-all-new-ips": 6, "two-node-poc": 60, "worker-poweroff": 6,
         "lab-nt-1s": 20, "no-voters": 15,
-        // Seen at the edge of the forecast.
+        // These were observed at the edge of the forecast.
         "freeze-15s": 400, "lab-nt-15s": 400,
     ]
 
@@ -34,8 +35,8 @@ struct IncidentTests {
         return (table, scenario.observed)
     }
 
-    /// As the check has it; and of an event that it is likely enough at the forecast's own probability, whose interval
-    /// is wide with few replications.
+    /// Uses the check's verdict. An event must also be likely enough at the forecast's own probability, because its
+    /// interval is wide with few runs.
     static func agrees(_ check: ObservedCheck, replications: Int) -> Bool {
         guard check.isPossible else { return false }
         guard replications > 1, case .counted(_, let times, let trials) = check.fact.finding,
@@ -83,17 +84,17 @@ struct IncidentTests {
         func check(_ finding: ObservedFact.Value) throws -> Bool {
             try #require(ObservedCheck(ObservedFact(finding, note: ""), in: table)).isPossible
         }
-        // A node timeout of 5 s: the failure is known after 5 to 8 s, half of them around 7 s.
+        // With a node timeout of 5 s, FAIL comes after 5 to 8 s, with a median of about 7 s.
         #expect(try check(.measured(.milestone(.failed), seen: 7e9, low: 6.9e9, high: 7.1e9, trials: 1)))
         #expect(try !check(.measured(.milestone(.failed), seen: 4e9, low: 3.9e9, high: 4.1e9, trials: 1)))
         #expect(try !check(.measured(.milestone(.failed), seen: 9e9, low: 8.9e9, high: 9.1e9, trials: 1)))
-        // One of them may well take 7.9 s; that half of a hundred do can't be.
+        // A single trial may well take 7.9 s, but the median of 100 trials can't.
         #expect(try check(.measured(.milestone(.failed), seen: 7.9e9, low: 7.9e9, high: 7.9e9, trials: 1)))
         #expect(try !check(.measured(.milestone(.failed), seen: 7.9e9, low: 7.9e9, high: 7.9e9, trials: 100)))
         let promoted = ReplicationEvent(.promoted, .holds(true))
         #expect(try check(.counted(promoted, times: 5, trials: 5)))
         #expect(try !check(.counted(promoted, times: 0, trials: 5)))
-        // What never happens in the forecast is endless there.
+        // A milestone that never occurs in the forecast has an infinite time there.
         #expect(try !check(.measured(.milestone(.resynchronised), seen: 20e9, low: 19e9, high: 21e9, trials: 1)))
     }
 }

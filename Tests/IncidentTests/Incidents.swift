@@ -3,7 +3,7 @@ import ModelFile
 import SystemModel
 import Testing
 
-/// The incidents that ship: every scenario of every model under models/incidents.
+/// The shipped incidents: every scenario of every model under models/incidents.
 enum Incidents {
     static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent().appending(path: "models/incidents")
@@ -21,7 +21,8 @@ enum Incidents {
         }
     }
 
-    /// Minutes for a single case, which a test does not take: models/incidents/README.md has their forecasts.
+    /// A single run of these takes minutes, which is too long for a test. models/incidents/README.md has their
+    /// forecasts.
     static let ofLargeClusters: Set = ["thousand-masters", "unranked-elections", "ranked-elections"]
 
     static let forecast = all.filter { !ofLargeClusters.contains($0.model) }

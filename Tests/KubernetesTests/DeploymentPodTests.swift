@@ -64,7 +64,7 @@ struct MaxUnavailableTests {
         #expect(next([true, true, true, true], updated: 0) == [3, 2])
         #expect(next([true, true, true, false], updated: 1, policy: .parallel) == [2])
         #expect(next([true, true, false, false], updated: 2, policy: .parallel) == [])
-        // One that is away and old is replaced in any case.
+        // A pod that is down and outdated is always replaced.
         #expect(next([false, true, false, false], updated: 2, policy: .parallel) == [0])
     }
 }

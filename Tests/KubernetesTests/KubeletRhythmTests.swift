@@ -6,7 +6,7 @@ private let second = 1_000_000_000.0
 
 @Suite("When kubelets look again")
 struct KubeletRhythmTests {
-    /// In s, of many looks at a wait that begins at 100 s.
+    /// Many samples, in seconds, of when the kubelet checks a wait that begins at 100 s.
     private func looks(_ release: Int, wait: Double) -> [Double] {
         let rhythm = KubeletRhythm(of: KubernetesRelease(major: 1, minor: release))
         var dice = RandomStream(key: 7)

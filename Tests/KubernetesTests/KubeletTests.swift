@@ -18,7 +18,7 @@ struct KubeletTests {
         #expect(waits == [0, 10, 20, 40, 80, 160, 300, 300])
     }
 
-    /// As kubelets write cpu.shares, and cpu.weight under cgroup v2.
+    /// The values that kubelets write to cpu.shares, and to cpu.weight under cgroup v2.
     @Test("a pod's cgroup weighs what it requests, and the least that there is without a request")
     func processorWeight() {
         let requests = [0, 1, 100, 500, 1000, 4000, 256_000, .max]
@@ -57,7 +57,7 @@ struct KubeletTests {
         #expect(ReadinessProbe().firstTry(.current, phase: 0.5) == second / 2)
     }
 
-    /// The pass that stops a container knows only when the one before it ended.
+    /// The sync that stops a container knows only when the previous container ended.
     @Test("a container that fails its probes soon waits, too, but later than one that crashes")
     func backOffOfStopped() {
         var backOff = RestartBackOff()

@@ -34,7 +34,7 @@ struct KubernetesReleaseTests {
     @Test(arguments: ["banana", "", "v", "v1", "1.x", "v1.2.banana", "v-1.3", "1..3"])
     func refused(text: String) { #expect(KubernetesRelease(text) == nil) }
 
-    /// A kubelet is never newer than its API server, so the newest tells most.
+    /// A kubelet is never newer than its API server, so the newest kubelet is the best indicator.
     @Test func newest() {
         var nodes = ["v1.28.2", "v1.31.0", "v1.30.9"].map { version in
             var node = KubernetesNode(name: version)

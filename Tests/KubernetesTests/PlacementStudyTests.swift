@@ -22,7 +22,7 @@ struct PlacementStudyTests {
     func trials() {
         let trials = ReferenceCluster.study(.v117).run(trials: 2000, seed: 7)
         let hits = trials.count { $0.assignment == ReferenceCluster.observed }
-        // 250 expected, standard deviation 15: outside by chance once in 10^6.
+        // 250 are expected, with a standard deviation of 15. The test fails by chance once in 10^6 times.
         #expect(abs(hits - 250) < 75, "seed 7: \(hits) of 2000")
         #expect(trials == ReferenceCluster.study(.v117).run(trials: 2000, seed: 7))
     }
@@ -38,7 +38,7 @@ struct PlacementStudyTests {
         }
     }
 
-    /// Masters may be any of the pods; the controller begins with ordinal 0 all the same.
+    /// Any pod may be a master, but the controller still begins with ordinal 0.
     @Test("pods are created by their ordinals, whatever part they have in the cluster")
     func order() throws {
         let set = ReferenceCluster.statefulSet { $0.affinity.podAnti.required = [ReferenceCluster.term] }
@@ -65,7 +65,7 @@ struct PlacementStudyTests {
         #expect(total(now, "node2") == 345)
     }
 
-    /// The sum over affinity, spreading and resources: what differs between equal workers.
+    /// The sum of the affinity, spreading and resource scores, which are those that differ between equal workers.
     private func total(_ decision: Decision, _ node: String) -> Int? {
         let constant = ["TaintToleration", "NodeAffinity", "NodePreferAvoidPods", "ImageLocality"]
         return decision.nodes.first { $0.node == node }.map { verdict in

@@ -1,6 +1,7 @@
 import Kubernetes
 
-/// The reference deployment as objects: a tainted master, two equal workers, six pods that would rather be apart.
+/// The reference deployment as objects: a tainted control plane node, two equal workers, and six pods with preferred
+/// anti-affinity.
 enum ReferenceCluster {
     static func objects(workers: Int = 2, volumeBytes: Int = 200_000_000) -> ClusterObjects {
         var nodes = [
@@ -61,6 +62,6 @@ enum ReferenceCluster {
         return PlacementStudy(objects: objects, roster: PodRoster(set), version: version)
     }
 
-    /// What was observed: 0, 3 and 5 on node1; 1, 2 and 4 on node2.
+    /// The observed placement: 0, 3 and 5 on node1; 1, 2 and 4 on node2.
     static let observed: [Placement] = ["node1", "node2", "node2", "node1", "node2", "node1"].map { .node($0) }
 }

@@ -11,14 +11,14 @@ struct ResourceRequestTests {
         objects.nodes[1].allocatable.others = ["ephemeral-storage": 10, "nvidia.com/gpu": 1]
         objects.nodes[2].allocatable.others = ["nvidia.com/gpu": 2]
         let asks = ContainerResources(others: ["ephemeral-storage": 4, "nvidia.com/gpu": 1])
-        // A limit that no request goes with is the request.
+        // A limit without a request is also the request.
         let spec = PodSpec(containers: [
             Container(requests: ContainerResources(others: ["ephemeral-storage": 4]), limits: asks)
         ])
         objects.pods = ["a", "b"].map { Pod(name: "on-" + $0, nodeName: $0, phase: .running, spec: spec) }
         let decision = Scheduler(version: version).evaluate(pod: Pod(name: "p", spec: spec), in: objects)
         #expect(decision.tied == ["a"])
-        // The current release balances cpu and memory only where the pod requests any.
+        // The current release balances CPU and memory only if the pod requests any.
         #expect((decision.nodes[0].score("NodeResourcesBalancedAllocation") == 0) == (version == .current))
         let all = ["Insufficient ephemeral-storage", "Insufficient nvidia.com/gpu"]
         #expect(
@@ -44,7 +44,7 @@ struct ResourceRequestTests {
         var objects = ClusterObjects(nodes: [node])
         let scheduler = Scheduler(version: .current)
         #expect(scheduler.evaluate(pod: withSidecar, in: objects).tied == (free < 900 ? [] : ["a"]))
-        // As much is taken by the same pod in place.
+        // The same pod takes the same amount once it is bound.
         objects.nodes[0].allocatable.cpuMilli += 1
         var resident = withSidecar
         resident.nodeName = "a"
@@ -60,14 +60,14 @@ struct ResourceRequestTests {
         #expect(Scheduler(version: .v117).evaluate(pod: withSidecar, in: ClusterObjects(nodes: [node])).tied == ["a"])
     }
 
-    /// Two containers, one of which asks for 300m, with something asked for them together.
+    /// Two containers, one of which requests 300m, with a pod-level request.
     @Test(
         "what a pod asks for as a whole replaces what its containers ask for in the current release",
         arguments: [
             (PodLevelResources(requests: ContainerResources(cpuMilli: 200)), 200, 200),
             (PodLevelResources(limits: ContainerResources(cpuMilli: 500)), 300, 300),
             (PodLevelResources(limits: ContainerResources(memoryBytes: 1)), 300, 300),
-            // Without limits the API server completes nothing: the other container has its default while it is scored.
+            // Without limits the API server fills in nothing, so the other container gets its default for scoring.
             (PodLevelResources(requests: ContainerResources(memoryBytes: 1)), 300, 400),
         ])
     func podLevel(_ whole: PodLevelResources, cpuMilli: Int, incoming: Int) {
@@ -78,13 +78,13 @@ struct ResourceRequestTests {
         #expect(PodRequests.nonZeroInPlace(spec, .current).cpuMilli == cpuMilli)
         #expect(spec.requests(.v117).cpuMilli == 300)
         #expect(PodRequests.nonZeroInPlace(spec, .v117).cpuMilli == 400)
-        // Where no container asks for any, the limit of the whole is what is asked for.
+        // If no container has a request, the pod-level limit is the request.
         spec.containers = [Container(), Container()]
         let asked = whole.requests.cpuMilli ?? whole.limits.cpuMilli
         #expect(spec.requests(.current).cpuMilli == asked ?? 0)
         #expect(PodRequests.nonZero(spec, .everything).cpuMilli == asked ?? 200)
         #expect(PodRequests.nonZeroInPlace(spec, .current).cpuMilli == asked ?? 200)
-        // In place, what the runtime takes counts as asked for.
+        // For a bound pod, the runtime's overhead counts as requested.
         spec.overhead.cpuMilli = 50
         #expect(PodRequests.nonZeroInPlace(spec, .current).cpuMilli == (asked ?? 0) + 50)
     }

@@ -78,7 +78,7 @@ struct SchedulerPropertyTests {
     }
 }
 
-/// Draws objects from small vocabularies, so that names, labels and selectors meet often.
+/// Generates objects from small vocabularies, so that names, labels and selectors often match.
 struct ObjectDice {
     var random: RandomStream
 

@@ -130,7 +130,7 @@ struct SchedulerTests {
         }
         #expect(tied(.current) { $0.matchLabelKeys = ["revision"] } == ["b"])
         #expect(tied(.current) { $0.mismatchLabelKeys = ["revision"] } == ["a"])
-        // A label that the pod lacks says nothing.
+        // A label that the pod lacks is ignored.
         #expect(tied(.current) { $0.matchLabelKeys = ["zone"] } == [])
         #expect(tied(.v117) { $0.matchLabelKeys = ["revision"] } == [])
     }
@@ -208,7 +208,7 @@ struct SchedulerTests {
         var pod = Pod(name: "p")
         pod.spec.containers = [Container(image: "redis")]
         let decision = Scheduler(version: .v117).evaluate(pod: pod, in: objects)
-        // 500 MiB on half of the nodes: 250, of which 23 are below the threshold, of 977.
+        // 500 MiB on half of the nodes counts as 250. Subtract the threshold of 23, and divide by the range of 977.
         #expect(decision.nodes.map { $0.score("ImageLocality") } == [0, 23])
         objects.nodes[1].images[0].names = ["docker.io/library/redis:latest"]
         let unmatched = Scheduler(version: .v117).evaluate(pod: pod, in: objects)
@@ -223,7 +223,7 @@ struct SchedulerTests {
         var pod = Pod(name: "p")
         pod.spec.containers = [Container(image: "redis")]
         let decision = Scheduler(version: version).evaluate(pod: pod, in: ClusterObjects(nodes: nodes))
-        // 500 MiB, of which 23 are below the threshold, of 977.
+        // 500 MiB, minus the threshold of 23, divided by the range of 977.
         #expect(decision.nodes.map { $0.score("ImageLocality") } == [48, 48])
     }
 
@@ -250,7 +250,7 @@ struct SchedulerTests {
         #expect(objects.missingController(of: pod, .current) == nil)
         objects.statefulSets[0].namespace = "other"
         #expect(objects.missingController(of: pod, .current) == pod.owners[0])
-        // The current release spreads by a pod's own constraints alone, v1.17 doesn't know them.
+        // The current release spreads only by a pod's own constraints, which v1.17 does not support.
         pod.spec.topologySpreadConstraints = [TopologySpreadConstraint(maxSkew: 1, topologyKey: "zone")]
         #expect(objects.missingController(of: pod, .current) == nil)
         #expect(objects.missingController(of: pod, .v117) == pod.owners[0])

@@ -38,7 +38,7 @@ struct StatefulSetTests {
         let stuck = Replica(ordinal: 1, isRunningAndReady: false, isTerminating: true)
         #expect(controller(4).next(ready(0) + [stuck]).waiting == .forTermination(ordinal: 1))
         #expect(controller(4).next([stuck] + ready(2, 3)).actions == [.create(ordinal: 0, revision: .update)])
-        // Parallel repairs what is missing above it.
+        // Parallel recreates the missing pods above the stuck one.
         #expect(
             controller(4, .parallel).next(ready(0, 2) + [stuck]).actions == [.create(ordinal: 3, revision: .update)])
     }
@@ -69,7 +69,7 @@ struct StatefulSetTests {
         let old = ready(0, 1, 2, revision: .current)
         #expect(controller(3, policy).next(old).actions == [.delete(ordinal: 2, because: .update)])
         #expect(controller(3, policy, partition: 2).next(Array(old.prefix(2)) + ready(2)) == .init())
-        // The new template never gets ready: nothing more happens, whatever the template says now.
+        // A pod with the new template never becomes Ready, so nothing more happens, even if the template changes again.
         let stuck = [Replica(ordinal: 2, isRunningAndReady: false)]
         #expect(controller(3, policy).next(Array(old.prefix(2)) + stuck).waiting == .forReadiness(ordinal: 2))
         #expect(
@@ -84,7 +84,7 @@ struct StatefulSetTests {
             var random = RandomStream(key: key)
             let controller = controller(random.below(7), policy)
             var pods = (0..<8).filter { _ in random.chance(0.6) }.map { ordinal in
-                // Two failed pods above the replicas wait for each other, here as upstream.
+                // Two failed pods above the replica count wait for each other, here as upstream.
                 Replica(
                     ordinal: ordinal, isRunningAndReady: random.chance(0.7), isTerminating: random.chance(0.2),
                     phase: random.chance(0.2) && ordinal < controller.replicas ? .failed : .running,
@@ -103,7 +103,7 @@ struct StatefulSetTests {
                         if let index { pods[index].isTerminating = true }
                     }
                 }
-                // Kubelets do their part: what terminates goes, what runs gets ready.
+                // Simulate the kubelets: terminating pods disappear, and running pods become Ready.
                 pods.removeAll(where: \.isTerminating)
                 for index in pods.indices where pods[index].phase == .running { pods[index].isRunningAndReady = true }
             }

@@ -2,7 +2,7 @@ import Foundation
 import Kubernetes
 import Testing
 
-/// One case of `Cases/scheduler-v1.17.json`, decoded as it stands there.
+/// One case of `Cases/scheduler-v1.17.json`, decoded as written.
 struct UpstreamCase: Decodable, Sendable, CustomTestStringConvertible {
     var id: String
     var priority: String
@@ -24,7 +24,7 @@ struct UpstreamCase: Decodable, Sendable, CustomTestStringConvertible {
         return try decoder.decode(File.self, from: Data(contentsOf: #require(url))).cases
     }
 
-    /// The plugin that stands for the case's priority in v1.17.
+    /// The plugin that corresponds to the case's priority in v1.17.
     var plugin: String {
         switch priority {
         case "LeastRequested": "NodeResourcesLeastAllocated"
@@ -94,7 +94,7 @@ struct CaseNode: Decodable, Sendable {
     var avoid: [Avoided]?
     var volumes: Volumes?
 
-    /// The cases fix inputs of one score each and say nothing of the filters, so the node takes any number of pods.
+    /// Each case tests one score and no filters, so the node accepts any number of pods.
     var object: KubernetesNode {
         KubernetesNode(
             name: name, labels: Labels((labels ?? [:]).map { (key: $0.key, value: $0.value) }),

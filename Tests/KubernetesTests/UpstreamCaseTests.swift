@@ -6,8 +6,7 @@ struct UpstreamCaseTests {
     @Test("agree with upstream's own cases", arguments: try UpstreamCase.all())
     func score(testCase: UpstreamCase) throws {
         let pod = testCase.pod.object(name: "incoming")
-        // Some cases overcommit their nodes: a score is defined over the nodes given to it, whatever a filter says of
-        // them.
+        // Some cases overcommit their nodes. A score is defined over the nodes given to it, regardless of the filters.
         let decision = testCase.scheduler.evaluate(pod: pod, in: testCase.objects, explainingAll: true)
         for verdict in decision.nodes {
             #expect(

@@ -7,7 +7,7 @@ struct VolumePlaceTests {
     private static let older = "failure-domain.beta.kubernetes.io/zone"
     private static let newer = "topology.kubernetes.io/zone"
 
-    /// A pod whose claim is bound to a volume, on nodes in zones x and y and one in none.
+    /// A pod whose claim is bound to a volume. The nodes are in zones x and y, and one has no zone.
     private func tied(
         _ version: KubernetesVersion, volume: Labels, nodes key: String, mode: AccessMode = .readWriteOnce,
         sharedWith resident: Pod? = nil
@@ -43,7 +43,7 @@ struct VolumePlaceTests {
             #expect(tied(.current, volume: [label: "y"], nodes: Self.newer) == ["y", "none"])
             #expect(tied(.v117, volume: [label: "y"], nodes: Self.newer) == ["x", "y", "none"])
         }
-        // An older name of a node says nothing of a newer one of a volume.
+        // A node's older label key does not match a volume's newer one.
         #expect(tied(.current, volume: [Self.newer: "y"], nodes: Self.older) == ["none"])
     }
 
@@ -55,7 +55,8 @@ struct VolumePlaceTests {
         #expect(tied(.current, volume: [:], nodes: Self.newer, sharedWith: resident) == ["x", "y", "none"])
     }
 
-    /// Where a pod may go whose claims, of these sizes, wait for it: nodes a and b, and a class that makes volumes.
+    /// The possible nodes for a pod whose claims, of these sizes, wait for it. There are nodes a and b, and a class
+    /// that provisions volumes.
     private func tied(
         _ version: KubernetesVersion, waiting sizes: [Int], _ change: (inout ClusterObjects) -> Void
     ) -> [String] {
@@ -88,13 +89,13 @@ struct VolumePlaceTests {
         #expect(tied(version, waiting: [1]) { _ in } == ["a", "b"])
         #expect(tied(version, waiting: [1]) { $0.storageClasses[0].allowedTopologies = [term("b")] } == ["b"])
         #expect(tied(version, waiting: [1]) { $0.persistentVolumeClaims[0].selectedNode = "b" } == ["b"])
-        // What is there already is as good as what may be made.
+        // An existing volume is as good as one that can be provisioned.
         let there = tied(version, waiting: [1]) {
             $0.storageClasses[0].allowedTopologies = [term("b")]
             $0.persistentVolumes = [volume(1, on: "a")]
         }
         #expect(there == ["a", "b"])
-        // Once it is being made, nothing else will do.
+        // Once provisioning has begun, no other volume is accepted.
         let begun = tied(version, waiting: [1]) {
             $0.storageClasses[0].provisioner = "kubernetes.io/no-provisioner"
             $0.persistentVolumeClaims[0].selectedNode = "a"
@@ -112,7 +113,7 @@ struct VolumePlaceTests {
             }
         }
         #expect(tied([1, 1], volume(1, on: "a"), volume(1, on: "b"), volume(2, on: "b")) == ["b"])
-        // The scheduler looks for the smallest that fits, however many access modes it has.
+        // The scheduler picks the smallest volume that fits, however many access modes it has.
         #expect(tied([1, 2], volume(2, on: "a"), volume(1, on: "a", [.readWriteOnce, .readOnlyMany])) == ["a"])
         var reserved = volume(1, on: "a")
         reserved.claim = ClaimReference(namespace: "default", name: "data0")

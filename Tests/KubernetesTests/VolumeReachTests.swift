@@ -59,7 +59,7 @@ struct VolumeReachTests {
         #expect(feasible(0) == ["a", "b"] && feasible(1) == ["c"] && feasible(2) == ["a", "b", "c", "d"])
     }
 
-    /// The names' FNV hash decides who begins.
+    /// The FNV hash of the name decides the first zone.
     @Test("volumes made before their pods take turns in the zones")
     func beforePlacement() throws {
         var drawing = PlacementDrawing(study(.immediate, replicas: 6))

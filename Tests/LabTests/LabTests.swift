@@ -8,7 +8,7 @@ import Testing
 
 @testable import Lab
 
-/// One after another: clusters of six servers each, on a machine that may be small.
+/// Serialized, because each test runs a cluster of six servers and the machine may be small.
 @Suite("Labs are real", .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(5)))
 struct LabTests {
     static let package = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
@@ -73,14 +73,15 @@ struct LabTests {
         let healed = try #require(milestones[.healed])
         let failed = try #require(milestones[.failed])
         let suspected = try #require(milestones[.firstSuspected])
-        // A ping goes unanswered for a node timeout, and was sent at most half of one before the fault.
+        // A ping goes unanswered for a node timeout, and was sent at most half a timeout before the fault.
         #expect(suspected >= 500_000 && suspected <= failed && failed < promoted && promoted <= healed)
         #expect(milestones.promotions == 1 && outcome.victims.count == 1)
         #expect(outcome.roles == ["master", "master", "master", "replica", "replica", "replica"])
         let note = try #require(recording.notes.first)
         #expect(note.action == "kill" && note.targets == outcome.victimNames)
         #expect(recording.observers.count == 6)
-        // The recorder saw the promotion when the winner's log says that it came, within its polling and this machine.
+        // The recorder saw the promotion at the time in the winner's log, within the polling interval and this
+        // machine's delays.
         let seen = recording.transitions.first { $0.transition.isPromotion }
         let after = try #require(seen?.interval.before) - note.at
         #expect(abs(after - promoted) < 500_000, "\(after) against \(promoted)")
@@ -202,7 +203,7 @@ struct LabTests {
         }
     }
 
-    /// A program that knows nothing of the lab writes one key after another, over any server that lives.
+    /// A program that is unaware of the lab writes one key after another, through any live server.
     @Test("An application is watched while a master dies") func applications() async throws {
         let scratch = try Scratch()
         let program = """
@@ -216,7 +217,7 @@ struct LabTests {
         let promoted = try #require(outcome.milestones[.promoted])
         let pause = try #require(seen.pauses.first)
         #expect(pause.master == 1 && !pause.isOpen && pause.usual < 1_000_000_000 && seen.pauses.count == 3)
-        // The keys of the dead master are answered for again once its replica has taken over.
+        // The dead master's keys are served again once its replica has taken over.
         let end = pause.begin + pause.length
         #expect(end > promoted * 1000 - 50_000_000 && end < promoted * 1000 + 2_000_000_000, "\(pause) \(promoted)")
         #expect(seen.answered > 50 && !seen.hasEnded)

@@ -12,7 +12,7 @@ struct LeftoverTests {
     private static let tool = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()
         .appending(path: "rehearse")
 
-    /// The tool's lab command, whose cluster's directory is made below `scratch`.
+    /// The tool's lab command, which creates its cluster's directory under `scratch`.
     private func start(in scratch: Scratch) throws -> Process {
         let process = Process()
         process.executableURL = Self.tool
@@ -32,7 +32,7 @@ struct LeftoverTests {
         let process = try start(in: scratch)
         let isUp = await Servers.await(60) { Servers.processes(below: scratch.path).count >= 6 }
         #expect(isUp)
-        // A server that is stopped must go too.
+        // A stopped server must be cleaned up too.
         if let server = Servers.processes(below: scratch.path).first { kill(server, SIGSTOP) }
         kill(process.processIdentifier, number)
         let isClean = await Servers.await(20) {
@@ -67,7 +67,7 @@ struct LeftoverTests {
         let home = try directory.make("0")
         let foreigner = try ChildProcess("/bin/sleep", ["60"], ChildProcess.Setting(directory: home))
         let server = try ChildProcess(
-            // A server that listens nowhere ends at once.
+            // A server without a listening address exits at once.
             binary.path, ["--port", "0", "--unixsocket", "socket", "--save", ""],
             ChildProcess.Setting(directory: home))
         #expect(await Servers.await(10) { Servers.processes(below: directory.path).count == 2 })

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Lab
 
-/// Lines as servers wrote them; ids are shortened to one digit 40 times.
+/// Lines as servers wrote them, except that each ID is replaced by one digit repeated 40 times.
 @Suite("What servers' logs say")
 struct LogEventTests {
     static let a = NodeName(String(repeating: "a", count: 40))!

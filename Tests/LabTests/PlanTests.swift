@@ -9,7 +9,7 @@ import Testing
 
 @Suite("What a lab does and to whom")
 struct PlanTests {
-    /// Masters 0, 1, 2 with replicas 3, 4, 5, of which process 1 is down and 4 is master in its place.
+    /// Masters 0, 1, 2 with replicas 3, 4, 5. Server 1 is down, and 4 has replaced it.
     static let targets = LabTargets(
         roles: (0..<6).map { process in
             let owns = process < 3 && process != 1 || process == 4
@@ -42,7 +42,7 @@ struct PlanTests {
             #expect(drawn.count == 1)
             for process in drawn { counts[process] += 1 }
         }
-        // Four standard deviations of a binomial of 3000 and 1/3.
+        // Four standard deviations of a binomial with n = 3000 and p = 1/3.
         for master in [0, 2, 4] { #expect(abs(counts[master] - 1000) < 104, "\(counts)") }
     }
 

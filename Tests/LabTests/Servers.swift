@@ -3,7 +3,7 @@ import Testing
 
 @testable import Lab
 
-/// The server that labs of tests run: `redis-server` along the PATH, or the first that REHEARSE_SERVERS names.
+/// The server that lab tests run: `redis-server` in PATH, or the first that REHEARSE_SERVERS names.
 enum Servers {
     static let binary: ServerBinary? = {
         let environment = ProcessInfo.processInfo.environment

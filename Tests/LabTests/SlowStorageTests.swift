@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Slow storage is really slow", .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(3)))
 struct SlowStorageTests {
-    /// How long a command took whose reply waits for a save of nodes.conf, and PING, in ms.
+    /// The durations in ms of a command whose reply waits for a save of nodes.conf, and of PING.
     private func measure(_ settings: [String], isSlow: Bool) async throws -> (save: Double, ping: Double) {
         let model = try ModelReader.read(
             directory: LabTests.package.path + "/models/six-on-nfs", overrides: ["appendonly=no"] + settings

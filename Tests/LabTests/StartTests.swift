@@ -8,8 +8,8 @@ import Testing
 
 @Suite("Servers start on their own", .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(2)))
 struct StartTests {
-    /// Servers that start together ping at random in step, long after: in sixty trials whose servers had started within
-    /// a tenth of a second, those pings of all nodes fell into the same tenth after a minute.
+    /// Servers that start together keep sending their random pings in step. In 60 trials whose servers had started
+    /// within 0.1 s, the pings of all nodes still fell within the same 0.1 s after a minute.
     @Test("Servers do not start in step")
     func phases() async throws {
         let model = try ModelReader.read(directory: LabTests.package.path + "/models/six-processes").model
@@ -29,7 +29,7 @@ struct StartTests {
         }
     }
 
-    /// On Linux each thread has a nice value of its own, and Swift's threads do not have their process's.
+    /// On Linux each thread has its own nice value, and Swift's threads do not inherit their process's.
     @Test("Servers run at the lab's priority, whichever thread starts them", .enabled(if: getuid() == 0))
     func priority() async throws {
         let values = try await Task.detached {

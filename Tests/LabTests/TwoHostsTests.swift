@@ -54,7 +54,7 @@ struct TwoHostsTests {
 }
 
 enum NetworkNamespaces {
-    /// Network namespaces and bridges need root and a kernel that lets it make them.
+    /// Network namespaces and bridges need root, and a kernel that allows creating them.
     static let areAllowed: Bool = {
         let name = "rlabtest\(getpid())"
         guard geteuid() == 0, let ip = ServerBinary.alongPath("ip"),

@@ -28,7 +28,7 @@ final class EntryLog: Sendable {
     var entries: [Recording.Entry] { state.withLock { $0.entries } }
     var problems: [String] { state.withLock { $0.problems } }
 
-    /// Returns when `isThere` holds of all entries so far; throws after a minute.
+    /// Returns when `isThere` is true for the entries so far. Throws after a minute.
     func wait(_ isThere: ([Recording.Entry]) -> Bool) async throws {
         let deadline = ContinuousClock.now + .seconds(60)
         while !isThere(entries) {
@@ -39,7 +39,7 @@ final class EntryLog: Sendable {
         }
     }
 
-    /// Returns when an entry is there of which `transform` makes something, with what it made.
+    /// Waits for an entry for which `transform` returns a value, and returns that value.
     func first<Result>(_ transform: (Recording.Entry) -> Result?) async throws -> Result {
         var found: Result?
         try await wait { entries in

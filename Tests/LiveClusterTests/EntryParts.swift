@@ -43,7 +43,7 @@ struct ScratchDirectory: ~Copyable {
 enum DocumentedPermissions {
     struct Missing: Error {}
 
-    /// What follows ACL SETUSER.
+    /// The arguments of ACL SETUSER.
     static var words: [String] {
         get throws {
             let package = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()

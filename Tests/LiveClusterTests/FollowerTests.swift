@@ -8,7 +8,7 @@ import Testing
 
 @Suite("A follower")
 struct FollowerTests {
-    /// Node `n` has the address 10.0.0.n:6379 and is asked at the place that the follower started for it.
+    /// Node `n` has the address 10.0.0.n:6379, and is polled at the place that the follower started for it.
     private struct World {
         var follower = ClusterFollower(interval: 50_000)
         var entries: [Recording.Entry] = []
@@ -27,7 +27,7 @@ struct FollowerTests {
             }
         }
 
-        /// Hosts that are asked, in order.
+        /// The polled hosts, sorted.
         var hosts: [String] { places.keys.map(\.host).sorted() }
 
         mutating func answer(_ host: String, as number: Int, _ view: String, at time: Int64, runID: String? = nil)
@@ -114,7 +114,7 @@ struct FollowerTests {
         world.take(world.follower.begin(seeds: [ServerAddress(host: "redis.example", port: 6379)]))
         try world.answer("redis.example", as: 1, FollowerTests.view(of: 1, FollowerTests.three), at: 10)
         #expect(world.hosts == ["10.0.0.2", "10.0.0.3", "redis.example"])
-        // A second seed that leads to a node that is asked already is let go.
+        // A second seed is dropped if it leads to a node that is already polled.
         var second = world
         second.take(second.follower.begin(seeds: [ServerAddress(host: "other.example", port: 6379)]))
         try second.answer("other.example", as: 1, FollowerTests.view(of: 1, FollowerTests.three), at: 20)
@@ -213,7 +213,7 @@ struct FollowerTests {
         try world.answer("10.0.0.2", as: 2, FollowerTests.view(of: 2, FollowerTests.three), at: 1000)
         try world.answer("10.0.0.1", as: 1, FollowerTests.view(of: 1, FollowerTests.three), at: 2000)
         #expect(world.entries.compactMap(\.view).map(\.observer) == [FollowerTests.id(2), FollowerTests.id(1)])
-        // Later on it is a silence like others.
+        // Later, loading counts as a silence like any other.
         world.take(world.follower.answered(place, .loading(Array(remembered.utf8)), sent: 3000, received: 3001))
         #expect(world.entries.compactMap(\.silence).map(\.kind) == [.loading])
     }

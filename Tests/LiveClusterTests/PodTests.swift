@@ -45,7 +45,7 @@ struct PodTests {
         }
     }
 
-    /// A kubectl of the test's own.
+    /// A fake kubectl for the test.
     private func kubectl(_ script: String, in directory: borrowing ScratchDirectory) throws -> String {
         let path = directory.path(of: "kubectl")
         try "#!/bin/sh\n\(script)\n".write(toFile: path, atomically: true, encoding: .utf8)
@@ -87,7 +87,7 @@ struct PodTests {
     func reason() throws {
         let directory = try ScratchDirectory()
         let log = "E1226 12:18:13.123456   4711 memcache.go:265] couldn't get the API groups"
-        // More than a pipe holds.
+        // More output than a pipe holds.
         let script = """
             { echo 'Warning: deprecated'; yes "\(log)" | head -n 1000; echo 'The connection was refused'; } >&2; exit 1
             """

@@ -3,7 +3,7 @@ import RESP
 import RedisClient
 import RedisCluster
 
-/// A real cluster on loopback addresses of a test's own. Node timeout: a second.
+/// A real cluster on the test's own loopback addresses, with a node timeout of 1 s.
 final class RealCluster: Sendable {
     let servers: [RealServer]
     private let network: String

@@ -45,18 +45,18 @@ struct RealClusterTests {
         #expect(note.action == "kill" && note.targets == [victim])
         let silence = try #require(read.entries.compactMap(\.silence).first)
         #expect(silence.observer == victim && silence.kind == .refused)
-        // It still answered a poll before it was killed, and its end was noticed at once.
+        // The server answered a poll before it was killed, and its exit was noticed at once.
         #expect(silence.interval.after <= note.at && silence.interval.before - note.at < 1_000_000)
         let story = read.transitions.filter { $0.transition.subject == victim }.map(\.transition.change)
         let suspected = try #require(story.firstIndex { $0.added.has(.pfail) })
         let failed = try #require(story.firstIndex { $0.added.has(.fail) })
         #expect(suspected < failed)
-        // Suspected after the node timeout, not at once; every interval is a poll or two wide.
+        // PFAIL comes after the node timeout, not at once. Every interval is one or two polls wide.
         let first = try #require(read.transitions.first { $0.transition.change.added.has(.pfail) })
         #expect(first.interval.before - note.at > 500_000)
         let widths = read.transitions.map { $0.interval.before - $0.interval.after }.sorted()
         #expect(widths[widths.count / 2] < 300_000, "median \(widths[widths.count / 2]) µs")
-        // The unanswered ping's time, which tells when suspicion was due.
+        // The time of the unanswered ping shows when PFAIL was due.
         let suspicion = try #require(
             read.entries.compactMap(\.change).first { $0.lines.contains { $0.flags.has(.pfail) } })
         #expect(suspicion.lines.first { $0.flags.has(.pfail) }?.pingSent ?? 0 > 0)
@@ -101,7 +101,7 @@ struct RealClusterTests {
         #expect(silence.observer == frozen && silence.kind == .timeout)
         #expect(silence.interval.after <= instant && instant <= silence.interval.before)
         #expect(silence.interval.before - silence.interval.after < 500_000)
-        // The others go on: they suspect it meanwhile.
+        // The other nodes keep running, and flag it PFAIL meanwhile.
         _ = try await log.first { $0.change.flatMap { $0.lines.contains { $0.flags.has(.pfail) } ? $0 : nil } }
         let thaw = Int64((Monotonic.now - recorder.origin) / 1000)
         cluster.servers[1].thaw()

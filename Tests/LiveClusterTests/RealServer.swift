@@ -2,7 +2,7 @@ import Foundation
 import RedisClient
 import Synchronization
 
-/// A cluster node of a test's own: redis-server on a loopback address, which ends with the test.
+/// A cluster node for one test: a redis-server on a loopback address, which exits with the test.
 final class RealServer: Sendable {
     static let binary = "/usr/bin/redis-server"
     static let isAvailable = FileManager.default.isExecutableFile(atPath: binary)
@@ -57,7 +57,7 @@ final class RealServer: Sendable {
     func freeze() { Foundation.kill(pid, SIGSTOP) }
     func thaw() { Foundation.kill(pid, SIGCONT) }
 
-    /// SIGKILL, and gone when it returns.
+    /// Sends SIGKILL, and returns once the process is gone.
     func kill() {
         state.withLock {
             guard $0.process.isRunning else { return }
@@ -66,7 +66,7 @@ final class RealServer: Sendable {
         }
     }
 
-    /// Starts again on the files it left, elsewhere perhaps.
+    /// Restarts the server on its existing files, optionally at another address.
     func restart(host: String? = nil) throws {
         try state.withLock {
             if let host { $0.host = host }

@@ -23,13 +23,13 @@ struct WeighedViewTests {
         (4, "slave", 1, 1, ""),
     ]
 
-    /// 4 has replaced 1.
+    /// Node 4 has replaced node 1.
     private static let replaced = [
         (1, "master,fail", 0, 1, ""), (2, "master", 0, 2, "5461-10922"), (3, "master", 0, 3, "10923-16383"),
         (4, "master", 0, 7, "0-5460"),
     ]
 
-    /// 1 is cut off, and knows nothing of that.
+    /// Node 1 is cut off, and does not know that it was replaced.
     private static let old = [
         (1, "master", 0, 1, "0-5460"), (2, "master,fail?", 0, 2, "5461-10922"),
         (3, "master,fail?", 0, 3, "10923-16383"), (4, "slave,fail?", 1, 1, ""),

@@ -5,9 +5,9 @@ import Testing
 
 @Suite("What an import keeps of Kubernetes' objects")
 struct KubernetesObjectsTests {
-    /// A kubectl of the test's own, which has an answer for each kind, and may not list volumes.
+    /// A fake kubectl, which has a reply for each kind and may not list volumes.
     ///
-    /// - Parameter hidesMaps: nor ConfigMaps, by themselves or among others.
+    /// - Parameter hidesMaps: whether it may not list ConfigMaps either, alone or with other kinds.
     private static func withKubectl(hidesMaps: Bool = false, _ body: (String) throws -> Void) throws {
         let url = FileManager.default.temporaryDirectory.appending(path: "rehearse-kubectl-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: url, withIntermediateDirectories: true)

@@ -1,6 +1,6 @@
 import Foundation
 
-/// What kubectl lists of a namespace in which a Redis Cluster runs beside other workloads. Each secret begins with
+/// The kubectl listing of a namespace in which a Redis Cluster runs beside other workloads. Each secret begins with
 /// "leak".
 enum SharedNamespace {
     static let serverPods = Set((0..<6).map { "cache-\($0)" })

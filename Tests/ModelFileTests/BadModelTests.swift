@@ -5,7 +5,7 @@ import Testing
 
 @testable import ModelFile
 
-/// One mistake in a model that is otherwise right, and what the reader says about it.
+/// One mistake in an otherwise valid model, and the reader's diagnostic.
 struct BadModel: Sendable, CustomTestStringConvertible {
     var name: String
     var base: String

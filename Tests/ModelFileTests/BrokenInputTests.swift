@@ -7,7 +7,7 @@ import Testing
 @testable import ModelFile
 @testable import SavedText
 
-/// Files that are no model at all: each is answered by a diagnostic, and soon.
+/// Files that are not models at all. Each must quickly produce a diagnostic.
 struct BrokenInputTests {
     private func firstError(_ text: String, in file: String = "environment.yaml") throws -> String {
         let model = try ScratchModel()
@@ -68,7 +68,7 @@ struct BrokenInputTests {
         #expect(error.contains("nesting deeper than"), "\(error)")
     }
 
-    /// Ten levels of ten: ten thousand million values from a kilobyte.
+    /// Ten levels of ten aliases expand a kilobyte to 10^10 values.
     @Test func aliasBomb() throws {
         var text = "a0: &a0 [x]\n"
         for level in 1...10 {
@@ -122,7 +122,7 @@ struct BrokenInputTests {
         #expect(try model.errors().first?.contains("a file of more than 64 MiB") == true)
     }
 
-    /// Sparse: 100 MB that take no place. It is refused by its size, unread.
+    /// A sparse file of 100 MB, which takes no disk space. It is refused by its size, without being read.
     @Test func hugeSparseFile() throws {
         let model = try ScratchModel()
         try model.write("", to: "environment.yaml")
@@ -138,7 +138,7 @@ struct BrokenInputTests {
         #expect(try model.errors().first?.hasPrefix("environment.yaml:1:1: can't be read") == true)
     }
 
-    /// Twenty thousand mistakes are counted, and two hundred told.
+    /// 20,000 errors are counted, and 200 are reported.
     @Test func manyUnknownKeys() throws {
         let model = try ScratchModel(copyOf: "six-processes")
         let text = try String(contentsOfFile: "\(model.path)/environment.yaml", encoding: .utf8)
@@ -157,7 +157,7 @@ struct BrokenInputTests {
         #expect(error.contains("the tag !secret: it asks for a conversion") && error.hasPrefix("environment.yaml:"))
     }
 
-    /// The parser's own sentences are for those who wrote it.
+    /// The parser's own messages are not meant for users.
     @Test(arguments: [
         "a: [1, 2\nb: 3\n", "a: \"\\q\"\n", "a: @x\n",
         "%YAML 3.0\n---\na: b\n", "a: !e!x y\n", "a: |3x\n b\n",
@@ -174,7 +174,7 @@ struct BrokenInputTests {
         #expect(try !model.errors().isEmpty)
     }
 
-    /// A device never ends and a pipe never begins: neither may be waited for.
+    /// A device never ends and a pipe may never be written to, so the reader must not wait for either.
     @Test(arguments: ["/dev/zero", "/dev/null"])
     func device(path: String) throws {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")

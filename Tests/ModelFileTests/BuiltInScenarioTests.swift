@@ -3,9 +3,9 @@ import ScratchModels
 import SystemModel
 import Testing
 
-/// Questions for which nobody writes a file.
+/// The scenarios that need no file.
 struct BuiltInScenarioTests {
-    /// Each is read by the reader of files, against the model it is for.
+    /// Each is parsed by the reader for scenario files, against its model.
     @Test(arguments: [
         ("six-processes", "kill-master"), ("two-hosts", "kill-master"), ("two-nodes-six-pods", "delete-master"),
         ("six-on-nfs", "kill-master"),
@@ -32,7 +32,7 @@ struct BuiltInScenarioTests {
         #expect(loaded.scenarioNames.filter { $0 == "drain" }.count == 1)
     }
 
-    /// Zones, NFS and replicas are asked about where there are some.
+    /// Scenarios about zones, NFS and replicas exist only if the model has them.
     @Test func askNothingIdle() throws {
         let plain = try SmallManifests.model(container: "args: [--cluster-enabled, \"yes\"]").read().scenarioNames
         #expect(!plain.contains("lose-zone") && !plain.contains("nfs-stall") && plain.contains("lose-worker"))
@@ -42,7 +42,7 @@ struct BuiltInScenarioTests {
         #expect(scenario.timeline.first?.action == .crashNode(.union([.node("w2")]), duration: nil))
     }
 
-    /// What hits everybody, or somebody for good.
+    /// Faults that hit all servers, or one server permanently.
     @Test func ofTheWhole() throws {
         let pods = try SmallManifests.model(container: "args: [--cluster-enabled, \"yes\"]").read()
         func first(_ name: String, _ overrides: [String] = []) throws -> Action? {

@@ -22,7 +22,7 @@ struct ChangedFilesTests {
         .directive(name: "cluster-node-timeout", value: "7000"),
     ])
 
-    /// As people write it, with comments; as one line; and as kubectl prints a list, in YAML and in JSON.
+    /// The same manifest hand-written with comments, on one line, and as a kubectl list in YAML and in JSON.
     private static let texts: [(name: String, text: String)] = [
         (
             "all.yaml",
@@ -122,7 +122,7 @@ struct ChangedFilesTests {
         #expect(set.template.spec.topologySpreadConstraints.map(\.topologyKey) == ["zone"])
         #expect(deployment.stops[0].hook.first == .failover(.plain))
         #expect(deployment.objects.podDisruptionBudgets.count == 1)
-        // The files themselves are as they were.
+        // The files themselves are unchanged.
         #expect(try model.read().model.conf.nodeTimeout == 15_000)
     }
 

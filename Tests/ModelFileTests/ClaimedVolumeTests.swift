@@ -6,7 +6,7 @@ import Testing
 
 @testable import ModelFile
 
-/// Which nodes can mount the volumes of claims: what the manifests say, and what has to be concluded.
+/// Which workers can mount the volumes of claims, as the manifests state or as inferred.
 struct ClaimedVolumeTests {
     private static let server =
         "command: [redis-server, --cluster-enabled, 'yes'], "
@@ -17,7 +17,7 @@ struct ClaimedVolumeTests {
         loaded.assumed.first { $0.subject == "persistentvolumeclaim/data" }?.text
     }
 
-    /// Listings without StorageClasses are the usual ones.
+    /// Listings usually have no StorageClasses.
     @Test func classesThatAreNotShown() throws {
         let model = try SmallManifests.model(container: Self.server)
         let loaded = try model.read()

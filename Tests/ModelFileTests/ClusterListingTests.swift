@@ -7,11 +7,11 @@ import ScratchModels
 import SystemModel
 import Testing
 
-/// Clusters that are known by what CLUSTER NODES printed.
+/// Clusters that are described by the output of CLUSTER NODES.
 struct ClusterListingTests {
     private static func id(_ number: Int) -> String { String(repeating: "\(number % 10)", count: 40) }
 
-    /// A line for each: number, role, slots.
+    /// One node's line, from its number, role and slots.
     private static func line(_ number: Int, _ address: String, _ role: String, _ slots: String = "") -> String {
         let master = role.split(separator: " ").dropFirst().first ?? "-"
         let epoch = number % 10
@@ -32,7 +32,7 @@ struct ClusterListingTests {
         return try ModelReader.read((["nodes.txt"] + others.keys.sorted()).map { "\(model.path)/\($0)" })
     }
 
-    /// The default holds where a redis.conf says nothing else, and is a guess where there is none.
+    /// The default applies if a redis.conf omits the directive, and is an assumption if there is no redis.conf.
     @Test func theNodeTimeoutIsNotInIt() throws {
         let words = "cluster-node-timeout is assumed to be 15000 ms"
         #expect(try Self.read(Self.six).warnings.contains { $0.what == words })
@@ -68,7 +68,7 @@ struct ClusterListingTests {
         all.append("\"" + six.joined(separator: "\\n") + "\\n\"\n")
         all.append("\n\n" + six.map { "   " + $0 }.joined(separator: "\n"))
         all.append(text + "\nvars currentEpoch 3 lastVoteEpoch 0\n")
-        // Of one node after another.
+        // The views of several nodes in a row.
         all.append(text + "\n" + six.reversed().joined(separator: "\n"))
         all.append("```\n" + text + "\n```\n")
         all.append(six.map { "> " + $0 }.joined(separator: "\n"))
@@ -102,7 +102,7 @@ struct ClusterListingTests {
         [OK] All 16384 slots covered.
         """
 
-    /// What stands around the lines, and how they are quoted, changes nothing.
+    /// Surrounding text and quoting don't change the result.
     @Test(arguments: pasted)
     func asItIsPasted(text: String) throws {
         let plain = try Self.read(Self.six).model
@@ -128,7 +128,7 @@ struct ClusterListingTests {
         #expect(loaded.assumed.contains { $0.text.contains("88888888 (10.0.0.8:6379) is left out: its master") })
     }
 
-    /// Its replica would have its slots by now, if it could.
+    /// The failed master's replica would have taken over by now if it could.
     @Test func aFailedOwnerIsAWarning() throws {
         var lines = Self.six
         lines[3] = lines[3].replacing(" master ", with: " master,fail ")
@@ -183,7 +183,7 @@ struct ClusterListingTests {
         #expect(larger.shape.nodes == 12 && deployment.hosts.count == 3)
     }
 
-    /// A loop over the pods prints a view of each: who has heard of the latest epoch knows best.
+    /// A loop over the pods prints each pod's view. The view with the latest epoch wins.
     @Test func theNewestViewCounts() throws {
         let deposed = Self.line(1, "10.0.0.1:6379@16379", "slave \(Self.id(4))").replacing(" 0 0 1 ", with: " 0 0 9 ")
         let promoted = Self.line(4, "10.0.0.2:6379@16379", "master", "0-5460").replacing(" 0 0 4 ", with: " 0 0 9 ")
@@ -211,7 +211,7 @@ struct ClusterListingTests {
         }.joined(separator: "\n---\n") + "\n"
     }
 
-    /// Today's masters need not be the pods that were masters when the cluster was made.
+    /// Today's masters need not be the pods that were masters when the cluster was created.
     @Test func tellsTheRolesOfPods() throws {
         let model = try SmallManifests.model(
             container: "args: [--cluster-enabled, \"yes\"]",
@@ -233,7 +233,7 @@ struct ClusterListingTests {
         #expect(!loaded.warnings.contains { $0.what.contains("CLUSTER NODES") })
     }
 
-    /// One pod was made anew since, and has another address.
+    /// One pod has been recreated since, and has another address.
     @Test func whoIsLeftIsTheOtherOne() throws {
         let addresses = (1...6).map { $0 == 3 ? "10.0.9.9" : "10.0.0.\($0)" }
         let model = try SmallManifests.model(

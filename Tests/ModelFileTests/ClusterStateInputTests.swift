@@ -8,7 +8,7 @@ import Testing
 
 @testable import ModelFile
 
-/// Roles, placement and slots as CLUSTER NODES and the manifests show them, or fail to.
+/// Roles, placement and slots, as far as CLUSTER NODES and the manifests show them.
 struct ClusterStateInputTests {
     private typealias Six = SixServers
 

@@ -7,7 +7,7 @@ import Testing
 
 @testable import ModelFile
 
-/// Clusters are what the commands among the manifests make of the pods.
+/// The commands in the manifests determine how the pods form a cluster.
 struct CreationTests {
     private static let create = "redis-cli --cluster create"
     private static let all = "redis-{0..5}.redis:6379"
@@ -84,7 +84,7 @@ struct CreationTests {
     @Test(
         "Replicas join one by one",
         arguments: [
-            // Whoever is not told a master gets the one with the fewest.
+            // A replica without a given master gets the master with the fewest replicas.
             (
                 "for i in 3 4 5; do redis-cli --cluster add-node redis-$i:6379 redis-0:6379 --cluster-slave; done",
                 ["3>0", "4>1", "5>2"]
@@ -122,7 +122,7 @@ struct CreationTests {
         #expect(isWarned == (expected.count == 5))
     }
 
-    /// Six pods of which every other one is a master.
+    /// Six pods, of which every second one is a master.
     @Test func mastersByName() throws {
         let loaded = try load(
             job(
@@ -134,7 +134,7 @@ struct CreationTests {
             loaded.assumed.contains { $0.text.hasPrefix("pods by number: 0 redis-0, 1 redis-2, 2 redis-4, 3 redis-1") })
     }
 
-    /// What is left over becomes a second replica, from a list that redis-cli has rotated.
+    /// A leftover server becomes a second replica, from a list that redis-cli has rotated.
     @Test(arguments: [
         (7, ["3>0", "4>0", "5>1", "6>2"]), (8, ["4>3", "5>0", "6>1", "7>2"]), (5, ["2>0", "3>0", "4>1"]),
     ])
@@ -143,7 +143,7 @@ struct CreationTests {
         #expect(try pairs(loaded) == expected && loaded.model.shape.replicasPerMaster == 1)
     }
 
-    /// The pods of the set itself create it, each knowing itself by its name.
+    /// The StatefulSet's own pods create the cluster. Each identifies itself by its name.
     @Test func createdByThePodsThemselves() throws {
         let script =
             "redis-server --cluster-enabled yes & if [ $(hostname) = redis-5 ]; then \(Self.create) \(Self.all) "
@@ -162,7 +162,7 @@ struct CreationTests {
             + "volumes: [{name: s, configMap: {name: s, items: [{key: make, path: make.sh}]}}]}}}}}\n"
     }
 
-    /// A script that nothing runs is the last thing to go by, and is said to be.
+    /// A script that nothing runs is used as a last resort, and this is reported.
     @Test func scriptsOfConfigMaps() throws {
         let map = SmallManifests.configMap("s", ("make", "\(Self.create) redis-{0..5}:6379 --cluster-replicas 0"))
         let run = try load(Self.mounted("[sh, /s/make.sh]"), map)
@@ -186,7 +186,7 @@ struct CreationTests {
         #expect(loaded.warnings.contains { $0.description.contains("nothing adds redis-6 to the cluster") })
     }
 
-    /// environment.yaml wins over the manifests, and a starter says the same as they do.
+    /// environment.yaml overrides the manifests, and a starter file agrees with them.
     @Test func environmentWins() throws {
         let model = try SmallManifests.model(
             container: "command: [redis-server, --cluster-enabled, 'yes']",

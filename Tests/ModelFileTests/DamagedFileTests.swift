@@ -7,7 +7,7 @@ import Testing
 
 @testable import ModelFile
 
-/// However a shipped file is damaged, reading ends in a model or in diagnostics with a place.
+/// However a shipped file is damaged, reading it gives a model or diagnostics with a location.
 struct DamagedFileTests {
     static let files: [(model: String, file: String)] = ShippedModels.names.flatMap { model in
         let enumerator = FileManager.default.enumerator(atPath: ShippedModels.path(model))
@@ -37,7 +37,7 @@ struct DamagedFileTests {
         }
     }
 
-    /// Cut off, bytes changed, a line doubled, or a piece moved, in turn.
+    /// In turn: truncates the file, changes bytes, duplicates a line, or moves a piece.
     private static func damaged(_ original: Data, _ round: Int, _ random: inout RandomStream) -> Data {
         var bytes = [UInt8](original)
         switch round % 4 {

@@ -6,7 +6,7 @@ import Testing
 
 @testable import ModelFile
 
-/// Configurations with which the servers never are a cluster, or replicas never get any data.
+/// Configurations with which the servers never form a cluster, or replicas never get any data.
 struct DefectTests {
     private static let server = "command: [redis-server, --cluster-enabled, 'yes'"
     private static let mount = "volumeMounts: [{name: data, mountPath: /data}]"
@@ -14,7 +14,7 @@ struct DefectTests {
 
     private func defect(_ model: ScratchModel) throws -> Defect? { try model.read().model.defect }
 
-    /// Further options of the server, and what comes of them.
+    /// Additional server options, and the resulting defect.
     @Test(arguments: [
         ("", nil), ("--bind, 127.0.0.1, '-::1'", Defect.loopback), ("--bind, 127.0.0.1, $(POD)", nil),
         ("--bind, 0.0.0.0", nil), ("--protected-mode, 'yes'", .protectedMode), ("--protected-mode, 'no'", nil),
@@ -40,7 +40,7 @@ struct DefectTests {
         #expect(try defect(model) == nil)
     }
 
-    /// One claim for all pods: where each has a directory or a name of its own there, nothing is wrong.
+    /// One claim for all pods is fine if each pod has its own directory or file name on it.
     @Test(arguments: [
         ("", "", Defect.oneDirectory), ("--dir, '/data/$(POD)'", "", nil),
         ("--cluster-config-file, 'nodes-$(POD).conf'", "", nil), ("", ", subPathExpr: '$(POD)'", nil),
@@ -76,7 +76,7 @@ struct DefectTests {
         """
     }
 
-    /// Behind one address each server has a port, at which the others know it.
+    /// Servers behind one address are distinguished by the ports that they announce.
     @Test func portsTellServersApart() throws {
         let model = try ScratchModel()
         try model.write(Self.sets.joined(separator: "---\n"), to: "kubernetes/all.yaml")
@@ -91,7 +91,7 @@ struct DefectTests {
         #expect(try defect(model) == .oneAddress)
     }
 
-    /// redis-server fills in nothing of what its file says; a script that writes the file does.
+    /// redis-server does not expand variables in its file. A script that writes the file does.
     @Test func variablesInRedisConf() throws {
         func model(_ line: String, _ command: String) throws -> ScratchModel {
             try SmallManifests.model(
@@ -111,7 +111,7 @@ struct DefectTests {
             try model("dir /data/${POD_NAME}", direct).errors().first?.contains("does not expand variables") == true)
     }
 
-    /// A ConfigMap's files can be read and not run, unless somebody says so.
+    /// A ConfigMap's files are readable but not executable, unless their mode is set.
     @Test(arguments: [("", Defect.noStart), (", defaultMode: 0755", nil), (", defaultMode: 493", nil)])
     func scriptsThatCannotRun(_ mode: String, _ expected: Defect?) throws {
         let script = "#!/bin/sh\nexec redis-server --cluster-enabled yes\n"
@@ -122,7 +122,7 @@ struct DefectTests {
         #expect(try defect(model) == expected)
     }
 
-    /// What scripts do to the file that says who a server is.
+    /// The effects of scripts on nodes.conf, which holds a server's identity.
     @Test(arguments: [
         ("rm -f /data/nodes.conf; exec redis-server --cluster-enabled yes", ServerFiles.Survival.container),
         ("rm -rf /data/*; exec redis-server --cluster-enabled yes", .container),
@@ -134,7 +134,7 @@ struct DefectTests {
         #expect(deployment.files.map(\.identity) == [survival])
     }
 
-    /// A server in the background of something that never ends is not started again.
+    /// A server that runs in the background of a command that never exits is not restarted.
     @Test(arguments: [
         ("redis-server --cluster-enabled yes & tail -f /dev/null", false),
         ("redis-server --cluster-enabled yes & wait", true), ("redis-server --cluster-enabled yes", true),
@@ -145,7 +145,7 @@ struct DefectTests {
         #expect(deployment.stops.map(\.endsWithServer) == [isStarted])
     }
 
-    /// The last value of a directive wins, also where only the pods know it.
+    /// The last value of a directive wins, even if it is known only inside the pods.
     @Test(arguments: [
         ("bind 127.0.0.1", "--bind, $(POD_IP)", Defect.loopback),
         ("cluster-announce-ip 10.0.0.1", "--cluster-announce-ip, $(POD_IP)", .oneAddress),
@@ -164,7 +164,7 @@ struct DefectTests {
         #expect(try defect(model(", \(option)")) == nil)
     }
 
-    /// `dir` is by default where the server starts.
+    /// `dir` defaults to the directory in which the server starts.
     @Test(arguments: [("cd /data/$HOSTNAME", nil), ("cd /data", Defect.oneDirectory)])
     func whereServersStart(_ order: String, _ expected: Defect?) throws {
         let model = try SmallManifests.model(
@@ -174,7 +174,7 @@ struct DefectTests {
         #expect(try defect(model) == expected)
     }
 
-    /// Which ports of a worker lead to a pod is not known where the pods alone know those that it announces.
+    /// If the announced ports are known only inside the pods, it is unknown which worker ports lead to a pod.
     @Test(arguments: [("", Defect.unreachableAddress), (", --cluster-announce-port, $(PORT)", nil)])
     func portsOfWorkers(_ option: String, _ expected: Defect?) throws {
         let model = try SmallManifests.model(

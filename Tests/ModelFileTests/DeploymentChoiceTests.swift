@@ -7,7 +7,7 @@ import Testing
 
 @testable import ModelFile
 
-/// Which of a cluster's objects are Redis Cluster's, where others look like them.
+/// Choosing the Redis Cluster's objects among similar ones.
 struct DeploymentChoiceTests {
     private func deployment(_ model: ScratchModel) throws -> KubernetesDeployment {
         guard case .kubernetes(let deployment) = try model.read().model.deployment else { throw NoDeployment() }
@@ -37,7 +37,7 @@ struct DeploymentChoiceTests {
         #expect(deployment.roster.namespace == "default" && deployment.roster.count == 6)
         #expect(loaded.understood.contains { $0.subject == "statefulset/redis-app" && $0.text.hasPrefix("6 pods") })
         #expect(loaded.findings.contains { $0.object == "statefulset/redis-app" })
-        // Left to the reader, it is the one that looks like Redis.
+        // Without a name, the reader chooses the StatefulSet that looks like Redis.
         try model.replace("  redis:\n    statefulSet: default/redis-app\n", by: "", in: "environment.yaml")
         #expect(try self.deployment(model).roster.namespace == "default")
     }
@@ -62,7 +62,7 @@ struct DeploymentChoiceTests {
         #expect(try !model.read().findings.contains { $0.sentence.contains("is on no volume") })
     }
 
-    /// The server of a volume that Redis can't have is somebody else's.
+    /// The NFS server of a volume that Redis can't claim belongs to another application.
     @Test(arguments: ["storageClassName: films", "claimRef: {namespace: default, name: films}"])
     func anotherServer(restriction: String) throws {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
@@ -80,7 +80,7 @@ struct DeploymentChoiceTests {
         #expect(try model.read().findings.contains { $0.sentence.hasPrefix("the only server for all") })
     }
 
-    /// What trials found is said as what they found.
+    /// Placements that were found by sampling are reported as such.
     @Test func placementsByTrial() throws {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         try model.write(

@@ -7,13 +7,13 @@ import Testing
 
 @testable import ModelFile
 
-/// Deployments of one pod each as the servers of a cluster, beside Deployments that have only to do with Redis.
+/// Single-pod Deployments as the servers of a cluster, beside Deployments that are merely related to Redis.
 struct DeploymentServerTests {
     private static let conf = SmallManifests.configMap("conf", ("redis.conf", "cluster-enabled yes\n"))
 
     /// - Parameters:
-    ///   - strategy: as `strategy: {...}, `, or nothing.
-    ///   - labels: further labels of the pods.
+    ///   - strategy: `strategy: {...}, `, or empty.
+    ///   - labels: additional labels of the pods.
     private static func deployment(
         _ name: String, strategy: String = "strategy: {type: Recreate}, ", labels: String = "",
         volume: String? = nil, replicas: Int = 1
@@ -71,7 +71,7 @@ struct DeploymentServerTests {
         let set = deployment.roster.sets[0]
         #expect(set.controller == .deployment && set.podManagementPolicy == .parallel && set.minReadySeconds == 7)
         #expect(set.updateStrategy == .rollingUpdate(partition: 0) && set.volumeClaimTemplates.isEmpty)
-        // Whose volume is there is no reason to wait.
+        // A pod whose volume exists has no reason to wait.
         #expect(PodsThatWait.warnings(of: loaded.model, path: "").isEmpty)
         let understood = loaded.understood.map { "\($0.subject): \($0.text)" }
         #expect(
@@ -94,7 +94,7 @@ struct DeploymentServerTests {
         #expect(try deployment(loaded).roster.sets.allSatisfy { ($0.updateStrategy == .onDelete) == hangs })
     }
 
-    /// As the valkey operator numbers them; without a volume a new pod waits for nothing.
+    /// Shards are numbered as valkey-operator does. Without a volume, a new pod has nothing to wait for.
     @Test func numberedShards() throws {
         let objects = (0..<6).map { index in
             Self.deployment(
@@ -152,7 +152,7 @@ struct DeploymentServerTests {
         #expect(loaded.findings.contains { $0.sentence.hasPrefix("pods name claims that are not among") })
         let error = try model(Self.others).errors()
         #expect(error.first?.contains("not a Redis Cluster") == true, "\(error)")
-        // Where a StatefulSet can be meant, it is.
+        // A StatefulSet takes precedence if it could be the servers.
         let set = try SmallManifests.model(
             container: "command: [redis-server, --cluster-enabled, 'yes']", objects: Self.others)
         #expect(try deployment(set.read()).roster.names.first == "redis-0")

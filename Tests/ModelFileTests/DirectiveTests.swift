@@ -5,9 +5,9 @@ import Testing
 
 @testable import ModelFile
 
-/// `RedisConf.directives`, from which everybody takes the names and texts of directives.
+/// `RedisConf.directives`, the single source of directive names and texts.
 struct DirectiveTests {
-    /// Nothing is as by default.
+    /// Every value differs from its default.
     private static let values = [
         "cluster-enabled": "yes", "cluster-config-file": "n.conf", "cluster-node-timeout": "1234",
         "cluster-replica-validity-factor": "3", "cluster-migration-barrier": "4",
@@ -37,7 +37,7 @@ struct DirectiveTests {
         for (name, value) in Self.values.sorted(by: { $0.key < $1.key }) where name != "repl-rdb-channel" {
             reader.apply(name, value: value, at: .option(name), origin: "")
         }
-        // The one that Valkey does not know.
+        // The one directive that Valkey does not know.
         var redis = RedisConfReader(engine: try #require(Engine(rawValue: "redis:8")), log: log)
         redis.apply("repl-rdb-channel", value: "yes", at: .option("repl-rdb-channel"), origin: "")
         var conf = reader.conf
@@ -64,7 +64,7 @@ struct DirectiveTests {
         return (reader, log.errors.map(\.description))
     }
 
-    /// By config.c of each version.
+    /// According to config.c of each version.
     @Test(arguments: [
         (
             "shutdown-timeout 5", ServerVersion(.redis, 6, 2),
@@ -133,7 +133,7 @@ struct DirectiveTests {
         #expect(errors == [] && reader.warnings == [])
     }
 
-    /// Newer servers may know what nobody here does: it is said once, and nothing is refused.
+    /// Newer servers may have directives that Rehearse does not know. This is reported once, and nothing is refused.
     @Test(arguments: [ServerVersion(.redis, 19, 2), ServerVersion(.valkey, 19, 0), nil])
     func serversThatMayBeNewer(release: ServerVersion?) {
         let (reader, errors) = read("cluster-node-timeout 3000\nbrand-new 1\nother-new 2\nbrand-new 3", release)
@@ -147,7 +147,7 @@ struct DirectiveTests {
         #expect(warning?.instead == "did you mean \"cluster-node-timeout\"?")
     }
 
-    /// A server would not start with these; nothing that is simulated depends on them.
+    /// A server would not start with these values, but nothing that is simulated depends on them.
     @Test func valuesThatNobodyFollows() {
         let text = "maxmemory 1t\nrequirepass my secret\nmaxmemory-samples 100\nmaxclients ${CLIENTS}"
         let (reader, errors) = read(text, ServerVersion(.redis, 7, 4))
@@ -158,7 +158,7 @@ struct DirectiveTests {
         #expect(read(text, ServerVersion(.redis, 7, 0)).reader.warnings.count == 2)
     }
 
-    /// 6.2 takes one pair a line, and the first line takes the place of the default points.
+    /// 6.2 takes one pair per line, and the first line replaces the default points.
     @Test func savePointsOfOldServers() {
         let old = ServerVersion(.redis, 6, 2)
         #expect(!read("save 3600 1 300 10", old).reader.conf.savePoints)

@@ -8,7 +8,7 @@ import Testing
 
 @testable import ModelFile
 
-/// `engine`: which rules, defaults and directives it brings.
+/// The rules, defaults and directives that `engine` selects.
 struct EngineTests {
     private func model(_ overrides: String...) throws -> SystemModel {
         try ScratchModel(copyOf: "six-processes").read(overrides).model
@@ -22,7 +22,7 @@ struct EngineTests {
         #expect(model.conf.replicationBacklogBytes == (isValkey ? 10 << 20 : 1 << 20))
     }
 
-    /// A table for people, and the one that the tool follows.
+    /// The documented table matches the one that the tool uses.
     @Test func eachIsDocumented() throws {
         let package = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
             .deletingLastPathComponent()
@@ -81,7 +81,7 @@ struct EngineTests {
         #expect(found.engine == engine && found.isExact == isExact)
     }
 
-    /// Versions that nobody has read have the newest rules.
+    /// Versions whose source was not read get the newest rules.
     @Test(arguments: [
         ("redis:19", ServerVersion.Product.redis), ("redis:19.2-alpine", .redis), ("valkey/valkey:19", .valkey),
     ])
@@ -105,7 +105,7 @@ struct EngineTests {
         #expect(Engine.nearest(to: ServerVersion(.valkey, 8, 7)) == .valkey81)
     }
 
-    /// What is said of the engine of a container's servers, wherever it is said.
+    /// All messages about the engine of a container's servers.
     private func said(
         _ image: String, container: String = "command: [redis-server, --cluster-enabled yes]",
         labels: String = "app: redis",
@@ -122,7 +122,8 @@ struct EngineTests {
         )
     }
 
-    /// One voice for each: an assumption where the image tells it, a warning where another's rules are taken.
+    /// Each engine is reported once: as an assumption if the image gives it, or as a warning if another version's rules
+    /// are used.
     @Test func whatIsTakenForWhatIsSaidOnce() throws {
         let exact = try said("redis:7-alpine")
         #expect(exact.engine == .redis74 && exact.assumed == ["redis:7.4, as image redis:7-alpine says"])
@@ -210,7 +211,7 @@ struct EngineTests {
             ("redis", "7.4.1", .redis74), ("valkey", "7.2.7", .valkey72), ("valkey", "8.0.1", .valkey80),
             ("valkey", "8.1.0", .valkey81), ("valkey", "9.0.0", .valkey90), ("valkey", "9.1.2", .valkey91),
             ("Valkey", "9.1", .valkey91),
-            // Not looked at.
+            // Versions that were not examined.
             ("valkey", "19.0.0", nil), ("redis", "3.2.1", nil), ("redis", "19.0.0", nil),
             ("redis", "7", nil), ("redis", "", nil), ("keydb", "6.3.4", nil), ("redis", "7.x.1", nil),
         ]
@@ -219,7 +220,7 @@ struct EngineTests {
         }
     }
 
-    /// Redis 5.0.3 and some minor versions of Redis 8 have changed nothing that is simulated.
+    /// Redis 5.0.3 and some minor versions of Redis 8 changed nothing that is simulated.
     @Test func eachHasItsOwnRules() {
         let changed = Engine.allCases.filter {
             !["redis:5.0.3", "redis:8.2", "redis:8.4", "redis:8.8", "redis:8.10"].contains($0.rawValue)
@@ -234,6 +235,6 @@ struct EngineTests {
 }
 
 extension Engine {
-    /// Rules that only some releases of a minor version have, or that nobody speaks of elsewhere.
+    /// Rules that only some releases of a minor version have, or that are not covered elsewhere.
     fileprivate static func early(_ name: String) -> Engine { Engine(rawValue: name) ?? .redis70 }
 }

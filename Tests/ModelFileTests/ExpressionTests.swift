@@ -234,7 +234,7 @@ struct ExperimentFileTests {
     @Test("Inputs that differ have other fingerprints")
     func digests() {
         var (one, other) = (InputDigest(), InputDigest())
-        // Of nothing, as sha256sum says.
+        // The digest of empty input, as sha256sum prints it.
         #expect("\(one)" == "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855")
         one.add(line: "ab")
         one.add(line: "c")

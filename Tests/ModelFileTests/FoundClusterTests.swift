@@ -7,7 +7,7 @@ import Testing
 
 @testable import ModelFile
 
-/// Clusters that were found running, written down and read again.
+/// Running clusters that are written to a file and read back.
 struct FoundClusterTests {
     private static func id(_ number: Int) -> String { String(repeating: "\(number)", count: 40) }
 

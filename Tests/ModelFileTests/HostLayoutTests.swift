@@ -14,7 +14,7 @@ struct HostLayoutTests {
 
     private struct NoProcesses: Error {}
 
-    /// Of each place of a kind its processes.
+    /// The servers of each fault domain of a kind.
     private func servers(_ kind: String, _ model: SystemModel) throws -> [Set<Int>] {
         let deployment = try deployment(model)
         return deployment.places.filter { $0.kind == kind }.map { place in

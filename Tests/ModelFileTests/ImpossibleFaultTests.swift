@@ -3,7 +3,7 @@ import Testing
 
 @testable import ModelFile
 
-/// Steps that can't do what they say.
+/// Steps that can't be carried out.
 struct ImpossibleFaultTests {
     struct Case: Sendable, CustomTestStringConvertible {
         var step: String
@@ -47,7 +47,7 @@ struct ImpossibleFaultTests {
         if let error { #expect(found.first?.contains(error) == true, "\(found)") }
     }
 
-    /// Only who was cordoned takes pods again.
+    /// Only a cordoned worker can be uncordoned.
     @Test func uncordon() throws {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         func errors(_ steps: String) throws -> [String] {

@@ -7,7 +7,7 @@ import Testing
 
 @testable import ModelFile
 
-/// Files that redis.conf includes, and what `check` says of where directives come from.
+/// Files that redis.conf includes, and the sources of directives that `check` reports.
 struct IncludeTests {
     private static let environment = """
         apiVersion: rehearse/v1
@@ -25,7 +25,7 @@ struct IncludeTests {
 
     private func warnings(_ model: ScratchModel) throws -> [String] { try model.read().warnings.map(model.relative) }
 
-    /// What stands below an include wins over it, what stands above does not.
+    /// Lines below an include override it; lines above it do not.
     @Test func includedWhereTheLineStands() throws {
         let model = try model([
             "redis.conf": "cluster-node-timeout 1000\nrepl-timeout 10\ninclude cluster.conf\nappendonly no",
@@ -43,7 +43,7 @@ struct IncludeTests {
         #expect(loaded.inputFiles(scenario: nil).map(\.path) == ["cluster.conf", "environment.yaml", "redis.conf"])
     }
 
-    /// Servers have them in /etc; copies lie beside redis.conf. Files that match come in the order of their names.
+    /// On the servers the files are in /etc, and copies are next to redis.conf. Matching files are read in name order.
     @Test func patternsAndPlacesOnTheServers() throws {
         let model = try model([
             "redis.conf": "INCLUDE \"/etc/redis/conf.d/*.conf\"", "conf.d/20-late.conf": "cluster-node-timeout 4000",
@@ -95,7 +95,7 @@ struct IncludeTests {
         try model.write("save 3600 1 300 100\nsave 60 10000\ncluster-require-full-coverage yes\n", to: "redis.conf")
         #expect(try finding("save points are on")?.contains("default") == false)
         #expect(try finding("cluster-require-full-coverage yes")?.contains("default") == false)
-        // Lines add up, as on the server.
+        // Save lines accumulate, as on the server.
         #expect(try model.read().understood.contains { $0.text.contains("save 3600 1 300 100 60 10000") })
     }
 }

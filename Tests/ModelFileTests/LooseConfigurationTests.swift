@@ -23,7 +23,7 @@ struct LooseConfigurationTests {
         #expect(try warnings("own", objects: [map]) == ["cluster-node-timeout 2000 is ignored"])
     }
 
-    /// Nothing is said of the file that counts, whatever one command changes.
+    /// There is no warning about the file that is in effect, even if `--set` overrides it.
     @Test func itCounts() throws {
         #expect(try warnings("absent").isEmpty)
         #expect(try warnings("absent", ["cluster-node-timeout=9000"]).isEmpty)

@@ -7,12 +7,12 @@ import Testing
 
 @testable import ModelFile
 
-/// Where people keep manifests, what lies beside them, and what is none yet.
+/// Where users keep manifests, the files next to them, and sources that are not rendered yet.
 struct ManifestFilesTests {
     private static let server =
         "command: [redis-server, --cluster-enabled, 'yes'], volumeMounts: [{name: data, mountPath: /data}]"
 
-    /// The text of a small cluster, cut before its StatefulSet.
+    /// The text of a small cluster, split before its StatefulSet.
     private func parts() throws -> (nodes: String, set: String) {
         let model = try SmallManifests.model(container: Self.server)
         let text = try String(contentsOfFile: "\(model.path)/kubernetes/all.yaml", encoding: .utf8)
@@ -75,7 +75,7 @@ struct ManifestFilesTests {
         let error = try #require(try model.errors().first)
         #expect(error.hasPrefix("\(chart)/Chart.yaml:1:1: a Helm chart that is not rendered"))
         #expect(error.contains("rehearse --chart '\(chart)' -f VALUES.yaml"))
-        // What helm prints is read, and the chart passed over.
+        // Helm's output is read, and the chart itself is skipped.
         try model.write(set, to: "kubernetes/redis-cluster.yaml")
         #expect(try pods(model) == Self.names)
         #expect(try model.read().ignored.contains { $0.path == "Helm chart \(chart)" })
@@ -126,7 +126,7 @@ struct ManifestFilesTests {
         #expect(error.hasPrefix("kubernetes/redis.yaml:1:1: RedisCluster and no servers"), "\(error)")
         #expect(error.contains("sts,deploy,pdb -n data -o yaml > kubernetes/cluster.yaml"))
     }
-    /// The file that asks for another is not the one to write over.
+    /// The advice must not overwrite the file that needs the additional one.
     @Test func adviceForNamedFiles() throws {
         let model = try ScratchModel()
         try model.write(

@@ -11,7 +11,7 @@ import Testing
 
 /// Manifests in the forms in which kubectl prints them.
 struct ManifestTests {
-    /// The reference's objects as one `List` of JSON or YAML, with what an API server adds.
+    /// The reference's objects as one `List` in JSON or YAML, with the fields that an API server adds.
     private func listed(asJSON: Bool) throws -> ScratchModel {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         let directory = "\(model.path)/kubernetes"
@@ -54,7 +54,7 @@ struct ManifestTests {
         #expect(list.conf == files.conf)
     }
 
-    /// What an API server adds to objects, and kinds that mean nothing here.
+    /// Fields that an API server adds to objects, and kinds that the model ignores.
     @Test func ignoresAndListsTheRest() throws {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         try model.replace(
@@ -115,7 +115,7 @@ struct ManifestTests {
         try model.replace("  redis:\n    statefulSet: redis-app\n", by: "", in: "environment.yaml")
         guard case .kubernetes(let deployment) = try model.read().model.deployment else { return }
         #expect(deployment.roster.sets.map(\.name) == ["redis-app"])
-        // A second one of its kind makes the choice the user's.
+        // With a second candidate, the user must choose.
         let text = try String(contentsOfFile: "\(model.path)/kubernetes/redis.yaml", encoding: .utf8)
         try model.write(text.replacingOccurrences(of: "redis-app", with: "redis-too"), to: "kubernetes/second.yaml")
         #expect(

@@ -8,7 +8,7 @@ import Testing
 
 @testable import ModelFile
 
-/// Listings by people who may not read the whole cluster: what is missing is concluded, and said.
+/// Listings by users who may not read the whole cluster. Missing objects are inferred, and this is reported.
 struct MissingObjectTests {
     private static let server =
         "command: [redis-server, --cluster-enabled, 'yes'], volumeMounts: [{name: data, mountPath: /data}]"
@@ -47,8 +47,8 @@ struct MissingObjectTests {
         #expect(loaded.understood.contains { $0.text == "node-9, node-10; no Node object describes them" })
     }
 
-    /// A disk that was made where its pod came to is bound there again, and ties the pod; one that was made before may
-    /// be anywhere.
+    /// A disk that was provisioned where its pod was scheduled is bound there again, and ties the pod to it. One that
+    /// was provisioned earlier may be anywhere.
     @Test(arguments: [("WaitForFirstConsumer", nil), ("Immediate", "v")])
     func disksWithoutTheirVolumes(mode: String, volume: String?) throws {
         let claim =
@@ -107,7 +107,7 @@ struct MissingObjectTests {
             loaded.findings.contains { $0.sentence.hasPrefix("what w1, w2, w3 can hold is not among") })
     }
 
-    /// Manifests that are applied with `-n`, and a listing of what runs.
+    /// Manifests that are applied with `-n`, and a listing of the running objects.
     @Test func manifestsWithoutTheirNamespace() throws {
         let loaded = try model((0..<6).map { Self.pod($0, on: "w\($0 % 3)", ", namespace: prod") }).read()
         let deployment = try deployment(loaded)
@@ -115,7 +115,7 @@ struct MissingObjectTests {
         #expect(loaded.assumed.contains { $0.text == "objects without one are in prod, where their pods are" })
     }
 
-    /// What makes the pods is no StatefulSet of Kubernetes's, or not in the listing.
+    /// The pods' controller is not a Kubernetes StatefulSet, or is not in the listing.
     @Test func podsAlone() throws {
         let model = try ScratchModel()
         let pods = (0..<6).map { index in

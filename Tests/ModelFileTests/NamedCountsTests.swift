@@ -9,13 +9,13 @@ import Testing
 
 @testable import ModelFile
 
-/// What somebody names counts, and a file is what its text says, wherever it lies.
+/// Explicitly named files take precedence, and a file is recognised by its content, wherever it is.
 struct NamedCountsTests {
     private static let conf = "cluster-enabled yes\ncluster-node-timeout 7000\ndir /data\n"
     private static let mounted =
         "command: [redis-server, /conf/redis.conf], volumeMounts: [{name: c, mountPath: /conf}]"
 
-    /// Six pods whose ConfigMap has 7 s.
+    /// Six pods whose ConfigMap sets 7 s.
     private func model(_ arguments: String = "") throws -> ScratchModel {
         try SmallManifests.model(
             container: Self.mounted + arguments, pod: "volumes: [{name: c, configMap: {name: conf}}]",
@@ -72,7 +72,7 @@ struct NamedCountsTests {
         #expect(first(["\(model.path)/kubernetes/all.yaml"] + both) == "a second environment")
     }
 
-    /// Beside manifests in a folder of their own, and among them.
+    /// Both next to the manifests' folder and inside it.
     @Test(arguments: ["", "kubernetes/"])
     func whatAFileIsItsTextTells(folder: String) throws {
         let model = try SmallManifests.model(container: "command: [redis-server, /etc/redis.conf]")
@@ -83,7 +83,7 @@ struct NamedCountsTests {
         #expect(loaded.model.conf.nodeTimeout == 2000)
     }
 
-    /// Six servers of one host have a file each, and a common one is part of all.
+    /// Six servers on one host each have their own file, and all include a common one.
     @Test func filesOfOneCluster() throws {
         let model = try ScratchModel()
         for port in 7000..<7006 {
@@ -99,7 +99,7 @@ struct NamedCountsTests {
         #expect(first(names.map { "\(model.path)/\($0)" }) == "a second redis.conf")
     }
 
-    /// `DIRECTORY/*` names what is no part of a model, too.
+    /// `DIRECTORY/*` also names files that are not part of a model.
     @Test func allFilesOfADirectory() throws {
         let model = try model()
         try model.write(environment("9ms"), to: "latencies.yaml")
@@ -124,7 +124,7 @@ struct NamedCountsTests {
         #expect(first(files) == "a kustomization that is not rendered")
     }
 
-    /// `<(kubectl get ... -o yaml)`: read once, and asked again and again.
+    /// `<(kubectl get ... -o yaml)` is read once, and can be used repeatedly.
     @Test func pipes() throws {
         let model = try model()
         let text = try Data(contentsOf: URL(filePath: "\(model.path)/kubernetes/all.yaml"))
@@ -135,7 +135,7 @@ struct NamedCountsTests {
         for _ in 0..<2 { #expect(try ModelReader.read([path]).model.conf.nodeTimeout == 7000) }
     }
 
-    /// Several files of our own in one text, as `cat` leaves them.
+    /// Several Rehearse files in one text, as `cat` joins them.
     @Test func oneTextForAll() throws {
         let model = try model()
         let manifests = try String(contentsOfFile: "\(model.path)/kubernetes/all.yaml", encoding: .utf8)

@@ -7,7 +7,7 @@ import ScratchModels
 import SystemModel
 import Testing
 
-/// Models of files that are named one by one.
+/// Models whose files are named individually.
 struct NamedFilesTests {
     @Test func manifestsInOneFile() throws {
         let model = try SmallManifests.model(container: "args: [--cluster-enabled, \"yes\"]")
@@ -89,7 +89,7 @@ struct NamedFilesTests {
         #expect(first.instead.hasSuffix("copy the whole text, if it was cut off"))
     }
 
-    /// redis-cli colours what it prints in a pipe too.
+    /// redis-cli also colours its output in a pipe.
     @Test func coloursAreNoText() throws {
         let model = try SmallManifests.model(container: "args: [--cluster-enabled, \"yes\"]")
         let text = try String(contentsOfFile: "\(model.path)/kubernetes/all.yaml", encoding: .utf8)

@@ -6,7 +6,7 @@ import Testing
 
 @testable import ModelFile
 
-/// `observed:` of a scenario: read strictly, and its mistakes said with their places.
+/// A scenario's `observed:` section is read strictly, and errors are reported with their locations.
 struct ObservedTests {
     struct Case: Sendable, CustomTestStringConvertible {
         var observed: String

@@ -191,7 +191,8 @@ struct OperatorResourceTests {
 
     // MARK: Dumps
 
-    /// What an operator without a preStop hook has made, with leader i on worker i + 1 and its follower on i + 4.
+    /// The objects that an operator without a preStop hook has created, with leader i on worker i + 1 and its follower
+    /// on i + 4.
     private static let dump: [String] = ["leader", "follower"].enumerated().flatMap { index, role -> [String] in
         let owner =
             "ownerReferences: [{apiVersion: redis.redis.opstreelabs.in/v1beta2, kind: RedisCluster, name: cache, "

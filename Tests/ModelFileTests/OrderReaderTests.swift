@@ -4,7 +4,7 @@ import Testing
 
 @testable import ModelFile
 
-/// What operators tell servers to do, as steps.
+/// Operator commands as scenario steps.
 struct OrderReaderTests {
     private func scratch(_ steps: [String]) throws -> ScratchModel {
         let model = try ScratchModel(copyOf: "two-hosts")

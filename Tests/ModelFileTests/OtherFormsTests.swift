@@ -8,7 +8,7 @@ import Testing
 
 @testable import ModelFile
 
-/// Files of other programs: read where they say what a cluster is, else named with the command that helps.
+/// Files of other programs are read if they describe a cluster. Otherwise the error names a command that helps.
 struct OtherFormsTests {
     private func errors(_ text: String, in file: String = "some.yaml") throws -> [Diagnostic] {
         let model = try ScratchModel()
@@ -104,7 +104,7 @@ struct OtherFormsTests {
         #expect(error?.diagnostics.first?.what == what && error?.diagnostics.first?.instead.contains(command) == true)
     }
 
-    /// A tutorial's README, or its script: whoever comes first in the command is master.
+    /// A tutorial's README or script. The first servers in the command are the masters.
     @Test(arguments: ["create.sh", "README.md"])
     func commandsThatMadeTheCluster(file: String) throws {
         let model = try SmallManifests.model(container: "args: [--cluster-enabled, \"yes\"]")
@@ -119,7 +119,7 @@ struct OtherFormsTests {
 
     // MARK: Who decides
 
-    /// A set in each zone has servers of all shards.
+    /// With one StatefulSet per zone, each has servers of all shards.
     @Test func setsOfZones() throws {
         let sets = ["a", "b", "c"].map { zone in
             """
@@ -151,7 +151,7 @@ struct OtherFormsTests {
         #expect(try model.read().warnings.contains { $0.what == "container keeper sends CLUSTER FAILOVER on its own" })
     }
 
-    /// The password may stand in a file that nobody has shown: nothing is said of protection.
+    /// The password may be in a file that is not shown, so there is no finding about protected mode.
     @Test func passwordsInUnseenFiles() throws {
         func defect(_ text: String) throws -> Defect? {
             try SmallManifests.model(
@@ -168,7 +168,7 @@ struct OtherFormsTests {
 
     // MARK: Large namespaces
 
-    /// Of pods that are no servers less is read, and the model is the same.
+    /// Less is read of pods that are not servers, but the model is the same.
     @Test func othersPods() throws {
         let model = try SmallManifests.model(container: "args: [--cluster-enabled, \"yes\"]")
         let pods = (0..<400).map { number in

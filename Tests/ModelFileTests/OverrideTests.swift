@@ -34,7 +34,7 @@ struct OverrideTests {
         #expect(deployment.placement == [Int](repeating: 0, count: 100))
     }
 
-    /// Five masters on two hosts: the first three on a; each replica where its master is not.
+    /// Five masters on two hosts. The first three are on a, and each replica is on the other host than its master.
     @Test func placementByRule() throws {
         guard case .processes(let deployment) = try model("two-hosts", "cluster.masters=5").deployment else { return }
         #expect(deployment.placement == [0, 0, 0, 1, 1] + [1, 1, 1, 0, 0])
@@ -50,7 +50,7 @@ struct OverrideTests {
         #expect(deployment.objects.statefulSets.map(\.replicas) == [8] && deployment.roster.count == 8)
     }
 
-    /// Six pods with two replicas each would else be two masters, and a second replica would look like a harm.
+    /// Otherwise six pods with two replicas per master would have two masters, and a second replica would look harmful.
     @Test func oneNumberOfAnUnstatedClusterLeavesTheOther() throws {
         let scratch = try ScratchModel(copyOf: "two-nodes-six-pods")
         try scratch.replace("    masters: 3\n    replicasPerMaster: 1\n", by: "", in: "environment.yaml")
@@ -63,7 +63,7 @@ struct OverrideTests {
         #expect(try scratch.read(["cluster.replicas-per-master=0"]).model.shape.masters == 3)
     }
 
-    /// What the files say of single pods is for that size.
+    /// The files' per-pod settings apply to that size.
     @Test func theModelsOwnSizeIsNoOther() throws {
         let plain = try ShippedModels.read("two-nodes-six-pods").model
         let same = try ShippedModels.read("two-nodes-six-pods", ["cluster.masters=3"]).model

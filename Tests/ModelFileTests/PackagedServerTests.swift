@@ -8,7 +8,7 @@ import Testing
 
 @testable import ModelFile
 
-/// Pods as charts and operators write them: their servers' configuration is found, or what is not known is said.
+/// Pods as charts and operators write them. Their servers' configuration is found, or the unknown parts are reported.
 struct PackagedServerTests {
     private static let data = "volumeMounts: [{name: data, mountPath: /data}, {name: conf, mountPath: /conf}]"
     private static let volumes = "volumes: [{name: conf, configMap: {name: conf}}]"
@@ -19,7 +19,7 @@ struct PackagedServerTests {
         try model.read().findings.map(\.sentence).filter { $0.hasPrefix("the manifests don't show") }
     }
 
-    /// A script of the image: the configuration is what the pods mount.
+    /// If a script of the image starts the server, the mounted file is the configuration.
     @Test func scriptsOfTheImage() throws {
         let model = try SmallManifests.model(
             container: "command: [/bin/bash, -c, /opt/run.sh], \(Self.data)", pod: Self.volumes, objects: [Self.conf])
@@ -34,19 +34,19 @@ struct PackagedServerTests {
         #expect(!loaded.findings.contains { $0.sentence.hasPrefix("a shell stays the container's first process") })
     }
 
-    /// Nothing among the manifests looks like a redis.conf: that is no reason to refuse them.
+    /// Manifests are not refused just because nothing in them looks like a redis.conf.
     @Test func nothingIsKnown() throws {
         let script = SmallManifests.configMap("scripts", ("run.sh", "set -e\nport=1\n/opt/x"), ("ca.crt", "-----BEGIN"))
         let model = try SmallManifests.model(container: "command: [/bin/bash, -c, /opt/run.sh]", objects: [script])
         #expect(try model.read().model.conf.clusterEnabled)
         #expect(try notes(model).first?.contains("assumed to be the defaults of redis-server 7.2") == true)
-        // One that no pod mounts is better than none.
+        // A configuration that no pod mounts is better than none.
         let other = try SmallManifests.model(
             container: "command: [/bin/bash, -c, /opt/run.sh]", objects: [script, Self.conf])
         #expect(try other.read().model.conf.nodeTimeout == 4000)
     }
 
-    /// Its script is in a ConfigMap, and names another file than the one that looks likeliest.
+    /// The script is in a ConfigMap, and names a different file than the most likely one.
     @Test func scriptsOfConfigMaps() throws {
         let files = SmallManifests.configMap(
             "conf", ("redis.conf", "cluster-enabled yes"),
@@ -60,7 +60,8 @@ struct PackagedServerTests {
         #expect(try notes(model) == [])
     }
 
-    /// Bitnami's chart: the variables of its image win over the file, and one in the script tells the replicas.
+    /// In Bitnami's chart, the image's variables override the file, and a variable in the script gives the replica
+    /// count.
     @Test func bitnami() throws {
         let files = SmallManifests.configMap(
             "conf", ("redis-default.conf", "cluster-enabled yes\nappendonly no\nsave 900 1\ndir /bitnami/redis/data"))
@@ -100,7 +101,7 @@ struct PackagedServerTests {
             ])
     }
 
-    /// The same variables mean nothing to a server that is started without the image's scripts.
+    /// The same variables have no effect on a server that is started without the image's scripts.
     @Test func variablesThatNobodyReads() throws {
         let model = try SmallManifests.model(
             container: "command: [redis-server, /conf/redis.conf], env: [{name: REDIS_AOF_ENABLED, value: 'yes'}], "
@@ -108,7 +109,7 @@ struct PackagedServerTests {
         #expect(try !model.read().model.conf.appendOnly)
     }
 
-    /// The image of the OT-Container-Kit operator writes its own settings before those that are mounted.
+    /// The image of the OT-Container-Kit operator writes its own settings before the mounted ones.
     @Test func operatorImage() throws {
         let model = try SmallManifests.model(
             container: """
@@ -120,7 +121,7 @@ struct PackagedServerTests {
         #expect(conf.nodeTimeout == 8000 && !conf.requireFullCoverage && conf.appendOnly && conf.savePoints)
     }
 
-    /// What an init container writes into an emptyDir is in no manifest.
+    /// A file that an init container writes into an emptyDir is not in any manifest.
     @Test func filesMadeInThePod() throws {
         let model = try SmallManifests.model(
             container: "command: [redis-server, /made/redis.conf], volumeMounts: [{name: data, mountPath: /data}]",
@@ -129,7 +130,7 @@ struct PackagedServerTests {
         #expect(try notes(model).first?.hasPrefix("the manifests don't show what is in /made/redis.conf;") == true)
     }
 
-    /// The start script writes the file, and what it can't know of it is left out.
+    /// The start script writes the file. Values that can't be determined are left out.
     @Test func filesOfTheStartScript() throws {
         let script =
             "cat > /data/redis.conf <<EOF\\ncluster-enabled yes\\ncluster-node-timeout 5000\\nport $PORT\\n"
@@ -141,7 +142,7 @@ struct PackagedServerTests {
         #expect(!loaded.findings.contains { $0.sentence.hasPrefix("the manifests don't show") })
     }
 
-    /// Forecasts hang on the node timeout: who can't see it says so.
+    /// Forecasts depend on the node timeout, so it is reported if it is not visible.
     @Test func timeoutsThatNobodyShows() throws {
         let model = try SmallManifests.model(container: "command: [/opt/run.sh], \(Self.data)")
         func warnings(_ overrides: [String]) throws -> [Diagnostic] {
@@ -153,7 +154,7 @@ struct PackagedServerTests {
         #expect(try warnings(["cluster-node-timeout=5000"]).isEmpty)
     }
 
-    /// kubectl lists one namespace: the advice to list again names it.
+    /// kubectl lists one namespace, so the advice to list again names it.
     @Test func dumpsOfAnotherNamespace() throws {
         let model = try ScratchModel()
         let node = "kind: Node\nmetadata: {name: w1}\nstatus: {allocatable: {cpu: '2', memory: 4Gi, pods: '110'}}\n"

@@ -5,10 +5,10 @@ import Testing
 
 @testable import ModelFile
 
-/// Who follows whom when nothing in the manifests says it.
+/// The pairing of replicas and masters if the manifests don't specify it.
 @Suite("Masters and their replicas")
 struct PairingTests {
-    /// What redis-cli 7.0.15 printed for six servers, each with an address of its own: 5 to 1, 6 to 2, 4 to 3.
+    /// The output of redis-cli 7.0.15 for six servers with distinct addresses: 5 to 1, 6 to 2, 4 to 3.
     @Test("redis-cli attaches replicas from a list that it has rotated")
     func rotated() {
         #expect(ClusterShape(masters: 3, replicasPerMaster: 1).asCreatedByRedisCLI.attachments == [2, 0, 1])

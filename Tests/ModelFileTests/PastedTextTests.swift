@@ -8,7 +8,7 @@ import Testing
 
 @testable import ModelFile
 
-/// What people copy out of terminals, tickets and spreadsheets.
+/// Text that users copy from terminals, tickets and spreadsheets.
 struct PastedTextTests {
     private static let six = ClusterListingTests.six.map { $0.trimmed }
 
@@ -45,7 +45,7 @@ struct PastedTextTests {
     ])
     func listed(text: String) throws { try check(text) }
 
-    /// As terminals break lines, anywhere, and mails, between words.
+    /// Terminals wrap lines anywhere, and mail wraps them between words.
     @Test func wrapped() throws {
         for width in [36, 41, 50, 64, 72, 79, 80, 100, 117] {
             try check(
@@ -113,7 +113,7 @@ struct PastedTextTests {
         #expect(!loaded.warnings.contains { $0.description.contains("would not start") }, "\(loaded.warnings)")
     }
 
-    /// A replica without a link to its master is nobody's successor.
+    /// A replica without a link to its master can't take over.
     @Test func infoOfAReplicaWithoutItsMaster() throws {
         let info =
             "# Server\nredis_version:7.0.15\ntcp_port:6380\n# Replication\nrole:slave\nmaster_host:10.0.0.2\n"
@@ -139,7 +139,7 @@ struct PastedTextTests {
         #expect(loaded.warnings.contains { $0.what.hasPrefix("cluster-node-timeout is assumed") })
     }
 
-    /// What `jq .items` leaves of a listing.
+    /// The output of `jq .items` on a listing.
     @Test func arraysOfObjects() throws {
         let model = try SmallManifests.model(container: "args: [--cluster-enabled, \"yes\"]")
         try model.write(
@@ -151,7 +151,7 @@ struct PastedTextTests {
 
     // MARK: Signs that look alike
 
-    /// The same in a file of its own, in a text in quotes, and in one that kubectl has encoded.
+    /// The same text in its own file, in a quoted string, and as kubectl has encoded it.
     @Test(arguments: [
         ("cluster-node-timeout\u{A0} 2000", 21, "U+00A0"), ("cluster\u{2011}node-timeout 2000", 8, "U+2011"),
         ("cluster-node-timeout \u{201C}2000\u{201D}", 22, "U+201C"),

@@ -6,9 +6,9 @@ import Testing
 
 @testable import ModelFile
 
-/// Listings made while something is broken: forecasts begin without what does not run.
+/// Listings taken while something is broken. Forecasts start without the pods that are not running.
 struct PodsThatAreDownTests {
-    /// Six pods on three workers, two each, of which pod 4 is as said.
+    /// Six pods on three workers, two each. Pod 4 has the given status.
     private func model(status: String, node: String = "nodeName: w2") throws -> ScratchModel {
         let pods = (0..<6).map { number in
             let isOther = number == 4
@@ -40,7 +40,7 @@ struct PodsThatAreDownTests {
         #expect(loaded.model.servers.down == [4])
         let first = try #require(loaded.findings.first)
         #expect(first.object == "pod/redis-4" && first.sentence.contains("(\(why))"))
-        // Its master's machine holds the shard's last copy.
+        // Its master's worker holds the shard's last copy.
         let master = try #require(loaded.model.shape.master(of: 4))
         let worker = "w\(master % 3 + 1)"
         let situation = try #require(loaded.model.placedPods)

@@ -6,7 +6,7 @@ import Testing
 
 @testable import ModelFile
 
-/// preStop hooks as people write them: what is simulated of them, and what is said of the rest.
+/// Typical preStop hooks: the parts that are simulated, and the reports about the rest.
 struct PreStopTests {
     private func read(_ lifecycle: String, grace: Int = 30) throws -> (stop: ContainerStop, findings: [String]) {
         let container = "command: [redis-server, --cluster-enabled, 'yes'], lifecycle: {preStop: \(lifecycle)}"
@@ -59,7 +59,7 @@ struct PreStopTests {
 
     // MARK: Scripts
 
-    /// What a script in a ConfigMap comes to, and what is said of it.
+    /// The simulated actions of a script in a ConfigMap, and the messages about it.
     private func hook(
         _ script: String, server: String = "", variables: String = "", conf: String = "", image: String = "redis:7.2"
     ) throws -> (hook: [ContainerStop.HookStep], problem: String?) {
@@ -98,7 +98,7 @@ struct PreStopTests {
         .failover(.plain), .sleep(3_000_000_000, afterFailover: true),
     ]
 
-    /// As people write it.
+    /// Hooks as users write them.
     @Test(
         "A master finds its replica and hands over",
         arguments: [
@@ -122,7 +122,7 @@ struct PreStopTests {
         #expect(hook == Self.handover && problem == nil)
     }
 
-    /// As `advise` proposes it.
+    /// The hook that `advise` proposes.
     @Test func hooksThatWait() throws {
         let script = """
             master() { redis-cli ROLE | head -n 1 | grep -q master; }
@@ -173,7 +173,7 @@ struct PreStopTests {
                 + "is given none there (NOAUTH); export REDISCLI_AUTH=\"$PASS\" before the hook's first redis-cli")
     }
 
-    /// Whether a Secret holds anything counts; what it holds does not.
+    /// Only whether a Secret's value is empty matters, not its content.
     @Test func secretsAmongTheManifests() throws {
         func problem(_ value: String) throws -> String? {
             let model = try SmallManifests.model(
@@ -222,7 +222,8 @@ struct PreStopTests {
         #expect(try !read("{sleep: {seconds: 25}}", grace: 60).findings.contains { $0.contains("shutdown-timeout") })
     }
 
-    /// One rule for what `check` says and what is simulated: the image's `sh` is Debian's, which stays.
+    /// `check` and the simulation use the same rule: the image's `sh` is Debian's, which does not exec its last
+    /// command.
     @Test(arguments: [
         ("[sh, -c, 'redis-server /c']", "redis:7.2", false), ("[bash, -c, 'redis-server /c']", "redis:7.2", true),
         ("[sh, -c, 'exec redis-server /c']", "redis:7.2", true),

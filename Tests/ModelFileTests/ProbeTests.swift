@@ -5,7 +5,7 @@ import Testing
 
 @testable import ModelFile
 
-/// What probes ask of the server that they may stop.
+/// The checks that probes make on the server that they may stop.
 struct ProbeTests {
     private static let server = "command: [redis-server, --cluster-enabled, 'yes']"
 
@@ -38,7 +38,7 @@ struct ProbeTests {
         #expect((found.periodSeconds, found.timeoutSeconds, found.failureThreshold) == (10, 1, 3))
     }
 
-    /// Charts keep the command in a script, which takes LOADING for a sign of life.
+    /// Charts keep the command in a script, which accepts LOADING as a sign of life.
     @Test func aScriptOfAConfigMap() throws {
         let text = """
             response=$(timeout -s 15 $1 redis-cli -h localhost ping)

@@ -2,7 +2,7 @@ import Testing
 
 @testable import ModelFile
 
-/// Numbers with and without units: understood, or asked for, and never off by a factor.
+/// Numbers with and without units are parsed correctly or rejected, and are never off by a factor.
 struct QuantityTests {
     @Test(arguments: [
         ("500", 500), ("500/s", 500), ("6000/min", 100), ("6000 per minute", 100), ("360k/hour", 100), ("100 rps", 100),

@@ -7,7 +7,7 @@ import Testing
 @testable import ModelFile
 @testable import SavedText
 
-/// Input that could be taken for something, but not for what its author meant, or that is too large to be meant.
+/// Input that could be misinterpreted, or that is too large to be intended.
 struct RefusedInputTests {
     static let scenarios: [BadModel] = [
         BadModel(
@@ -85,7 +85,7 @@ struct RefusedInputTests {
         #expect(errors == bad.expected, "\(errors.joined(separator: "\n"))")
     }
 
-    /// A pod beyond the replicas is none of the set's.
+    /// A pod beyond the replica count does not belong to the StatefulSet.
     @Test func aPinOfNoPod() throws {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         let pins = (0...6).map { "      redis-app-\($0): node1\n" }.joined()
@@ -137,7 +137,7 @@ struct RefusedInputTests {
         #expect(try pods.errors().first?.contains("5004 Nodes: at most 5000 are modelled") == true)
     }
 
-    /// Each file alone would do.
+    /// Each file alone is within the limit.
     @Test func tooMuchOfEverything() throws {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         let values = "kind: X\nitems: [" + String(repeating: "1,", count: YAMLReader.nodeLimit / 2) + "1]\n"
@@ -154,7 +154,7 @@ struct RefusedInputTests {
         #expect(try model.errors().contains { $0.hasPrefix("scenarios/a.yaml:1:1: more than 128 MiB") })
     }
 
-    /// What a file says must not reach the terminal as a command to it.
+    /// A file's content must not reach the terminal as control sequences.
     @Test func terminalsAreNotCommanded() throws {
         let model = try ScratchModel(copyOf: "six-processes")
         try model.replace("storage: local", by: "storage: \"\\e[2J\\u202Elocal\"", in: "environment.yaml")

@@ -4,7 +4,7 @@ import Survival
 import SystemModel
 import Testing
 
-/// Kubernetes does not know who is master: who says it, and what hangs on it.
+/// Kubernetes does not know the roles. These tests cover their sources, and the results that depend on them.
 struct RoleKnowledgeTests {
     /// Six pods on three workers: 0 and 3, 1 and 4, 2 and 5 are together.
     private func model(_ more: [String] = []) throws -> ScratchModel {
@@ -65,7 +65,7 @@ struct RoleKnowledgeTests {
         #expect(state.verdict(of: .loseWorker).needs.contains(.roles))
     }
 
-    /// Six pods may be six masters, unless somebody counts them.
+    /// Six pods may be six masters, unless the input gives the count.
     @Test func leaveOpenWhetherThereAreReplicas() throws {
         let model = try model()
         #expect(ClusterState(try model.read().model).verdict(of: .crash).needs.contains(.replicaCount))

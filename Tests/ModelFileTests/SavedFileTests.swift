@@ -9,10 +9,10 @@ import Testing
 
 @testable import ModelFile
 
-/// Files as editors, terminals and chats leave them: what looks the same to a person is read as the same, or refused
-/// with its cause.
+/// Files as editors, terminals and chats save them. Text that looks the same to a person is read the same, or refused
+/// with the cause.
 struct SavedFileTests {
-    /// Six pods, with a comment in letters that older code pages have.
+    /// Six pods, with a comment in letters from legacy code pages.
     static let manifests = """
         # Größe: sechs Server
         apiVersion: v1
@@ -109,7 +109,7 @@ struct SavedFileTests {
         try check(Self.manifests + "\u{1A}")
     }
 
-    /// Which letter a byte is matters where it belongs to a value.
+    /// A byte's encoding matters if the byte is part of a value.
     @Test func lettersThatCannotBeTold() throws {
         let model = try ScratchModel()
         let text = Self.manifests.replacingOccurrences(of: "name: w1", with: "name: wörker # größer")
@@ -124,7 +124,7 @@ struct SavedFileTests {
 
     // MARK: Tabs
 
-    /// The text with a tab for each step of indentation, and behind each dash.
+    /// The text with a tab for each level of indentation, and after each dash.
     private static func tabbed(_ text: String) -> String {
         text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
             let spaces = line.prefix { $0 == " " }.count
@@ -136,12 +136,12 @@ struct SavedFileTests {
 
     @Test func tabs() throws {
         try check(Self.tabbed(Self.manifests))
-        // One line alone, which is deeper than the one above it in every editor.
+        // A single line that is deeper than the one above it at every tab width.
         try check(Self.manifests.replacingOccurrences(of: "  name: w1", with: "\tname: w1"))
         try check(Self.manifests.replacingOccurrences(of: ": redis\n", with: ":\tredis\t\n"))
     }
 
-    /// Deeper than `labels`, as deep, or not as deep: it depends on the editor.
+    /// Whether the line is deeper than `labels`, as deep, or less deep depends on the editor.
     @Test func tabsBesideSpaces() throws {
         let model = try ScratchModel()
         let text = Self.manifests.replacingOccurrences(of: "        app: redis", with: "\tapp: redis")
@@ -153,7 +153,7 @@ struct SavedFileTests {
             ])
     }
 
-    /// A fault beside tabs is said as such, at the column that an editor counts.
+    /// An error in a tab-indented file is reported as usual, at the column that an editor shows.
     @Test func placesAmongTabs() throws {
         let model = try ScratchModel()
         try model.write(
@@ -190,7 +190,7 @@ struct SavedFileTests {
         try check(parts.joined(separator: "---\nWarning: this is deprecated\n"))
     }
 
-    /// Whatever stands between the lines may be part of them.
+    /// An unexpected line within the YAML may be part of it, so it is not dropped.
     @Test(arguments: ["<<<<<<< HEAD\n", "redis:7.0\n", "    and more\n"])
     func notPasted(line: String) throws {
         let model = try ScratchModel()
@@ -227,7 +227,7 @@ struct SavedFileTests {
         }
     }
 
-    /// A shell and redis-server would take them for letters, which is worth a word.
+    /// A shell and redis-server would treat lookalikes as letters, which deserves a warning.
     @Test func lookalikesInTexts() throws {
         let model = try ScratchModel()
         let text = Self.manifests.replacingOccurrences(of: "timeout 7000", with: "timeout\u{A0}7000")
@@ -333,7 +333,7 @@ struct SavedFileTests {
         #expect("\(scenario.timeline[0].action)".contains("2000000000"))
     }
 
-    /// The API server minds the letter case of what it is given.
+    /// The API server is case-sensitive.
     @Test func fieldsThatKubernetesDoesNotKnow() throws {
         let model = try ScratchModel()
         let text = Self.manifests.replacingOccurrences(of: "kind: ConfigMap", with: "kind: Configmap")

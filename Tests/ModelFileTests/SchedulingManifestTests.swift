@@ -7,7 +7,7 @@ import Testing
 
 @testable import ModelFile
 
-/// What the scheduler asks of objects, as kubectl prints it.
+/// The fields that the scheduler reads, as kubectl prints them.
 struct SchedulingManifestTests {
     private func objects(_ yaml: String) throws -> ClusterObjects {
         let scratch = try ScratchModel()
@@ -53,7 +53,7 @@ struct SchedulingManifestTests {
         #expect(spec.podLevel?.limits == ContainerResources(memoryBytes: 1 << 20))
     }
 
-    /// The kubelet says what a container has while it can't yet, or can't ever, have what it asks for.
+    /// The kubelet reports a container's actual resources while its requested resize is deferred or infeasible.
     @Test(arguments: [("Deferred", 3000), ("Infeasible", 500)])
     func readsWhatResizedContainersHave(reason: String, cpuMilli: Int) throws {
         let objects = try objects(
@@ -139,7 +139,7 @@ struct SchedulingManifestTests {
         #expect(objects.nodes.first?.avoidedOwners == Array(avoided.prefix(count)))
     }
 
-    /// The API server refuses the name; a pod that nobody places because of it would mislead.
+    /// The API server rejects the name, so leaving a pod unscheduled because of it would be misleading.
     @Test func ignoresWhatIsNoResource() throws {
         let objects = try objects(
             """
@@ -164,7 +164,7 @@ struct SchedulingManifestTests {
         #expect(objects.namespaces == [Namespace(name: "a", labels: ["team": "x"])])
     }
 
-    /// Nodes written by hand name cpu and memory; labels of namespaces need their objects.
+    /// Hand-written Nodes give only cpu and memory. Namespace labels need the Namespace objects.
     @Test func saysWhatItTakesForGranted() throws {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         try model.replace(
@@ -177,7 +177,7 @@ struct SchedulingManifestTests {
         #expect(deployment.placementStudy.likely().outcomes.allSatisfy { $0.assignment.allSatisfy { $0.node != nil } })
     }
 
-    /// Once for each path; what is merely unknown is no slip.
+    /// A typo is reported once per path. A field that is merely unknown is not a typo.
     @Test func namesWhatIsMisspelt() throws {
         let scratch = try ScratchModel()
         let pod = "kind: Pod\nmetadata: {name: p}\nspec: {toleration: [], serviceAccountName: x, containers: []}\n---\n"

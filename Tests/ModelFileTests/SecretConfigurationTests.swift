@@ -44,7 +44,7 @@ struct SecretConfigurationTests {
         #expect(loaded.model.conf.nodeTimeout == 4321)
     }
 
-    /// Nothing of a line is quoted, whatever is wrong with it.
+    /// No part of a line is quoted, whatever is wrong with it.
     @Test func slipsAreNotShown() throws {
         let slips = "swordfish x\ncluster-node-timeout swordfish\nmaxmemory swordfish\n"
         let errors = try model(Self.encoded(Self.configuration + slips)).errors()

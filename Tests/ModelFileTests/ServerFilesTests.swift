@@ -6,11 +6,11 @@ import Testing
 
 @testable import ModelFile
 
-/// Where nodes.conf really lies, and what that storage is.
+/// Where nodes.conf is actually stored, and on what kind of storage.
 struct ServerFilesTests {
     private static let server = "command: [redis-server, --cluster-enabled, 'yes'"
 
-    /// Mounts of the container, volumes of the pod, and how long nodes.conf and the AOF last there.
+    /// The container's mounts, the pod's volumes, and how long nodes.conf and the AOF survive there.
     @Test(arguments: [
         ("{name: data, mountPath: /data}", "", ServerFiles.Survival.volume, ServerFiles.Survival.volume),
         ("{name: data, mountPath: /var/lib/redis}", "", .container, .container),
@@ -28,7 +28,7 @@ struct ServerFilesTests {
         #expect(said?.severity == (identity < .worker ? .problem : identity < .volume ? .warning : nil))
     }
 
-    /// The file's own path wins over `dir`.
+    /// The file's own path overrides `dir`.
     @Test func nodesConfBesideTheData() throws {
         let model = try SmallManifests.model(
             container: "\(Self.server), --cluster-config-file, /run/nodes.conf], "
@@ -53,7 +53,7 @@ struct ServerFilesTests {
         #expect(findings.contains { $0.sentence.contains("are on SMB") } == isUnknown)
     }
 
-    /// What the command announces, whose field the variable holds, and what the others then know.
+    /// The announced value, the pod field that the variable holds, and the address that the other servers then know.
     @Test(arguments: [
         ("status.podIP", "", AnnouncedAddress.podAddress), ("status.hostIP", "hostNetwork: true", .workerAddress),
     ])

@@ -8,7 +8,7 @@ import Testing
 
 @testable import ModelFile
 
-/// What redis-server makes of its arguments, held against a real one where there is one.
+/// How redis-server parses its arguments, validated against a real server if one is available.
 struct ServerOptionTests {
     private static let server = "/usr/bin/redis-server"
 
@@ -38,7 +38,8 @@ struct ServerOptionTests {
         return log.errors.map(\.description)
     }
 
-    /// A last line that no server knows keeps it from starting: it complains of that one if it has taken all before.
+    /// A final unknown directive keeps the server from starting. It complains about that line only if it has accepted
+    /// all earlier ones.
     private func takes(_ options: [String]) throws -> Bool {
         let process = Process()
         process.executableURL = URL(fileURLWithPath: Self.server)
@@ -95,7 +96,7 @@ struct ServerOptionTests {
         #expect(loaded.assumed.contains { $0.text.hasPrefix("--port $(IP) is left out") })
     }
 
-    /// The server takes the file for a second value of the option.
+    /// The server parses the file name as a second value of the option.
     @Test func filesBehindOptions() throws {
         let errors = try model("redis-server, --port, '7000', /conf/redis.conf").errors()
         #expect(errors.count == 1 && errors[0].contains("the file /conf/redis.conf after options"), "\(errors)")

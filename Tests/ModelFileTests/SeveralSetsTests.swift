@@ -8,7 +8,8 @@ import Testing
 
 @testable import ModelFile
 
-/// One cluster over several StatefulSets: which belong together, who is a master, and whom the others follow.
+/// One cluster over several StatefulSets: which belong together, which pods are masters, and whose replicas the others
+/// are.
 @Suite("Several StatefulSets")
 struct SeveralSetsTests {
     private func pods(_ loaded: LoadedModel) throws -> [String] {
@@ -67,7 +68,7 @@ struct SeveralSetsTests {
         let names = ["redis-shard-0-0", "redis-shard-1-0", "redis-shard-2-0"]
         #expect(try pods(loaded) == names + ["redis-shard-0-1", "redis-shard-1-1", "redis-shard-2-1"])
         #expect(loaded.model.shape.pairing == [0, 1, 2] && loaded.warnings.isEmpty)
-        // One shard with a replica more.
+        // One shard with an extra replica.
         try model.replace(
             "metadata: {name: redis-shard-1}\nspec:\n  replicas: 2",
             by: "metadata: {name: redis-shard-1}\nspec:\n  replicas: 3",
@@ -76,7 +77,7 @@ struct SeveralSetsTests {
         #expect(uneven.pairing == [0, 1, 2, 1] && uneven.spoken == "3 masters with 4 replicas in all")
     }
 
-    /// A set for each server.
+    /// One StatefulSet for each server.
     private func servers(_ name: (Int) -> String, _ labels: (Int) -> String, _ pods: [String] = []) throws
         -> ScratchModel
     {
@@ -102,7 +103,7 @@ struct SeveralSetsTests {
         #expect(try pods(loaded) == (0..<6).map { "s\($0)-0" } && loaded.model.shape.pairing == [0, 1, 2])
         #expect(!loaded.warnings.contains { $0.why == "nothing in the files says it" })
         #expect(loaded.assumed.contains { $0.text.contains("as shard-index and node-index tell") })
-        // After a failover the pods say who the master is.
+        // After a failover, the pods' labels identify the master.
         let roles = (0..<6).map { index in
             "kind: Pod\nmetadata: {name: s\(index)-0, annotations: {valkey.io/role: "
                 + "\([0, 2, 4].contains(index) ? "primary" : "replica")}}\n"
@@ -153,7 +154,7 @@ struct SeveralSetsTests {
         #expect(try shards.errors(["cluster.masters=4"]).first?.contains("nothing says which of these grow") == true)
     }
 
-    /// Servers that stand alone have names alike too, and so have two clusters.
+    /// Standalone servers have similar names too, and so do two separate clusters.
     @Test(
         "What is no part of a cluster is not taken for one",
         arguments: [

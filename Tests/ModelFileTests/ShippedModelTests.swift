@@ -6,7 +6,7 @@ import Testing
 
 @testable import ModelFile
 
-/// The shipped models read without an error, and mean what they are meant to mean.
+/// The shipped models are read without errors, and have their intended meaning.
 struct ShippedModelTests {
     @Test(arguments: ShippedModels.names + ShippedModels.incidents)
     func readsWithAllItsScenarios(name: String) throws {
@@ -19,7 +19,7 @@ struct ShippedModelTests {
         }
     }
 
-    /// No number of a shipped model goes without a source.
+    /// Every number of a shipped model has a source.
     @Test(arguments: ShippedModels.names + ShippedModels.incidents)
     func namesASourceForEachNumber(name: String) throws {
         let unsourced = try ShippedModels.read(name).guessed.filter { $0.text.contains("names no source") }
@@ -46,7 +46,7 @@ struct ShippedModelTests {
         #expect(try ShippedModels.read(name).ownScenarioNames == scenarios)
     }
 
-    /// Elections that are lost are repeated after four node timeouts, and a FAIL may take two to be undone.
+    /// Lost elections are repeated after four node timeouts, and clearing a FAIL may take two.
     @Test(arguments: [(1000, 60), (5000, 60), (15_000, 180)])
     func watchesLongEnough(timeout: Int, seconds: Int64) throws {
         for name in ["six-processes", "six-on-nfs"] {

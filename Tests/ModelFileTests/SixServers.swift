@@ -75,7 +75,7 @@ enum SixServers {
 
     /// Writes files into a directory and reads it.
     ///
-    /// - Parameter named: those of the files that are also named on the command line.
+    /// - Parameter named: the files that are also named on the command line.
     static func read(
         _ files: [String: String], in manifests: ScratchModel? = nil, named: [String] = [], set: [String] = []
     ) throws -> LoadedModel {

@@ -7,7 +7,7 @@ import Testing
 
 @testable import ModelFile
 
-/// `cluster.created`: what exists when a rehearsal begins.
+/// `cluster.created`: the cluster's state when a simulation begins.
 struct StandingClusterTests {
     @Test func readsTheReference() throws {
         let standing = try ShippedModels.read("two-nodes-six-pods").model.standing
@@ -21,7 +21,7 @@ struct StandingClusterTests {
         #expect(standing.lastAddresses == [StandingCluster.WorkerAddress(worker: "node1", address: "10.244.1.80")])
     }
 
-    /// As `redis-cli --cluster create` leaves it.
+    /// The default is the state after `redis-cli --cluster create`.
     @Test func saysNothingByDefault() throws {
         let model = try ShippedModels.read("six-processes").model
         #expect(model.standing == StandingCluster())
@@ -30,20 +30,20 @@ struct StandingClusterTests {
         #expect(model.standing.currentEpoch(model.shape) == 6)
     }
 
-    /// Lists for six nodes say nothing about eight.
+    /// Lists for six servers don't apply to eight.
     @Test func isLeftOutWhereTheSizeIsOverridden() throws {
         let loaded = try ShippedModels.read("two-nodes-six-pods", ["cluster.masters=4"])
         #expect(loaded.model.standing == StandingCluster())
     }
 
-    /// As after a creation by hand: the servers sort it out themselves.
+    /// As after creating a cluster by hand, the servers resolve the collision themselves.
     @Test func mastersMayShareAnEpoch() throws {
         let model = try ScratchModel(at: ShippedModels.path("two-nodes-six-pods"))
         try model.replace("[2, 1, 5]", by: "[2, 1, 1]", in: "environment.yaml")
         #expect(try model.read().model.standing.configEpochs == [2, 1, 1])
     }
 
-    /// Each mistake is shown where it stands.
+    /// Each mistake is reported at its location.
     @Test(arguments: [
         ("[2, 1, 5]", "[2, 1]", "2 configEpochs"),
         ("[2, 1, 5]", "[2, 1, x]", "\"x\" as a config epoch"),

@@ -5,7 +5,7 @@ import Testing
 
 @testable import ModelFile
 
-/// How long containers take to start, where nobody says it: by what starts them, or by the pods' own past.
+/// Container start times if the input omits them: from the container runtime, or from the pods' own timestamps.
 struct StartTimeTests {
     private func timings(
         _ runtime: String?, policy: String = "IfNotPresent", pods: [String] = [], _ overrides: [String] = []
@@ -41,8 +41,8 @@ struct StartTimeTests {
     }
 
     /// - Parameters:
-    ///   - took: from the binding to the first start, s.
-    ///   - back: from a crash to the next start, s; nil where there was none.
+    ///   - took: seconds from the binding to the first start.
+    ///   - back: seconds from a crash to the next start; nil if there was no crash.
     private func pod(_ number: Int, took: Int, back: Int? = nil) -> String {
         func time(_ seconds: Int) -> String {
             let (minutes, rest) = seconds.quotientAndRemainder(dividingBy: 60)
@@ -74,7 +74,7 @@ struct StartTimeTests {
         let alike = try timings("containerd://1.6.20", pods: [2, 3, 2, 2, 3, 3].enumerated().map { pod($0, took: $1) })
         #expect(abs(alike.kubernetes.podStart.mean / 1e9 - 2.5) < 0.1)
         #expect(source("podStart", alike) == "measured: 6 starts of the listed pods")
-        // The first on each worker waited for its image.
+        // The first pod on each worker waited for its image.
         let pulled = try timings(
             "containerd://1.6.20", pods: [31, 28, 40, 1, 2, 1].enumerated().map { pod($0, took: $1) })
         #expect(source("podStart", pulled)?.hasPrefix("guess: usual") == true)

@@ -7,7 +7,7 @@ import Testing
 
 @testable import ModelFile
 
-/// What `check --starter` prints is read back as the model that it was printed of.
+/// The output of `check --starter` reads back as the model that it was printed from.
 struct StarterTests {
     /// Writes the starter of a model in place of its environment.yaml.
     private func readBack(_ model: ScratchModel) throws -> (before: LoadedModel, after: LoadedModel) {
@@ -51,7 +51,7 @@ struct StarterTests {
 
     @Test func manifestsAlone() throws {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
-        // As a shell leaves it that is about to write the file.
+        // A shell leaves the file empty when it is about to redirect output into it.
         try model.write("", to: "environment.yaml")
         let (before, after) = try readBack(model)
         expectSame(before, after)
@@ -66,7 +66,7 @@ struct StarterTests {
         expectSame(before, after)
     }
 
-    /// Beside the manifests it would be refused.
+    /// A starter file with another size would be refused next to the manifests.
     @Test func sizesThatTheManifestsDontHave() throws {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         #expect(try StarterEnvironment.text(of: model.read(["cluster.masters=3"])).contains("masters: 3"))

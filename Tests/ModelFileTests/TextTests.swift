@@ -21,7 +21,7 @@ struct TextTests {
         #expect(UnitText.bytes("512 mb") == 512e6 && UnitText.bytes("1,5 gib") == 1.5 * 1_073_741_824)
         #expect(UnitText.share("12,5 %") == 0.125 && UnitText.rate("1,500 per second") == 1500)
         #expect(UnitText.bandwidth("1 GBit/s") == 125e6 && UnitText.bandwidth("60MB/S") == 60e6)
-        // Megabits or megabytes.
+        // This could mean megabits or megabytes.
         #expect(UnitText.bandwidth("60mb/s") == nil)
         #expect(UnitText.growth("5 % per Month") != nil)
     }
@@ -51,7 +51,7 @@ struct TextTests {
         let (found, errors) = try distribution(yaml)
         #expect(errors == [])
         #expect(found?.description == expected.description)
-        // What a report says can be given back to --set.
+        // A value from a report can be passed back to --set.
         #expect(try distribution(expected.description).0?.description == expected.description)
     }
 

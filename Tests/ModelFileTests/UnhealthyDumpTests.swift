@@ -7,7 +7,7 @@ import Testing
 
 @testable import ModelFile
 
-/// Dumps of clusters that are not well. No worker may be called safe on the strength of a server that can't help.
+/// Dumps of unhealthy clusters. No worker may be called safe because of a server that can't take over.
 struct UnhealthyDumpTests {
     /// Masters 0, 1 and 2 on a worker each, and the replica of each on the next worker.
     private static let workers = ["w1", "w2", "w3", "w2", "w3", "w1"]
@@ -120,7 +120,7 @@ struct UnhealthyDumpTests {
         #expect(try model.read(["cluster.masters=4"]).model.shape.masters == 4)
     }
 
-    /// Two servers at each of three addresses, as `workers` has them.
+    /// Two servers at each of three addresses, as in `workers`.
     private static func onThreeHosts(_ listing: String) -> String {
         [(4, 2), (5, 3), (6, 1)].reduce(listing) { $0.replacing("0.\($1.0):6379@16379", with: "0.\($1.1):6380@16380") }
     }
@@ -185,12 +185,12 @@ struct UnhealthyDumpTests {
         let hosts = (1...7).map { "10.0.0.\($0)" }
         #expect(fatal(try read(Self.listing([3: "slave,nofailover"])), among: hosts) == ["10.0.0.1"])
         #expect(fatal(try read(Self.listing([1: "master,fail?"])), among: hosts) == ["10.0.0.5"])
-        // Its replica would have taken over by now, if it could.
+        // The failed master's replica would have taken over by now if it could.
         #expect(fatal(try read(Self.listing([1: "master,fail"])), among: hosts) == hosts)
         #expect(fatal(try read(Self.listing([1: "master,noaddr"])), among: hosts) == hosts)
         // Without a majority, healthy replicas wait too.
         #expect(try read(Self.listing([0: "master,fail", 1: "master,fail"])).model.hinderedReplicas.isEmpty)
-        // One master of three elects nobody, so the cluster is down whichever host is lost.
+        // One master of three is no quorum, so the cluster is down whichever host is lost.
         #expect(fatal(try read(Self.listing([0: "master,fail?", 1: "master,fail?"])), among: hosts) == hosts)
         #expect(fatal(try read(Self.listing() + Self.line(6, "master")), among: hosts).isEmpty)
         #expect(BuiltInScenarios(try read(Self.listing([5: "slave,nofailover"])).model).machine == "10.0.0.3")

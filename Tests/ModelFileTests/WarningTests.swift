@@ -8,7 +8,7 @@ import Testing
 
 @testable import ModelFile
 
-/// What is no error, and does something else than one may think.
+/// Input that is valid, but may not do what the user expects.
 struct WarningTests {
     private func warnings(_ model: String, _ overrides: String...) throws -> [String] {
         try ScratchModel(copyOf: model).read(overrides).warnings.map(\.description)
@@ -52,7 +52,7 @@ struct WarningTests {
             ])
     }
 
-    /// Nine pods without a word about their roles.
+    /// Nine pods whose roles are not given.
     private func ninePods() throws -> ScratchModel {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         try FileManager.default.removeItem(atPath: "\(model.path)/environment.yaml")
@@ -67,7 +67,7 @@ struct WarningTests {
         let warning = try #require(loaded.warnings.first?.description)
         #expect(warning.contains("9 pods are assumed to be 3 masters with 2 replicas each"))
         #expect(warning.contains("cluster: {masters: 3, replicasPerMaster: 2}"))
-        // All of its durations are built in, and nobody measured them.
+        // All its durations are built-in defaults, and none was measured.
         #expect(loaded.guessed.count > 20)
     }
 
@@ -97,7 +97,7 @@ struct WarningTests {
         #expect(try scratch.read().model.environment.network.delayedAcknowledgements)
     }
 
-    /// SYNs are repeated at equal intervals first since Linux 6.5; the file's own word wins.
+    /// Since Linux 6.5 the first SYNs are repeated at equal intervals. The file's own setting wins.
     @Test(arguments: [
         ("3.10.0-1127.el7.x86_64", 0), ("6.1.0-13-amd64", 0), ("6.5.0", 4), ("6.12.3+deb13", 4), ("?", 4),
     ])
@@ -132,7 +132,7 @@ struct WarningTests {
             let read = try model(version).read().model
             #expect(read.environment.kubernetes.nodeMonitorGrace == .constant(grace), "\(version)")
         }
-        // Kubelets remove pods at once since 1.27, where the file leaves it to them.
+        // Since 1.27 kubelets remove pods at once, unless the file sets the time.
         for (version, removal) in [
             ("v1.26.0", Environment.KubernetesTimings().removal),
             ("v1.27.1", Environment.KubernetesTimings.promptRemoval),

@@ -33,7 +33,7 @@ struct WrittenConfigurationTests {
         #expect(loaded.understood.contains { $0.text == "the start script: cluster-node-timeout 3000, appendonly yes" })
     }
 
-    /// They share volumes, under paths of their own.
+    /// The containers share volumes under different paths.
     @Test func initContainersPrepareFiles() throws {
         let prepare = "cp /from/redis.conf /to/redis.conf; echo 'cluster-node-timeout 3000' >> /to/redis.conf"
         let mounts = "volumeMounts: [{name: conf, mountPath: /from}, {name: made, mountPath: /to, subPath: a}]"
@@ -49,7 +49,7 @@ struct WrittenConfigurationTests {
         #expect(try timeout("a/redis.conf") == 3000 && timeout("b/redis.conf") == 4000)
     }
 
-    /// A redis.conf beside the manifests may be what the ConfigMap was made of, or what the script leaves.
+    /// A redis.conf next to the manifests may be the ConfigMap's source, or the script's output.
     @Test func copiesBesideTheManifests() throws {
         func timeout(_ start: String) throws -> Int64 {
             let model = try model(

@@ -6,12 +6,12 @@ import Testing
 
 @testable import ModelFile
 
-/// Zones and racks of the nodes: as targets of faults, and in what `check` says.
+/// The workers' zones and racks, as targets of faults and in the output of `check`.
 @Suite("Zones are targets and places")
 struct ZoneTests {
     private static let zone = "topology.kubernetes.io/zone"
 
-    /// Six workers, w1 to w6, in zones a, b, c, a, b, c, and, where asked for, in two racks.
+    /// Six workers, w1 to w6, in zones a, b, c, a, b, c, and optionally in two racks.
     private func model(
         pods: [Int]? = nil, zones: [String] = ["a", "b", "c", "a", "b", "c"], hasRacks: Bool = false
     ) throws -> ScratchModel {
@@ -126,7 +126,7 @@ struct ZoneTests {
         try model.read().findings.filter { $0.severity == .problem }
     }
 
-    /// redis-4 follows redis-0, and both are in zone a, on two workers.
+    /// redis-4 replicates redis-0, and both are in zone a, on two workers.
     @Test("Of a known placement the zone is named that takes a shard, and who should follow whom instead")
     func shardInOneZone() throws {
         let problems = try problems(model(pods: [1, 2, 3, 5, 4, 6]))

@@ -1,6 +1,6 @@
 import RESP
 
-/// What a decoder makes of bytes that come in pieces of the given sizes, over and over.
+/// A decoder's result for bytes that arrive in chunks of the given sizes, repeated cyclically.
 struct Decoded: Equatable {
     var values: [RESPValue] = []
     var error: RESPError?

@@ -87,7 +87,7 @@ struct DecoderTests {
         let text = "+" + String(repeating: "x", count: 60_000) + "\r\n"
         let start = processorTime()
         for _ in 0..<5 { #expect(Decoded(Array(text.utf8), chunks: [1]).values.count == 1) }
-        // Looking at every byte again for each that comes would be 9,000,000,000 looks.
+        // Rescanning every byte for each new one would take 9,000,000,000 steps.
         #expect(processorTime() - start < 20_000_000_000)
     }
 

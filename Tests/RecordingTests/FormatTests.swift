@@ -21,7 +21,7 @@ struct FormatTests {
         for end in recording.header.line.utf8.count - 1...bytes.count {
             let read = try RecordingReader.read(Array(bytes[..<end]), file: "r")
             let lines = bytes[..<end].count { $0 == UInt8(ascii: "\n") }
-            // A line that lacks its newline only is whole.
+            // A line that lacks only its newline is complete.
             let isWhole = end == bytes.count || bytes[end] == UInt8(ascii: "\n")
             let entries = max(0, isWhole && bytes[end - 1] != UInt8(ascii: "\n") ? lines : lines - 1)
             #expect(read.entries == Array(recording.entries.prefix(entries)), "cut at \(end)")

@@ -1,7 +1,7 @@
 import Foundation
 
-/// An authority, a server's and a client's certificate, and an authority that signed neither; made by openssl. The
-/// client's certificate is there expired too, and its key encrypted.
+/// Certificates made by openssl: an authority, a server's and a client's certificate, and an authority that signed
+/// neither. There is also an expired client certificate, and an encrypted client key.
 final class Certificates: Sendable {
     let directory: URL
 

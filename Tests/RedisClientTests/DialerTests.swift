@@ -5,7 +5,7 @@ import Testing
 
 @Suite("The way to a server")
 struct DialerTests {
-    /// `localhost` is ::1 first where the system knows it as both.
+    /// `localhost` resolves to ::1 first if the system has both addresses.
     @Test("A name's next address is tried where one refuses")
     func secondAddress() async throws {
         let server = try ScriptedServer(

@@ -74,7 +74,7 @@ struct PasswordTests {
         let name = String(decoding: path.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
         var before = termios()
         tcgetattr(held, &before)
-        // Keys are typed once the question shows: what was typed before is thrown away.
+        // Keys are typed once the prompt appears, because earlier input is discarded.
         let typist = Thread { [keyboard] in
             var byte: UInt8 = 0
             while read(keyboard, &byte, 1) == 1, byte != UInt8(ascii: "?") {}

@@ -15,7 +15,7 @@ enum ServerBinaries {
 
     static let withTLS = all.filter { knows("SSL_accept", $0) }
 
-    /// Whether a server was built with a directive of redis.conf: its name is somewhere in the binary.
+    /// Whether a server was built with a directive of redis.conf, judged by whether its name occurs in the binary.
     static func knows(_ directive: String, _ binary: String) -> Bool {
         let bytes = try? Data(contentsOf: URL(filePath: binary), options: .alwaysMapped)
         return bytes?.range(of: Data(directive.utf8)) != nil
@@ -26,7 +26,7 @@ enum ServerBinaries {
         """
 }
 
-/// A server of a test's own, on a loopback address of its own. It ends with the test.
+/// A server for one test, on its own loopback address. It exits with the test.
 final class RealServer: @unchecked Sendable {
     let address: ServerAddress
     let directory: URL
@@ -38,7 +38,7 @@ final class RealServer: @unchecked Sendable {
     init(_ binary: String, _ arguments: [String] = [], host: String? = nil, tlsPort: Int? = nil) throws {
         let bytes = (0..<3).map { _ in Int.random(in: 1...254) }
         let host = host ?? "127.\(bytes[0]).\(bytes[1]).\(bytes[2])"
-        // IPv6 has one loopback address only: there the port must do.
+        // IPv6 has only one loopback address, so the port must be unique instead.
         let port = host.contains(":") ? Int.random(in: 20_000...30_000) : 6379
         address = ServerAddress(host: host, port: tlsPort ?? port)
         directory = FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID().uuidString)")
@@ -62,7 +62,7 @@ final class RealServer: @unchecked Sendable {
         }
     }
 
-    /// The server does nothing more, but its connections stay.
+    /// The server stops running, but its connections stay open.
     func freeze() { kill(process.processIdentifier, SIGSTOP) }
     func thaw() { kill(process.processIdentifier, SIGCONT) }
 

@@ -25,7 +25,7 @@ struct RealServerTests {
 
     @Test("Speaks every type of RESP3 that the server can be made to send", arguments: ServerBinaries.all)
     func types(binary: String) async throws {
-        // Since Redis 7.0 DEBUG has to be asked for.
+        // Since Redis 7.0, DEBUG must be enabled explicitly.
         let debug = ServerBinaries.knows("enable-debug-command", binary) ? ["--enable-debug-command", "yes"] : []
         let server = try RealServer(binary, debug)
         defer { server.stop() }

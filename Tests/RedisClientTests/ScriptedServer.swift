@@ -3,22 +3,22 @@ import Glibc
 import RedisClient
 import Synchronization
 
-/// A server that answers by a script: for what no real one can be made to say.
+/// A server that replies by a script, for replies that a real server can't be made to give.
 final class ScriptedServer: Sendable {
     let address: ServerAddress
     private let received = Mutex<[String]>([])
 
     enum Step: Sendable {
-        /// Waits until one request has come whole (its last word is the given one).
+        /// Waits until a complete request has arrived that ends with the given word.
         case awaitRequest(endingWith: String)
-        /// Waits until anything has come.
+        /// Waits until any bytes have arrived.
         case awaitBytes
         case send(String)
         /// Holds the connection until the client closes it.
         case awaitClose
     }
 
-    /// Everything that came, as text.
+    /// Everything that was received, as text.
     var transcript: String { received.withLock { $0.joined() } }
 
     /// Serves one connection on a thread of its own, then closes it.

@@ -66,7 +66,7 @@ struct TLSTests {
         #expect(try await ping(server, TLS(authority: authority, serverName: "redis.test")) == "PONG")
         let plain = try TLS(authority: authority)
         #expect(try await ping(server, plain, announced: "redis.test") == "PONG")
-        // An old name from before the certificate was renewed, say.
+        // For example, an old name from before the certificate was renewed.
         let other = try TLS(authority: authority, serverName: "other.test")
         #expect(try await ping(server, other, announced: "redis.test") == "PONG")
         let error = await #expect(throws: RedisError.self) {

@@ -1,13 +1,13 @@
 @testable import RedisCluster
 
-/// What must hold after every step of every node, whatever happens to the cluster.
+/// The invariants that must hold after every step of every node, whatever happens to the cluster.
 final class ClusterInvariants {
-    /// What was violated, in order; empty is good.
+    /// The violations in order; empty if there are none.
     private(set) var violations: [String] = []
 
     private unowned let cluster: ManualCluster
     private var before: [Snapshot]
-    /// Own FAIL or PFAIL of each observer about each subject, as last seen: the ground truth behind reports.
+    /// When each observer itself last flagged each subject FAIL or PFAIL: the ground truth behind failure reports.
     private var lastFlagged: [Pair: Milliseconds] = [:]
     private var votes: [Vote: NodeID] = [:]
     private var winners: [UInt64: NodeID] = [:]
@@ -66,7 +66,7 @@ final class ClusterInvariants {
         checkPulses(p)
     }
 
-    /// What gossip reads of a peer is what the table says of it.
+    /// The peer data that gossip reads matches the table.
     private func checkPulses(_ p: Int) {
         for index in cluster.nodes[p].table.peers.indices where cluster.nodes[p].table.peers[index].inUse {
             let peer = cluster.nodes[p].table.peers[index]
@@ -79,7 +79,8 @@ final class ClusterInvariants {
         }
     }
 
-    /// Within a process's life none of them falls; the vote not even over a restart, because it is saved first.
+    /// No epoch decreases within a process's life. The vote epoch does not decrease even across a restart, because it
+    /// is saved first.
     private func checkEpochs(_ p: Int, _ before: Snapshot, _ after: Snapshot) {
         if after.current < before.current { violate(p, "currentEpoch fell to \(after.current)") }
         if after.own < before.own { violate(p, "config epoch fell to \(after.own)") }
@@ -87,7 +88,7 @@ final class ClusterInvariants {
         if after.vote > cluster.lives[p].disk.lastVoteEpoch { violate(p, "did not save its vote") }
     }
 
-    /// FAIL comes from a message, or from PFAIL here and a quorum of masters that flagged it themselves.
+    /// FAIL comes from a message, or from a local PFAIL and a quorum of masters that flagged the node themselves.
     private func checkFailures(_ p: Int, _ before: Snapshot, _ after: Snapshot) {
         for index in after.peers.indices where after.peers[index].flags.has(.failing) && after.peers[index].inUse {
             let subject = after.peers[index].id
@@ -97,7 +98,7 @@ final class ClusterInvariants {
             guard after.peers[index].flags.has(.fail), !earlier.has(.fail) else { continue }
             let told = seen.contains { $0.kind == .failLearned && $0.subject == subject }
             let decided = seen.contains { $0.kind == .failed && $0.subject == subject }
-            // A stranger is added with the flags that gossip gave it.
+            // An unknown node is added with the flags that gossip gave it.
             let added = seen.contains { $0.kind == .nodeAdded && $0.subject == subject }
             if told || added { continue }
             guard decided, earlier.has(.pfail) else {
@@ -111,7 +112,7 @@ final class ClusterInvariants {
         }
     }
 
-    /// Masters, as p knows them, that flagged the subject no longer ago than a report and a frozen reader can carry.
+    /// The masters, in p's view, that flagged the subject recently enough for a report and a frozen reader to carry it.
     private func accusers(of subject: NodeID, by p: Int) -> Int {
         let peers = cluster.nodes[p].table.peers.elements
         let horizon = cluster.now - cluster.nodes[p].conf.nodeTimeout * 2 - 60_000
@@ -123,7 +124,7 @@ final class ClusterInvariants {
         }
     }
 
-    /// One vote an epoch and voter; one winner an epoch.
+    /// Each voter votes once per epoch, and each epoch has one winner.
     private func checkElection(_ p: Int, _ life: NodeID, _ observation: Observation) {
         if observation.kind == .voteGranted {
             let vote = Vote(voter: life, epoch: observation.value)

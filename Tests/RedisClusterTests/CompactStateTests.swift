@@ -5,7 +5,7 @@ import Testing
 
 @Suite("What a large cluster keeps in little room is what it was")
 struct CompactStateTests {
-    /// On both sides of the moment at which half a word of milliseconds begins anew.
+    /// Tests both sides of the moment at which the half-word millisecond counter wraps around.
     @Test("Reports expire after their time, whoever makes them", arguments: [1000, (1 << 31) - 5000, 1 << 31])
     func reports(start: Milliseconds) {
         var reports = FailureReports()
@@ -16,13 +16,13 @@ struct CompactStateTests {
         #expect(reports.valid(one, at: start + 10_011, validity: 10_000) == 1)
         #expect(reports.count(&one, at: start + 10_011, validity: 10_000) == 1)
         #expect(reports.add(&one, from: 1, at: start + 10_012))
-        // Dated ahead, as some versions do.
+        // The report is dated in the future, as some versions do.
         #expect(!reports.add(&one, from: 1, at: start + 11_000))
         #expect(reports.count(&one, at: start + 10_100, validity: 10_000) == 2)
         #expect(reports.remove(&one, from: 300) && !reports.remove(&one, from: 300) && reports.remove(&one, from: 1))
         #expect(one == -1 && other >= 0)
         reports.drop(&other)
-        // A sheet that is used again is empty.
+        // A reused sheet is empty.
         #expect(reports.add(&one, from: 2, at: start) && reports.count(&one, at: start, validity: 1) == 1)
     }
 
@@ -52,7 +52,7 @@ struct CompactStateTests {
         #expect(bus[bus.allocate(message())].gossipCount == 0 && bus[last].gossipCount == 0)
     }
 
-    /// A pulse counts some 18 hours; servers are cut off for longer, clocks are set back, and places change hands.
+    /// A pulse covers about 18 hours. Servers can be cut off for longer, clocks are set back, and entries are reused.
     @Test("Who was heard when is known to the second, however long ago", arguments: 0..<4 as Range<UInt64>)
     func pongs(seed: UInt64) {
         var dice = RandomStream(key: seed)
@@ -102,7 +102,7 @@ struct CompactStateTests {
         node.save(into: &first, &bus)
         node.save(into: &second, &bus)
         #expect(first.lines == second.lines && Set(first.lines).count == 4)
-        // So many different lines about one peer that the first is looked for in vain.
+        // Add so many different lines about one peer that the first is no longer found.
         for epoch in 1...100 {
             node.table.peers[2].configEpoch = UInt64(epoch)
             node.save(into: &third, &bus)

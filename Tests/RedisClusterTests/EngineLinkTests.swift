@@ -1,9 +1,9 @@
 import RedisCluster
 import Testing
 
-/// Which accepted link is whose.
+/// Which node an accepted link belongs to.
 struct EngineLinkTests {
-    /// 6.2 looks the sender of every packet up and leaves links alone.
+    /// 6.2 looks up the sender of every packet, and does not change links.
     @Test(arguments: [(ServerVersion(.redis, 6, 2), false), (ServerVersion(.redis, 7, 0), true)])
     func linksAreTied(version: ServerVersion, tied: Bool) throws {
         let rules = try #require(EngineVersion.all.first { $0.version == version }).rules

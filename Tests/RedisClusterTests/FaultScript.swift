@@ -1,7 +1,7 @@
 import Randomness
 import RedisCluster
 
-/// Random faults on a `ManualCluster`, tick by tick. What happens depends on the seed alone.
+/// Random faults on a `ManualCluster`, tick by tick. They depend only on the seed.
 struct FaultScript {
     private var dice: RandomStream
     private let allowed: Set<Kind>
@@ -18,7 +18,7 @@ struct FaultScript {
         self.allowed = allowed
     }
 
-    /// Perhaps one fault.
+    /// Injects at most one fault.
     mutating func strike(_ cluster: ManualCluster) {
         guard dice.chance(rate) else { return }
         let kind = Kind.allCases[dice.below(Kind.allCases.count)]
@@ -26,7 +26,7 @@ struct FaultScript {
         let q = dice.below(cluster.nodes.count)
         let manner = dice.below(3)
         guard allowed.contains(kind) else { return }
-        // More than a third down would leave little to look at.
+        // With more than a third of the nodes down, there would be little to test.
         let absent = cluster.lives.filter { $0.state != .running }.count
         let mayTakeAway = absent < max(2, cluster.nodes.count / 3)
         switch kind {
@@ -46,7 +46,7 @@ struct FaultScript {
         }
     }
 
-    /// One pair, one node, or a group from the rest.
+    /// Isolates one pair, one node, or a group from the rest.
     private func isolate(_ p: Int, _ q: Int, _ manner: Int, _ cluster: ManualCluster) {
         let others = cluster.nodes.indices.filter { $0 != p }
         switch manner {
@@ -69,7 +69,7 @@ struct FaultScript {
         }
     }
 
-    /// Everything works again; dead processes are back.
+    /// Repairs all faults, and restarts dead processes.
     static func repair(_ cluster: ManualCluster) {
         cluster.network.heal()
         cluster.network.losses.removeAll()

@@ -1,8 +1,9 @@
 import Randomness
 import RedisCluster
 
-/// Several nodes on a network without delays that a test moves by hand: no event list, no process, no disk. What the
-/// world's model does with queues and times, this does at once, so that each rule of the protocol can be looked at.
+/// Several nodes on a zero-delay network that a test advances by hand, without an event list, processes or disks.
+/// Everything that the full simulation does with queues and times happens at once here, so that each rule of the
+/// protocol can be examined.
 final class ManualCluster {
     /// Every node's clock, ms.
     var now: Milliseconds = ManualCluster.start
@@ -18,9 +19,9 @@ final class ManualCluster {
     var deliversByHand = false
     /// Replicas keep the link state and the offset that the test gave them.
     var replicatesByHand = false
-    /// Each tick does its full work, as if nothing had been remembered about quiet ones.
+    /// Each tick does its full work, without the shortcut for idle ticks.
     var forgetsQuietTicks = false
-    /// What happened since the log was last taken.
+    /// The events since the log was last taken.
     var log: [String] = []
     var tracesMessages = false
     /// Lines are dropped instead of logged.
@@ -38,7 +39,7 @@ final class ManualCluster {
         var disk = SavedConfig()
         /// The link to the master is established.
         var isAttached = false
-        /// What connects to this node's address meet.
+        /// The outcome of connecting to this node's address.
         var connects = ConnectOutcome.normal
 
         enum State { case running, frozen, dead }
@@ -70,7 +71,7 @@ final class ManualCluster {
         return NodeName(high: UInt64(p + 1), middle: UInt64(p + 1), low: UInt32(p + 1))
     }
 
-    /// A cluster that has been up for long: masters first, in epochs 1, 2, 3 ...; replicas attached in turn.
+    /// A long-running cluster: masters first, with epochs 1, 2, 3 ..., and replicas attached round-robin.
     static func running(
         masters: Int, replicas: Int, seed: UInt64, conf: RedisConf, rules: EngineRules = EngineRules()
     ) -> ManualCluster {
@@ -151,7 +152,7 @@ final class ManualCluster {
         beforeStep?(p)
         var sent = network.parcelsSent
         handle(p, input)
-        // What was queued is written in the next iteration, which sleeps again.
+        // Queued data is written in the next iteration, which then sleeps again.
         for _ in 0..<8 {
             handle(p, .beforeSleep)
             if network.parcelsSent == sent { break }
@@ -226,7 +227,7 @@ final class ManualCluster {
 
     func freeze(_ p: Int) { if lives[p].state == .running { lives[p].state = .frozen } }
 
-    /// What the kernel buffered is read first.
+    /// Data that the kernel buffered is read first.
     func thaw(_ p: Int) {
         guard lives[p].state == .frozen else { return }
         lives[p].state = .running
@@ -250,7 +251,7 @@ final class ManualCluster {
         nodes[p].replication.linkUp = false
     }
 
-    /// Links stand as soon as both ends do; offsets follow at once.
+    /// Replication links come up as soon as both ends are up, and offsets follow at once.
     private func replicate() {
         for p in nodes.indices where lives[p].state == .running {
             guard let q = resident(nodes[p].replication.following), lives[q].state == .running, !network.isCut(p, q),

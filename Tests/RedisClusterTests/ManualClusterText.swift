@@ -1,6 +1,6 @@
 import RedisCluster
 
-/// What a transcript shows of a `ManualCluster`: nodes are n1, n2 ...; times are seconds from the start or from now.
+/// The transcript text for a `ManualCluster`. Nodes are n1, n2 ..., and times are seconds from the start or from now.
 extension ManualCluster {
     func note(_ p: Int, _ text: @autoclosure () -> String) {
         if !isMuted { log.append("\(clock) n\(p + 1) \(text())") }
@@ -8,7 +8,7 @@ extension ManualCluster {
 
     private var clock: String { seconds(now - ManualCluster.start) }
 
-    /// Tenths of a second, as ticks are; ms where that is not enough.
+    /// Formats tenths of a second, like ticks, or ms if that is not precise enough.
     func seconds(_ duration: Milliseconds) -> String {
         let tenths = abs(duration) / 100
         let fraction = abs(duration) % 100 == 0 ? "\(tenths % 10)" : padded(abs(duration) % 1000)
@@ -22,7 +22,7 @@ extension ManualCluster {
         return log
     }
 
-    /// A node by its present or any earlier identity.
+    /// A node's label, by its present or any earlier ID.
     func label(_ id: NodeID) -> String {
         guard id != noNode else { return "-" }
         if let p = nodes.indices.first(where: { nodes[$0].id == id }) { return "n\(p + 1)" }
@@ -89,7 +89,7 @@ extension ManualCluster {
         return words.joined(separator: " ")
     }
 
-    /// What a node thinks of the cluster as a whole, and of its own elections.
+    /// A node's view of the cluster as a whole, and the state of its own elections.
     func summary(_ p: Int) -> String {
         let election = nodes[p].election
         let manual = nodes[p].manualFailover

@@ -1,20 +1,21 @@
 import RedisCluster
 
-/// What a connect meets.
+/// The outcome of a connect.
 enum ConnectOutcome: String { case normal, refused, silent, unreachable }
 
-/// The sockets between the nodes of a `ManualCluster`, and what is in them. As with TCP, what cannot arrive now waits:
-/// for a cut to heal, a frozen process to go on, or a vanished host to come back and answer with a reset.
+/// The sockets between the nodes of a `ManualCluster`, and the data in them. As with TCP, data that can't be delivered
+/// waits for a partition to heal, a frozen process to resume, or a vanished host to come back and send a reset.
 struct ManualNetwork {
     var links: [Link] = []
     /// In the order sent.
     var parcels: [Parcel] = []
     private(set) var parcelsSent = 0
-    /// The last link each node opened to each of its peers; looked up, never walked.
+    /// The last link that each node opened to each of its peers. Used only for lookups, never iterated.
     private var newest: [Int: ConnectionID] = [:]
     /// Pairs between which nothing arrives.
     private var cuts: Set<Int> = []
-    /// Messages that are lost for good, until taken back; no network does that, but it isolates a rule.
+    /// Messages that are dropped permanently until the filter is removed. No real network does that, but it isolates a
+    /// rule.
     var losses: [Filter] = []
 
     /// One TCP connection, opened by one node's cron. Never reused.
@@ -43,7 +44,7 @@ struct ManualNetwork {
         enum Content { case message(MessageRef), attempt, end }
     }
 
-    /// Some messages: by type, by sender, by receiver.
+    /// Selects messages by type, sender and receiver.
     struct Filter: Equatable {
         var type: MessageType?
         var from: Int?
@@ -117,7 +118,7 @@ extension ManualCluster {
         network.post(.init(link: network.add(link), toAcceptor: false, content: .attempt))
     }
 
-    /// What a connect meets now.
+    /// The outcome of a connect at this moment.
     private func outcome(_ link: ManualNetwork.Link) -> ConnectOutcome {
         link.acceptor < 0 || lives[link.acceptor].address != link.address ? .refused : lives[link.acceptor].connects
     }
@@ -134,7 +135,7 @@ extension ManualCluster {
         network.post(.init(link: id, toAcceptor: false, content: .end))
     }
 
-    /// A process is gone, with or without its kernel to say so.
+    /// Handles the end of a process, with or without its kernel closing the sockets.
     func closeAll(_ p: Int, goodbye: Bool) {
         for id in network.links.indices {
             if network.links[id].opener == p, network.links[id].openerOpen {
@@ -150,7 +151,8 @@ extension ManualCluster {
 
     // MARK: Delivery
 
-    /// Everything that can arrive does (or what the filter picks), and what it causes, and so on.
+    /// Delivers everything that can arrive (or that the filter selects), and then the messages that this causes,
+    /// repeatedly.
     func deliver(_ filter: ManualNetwork.Filter = .init()) {
         var position = 0
         var budget = 200_000
@@ -166,7 +168,7 @@ extension ManualCluster {
         }
     }
 
-    /// Throws away what the filter picks; the number of messages lost.
+    /// Drops the messages that the filter selects, and returns their number.
     func drop(_ filter: ManualNetwork.Filter) -> Int {
         var lost = 0
         network.parcels.removeAll { parcel in
@@ -188,7 +190,7 @@ extension ManualCluster {
         if network.isCut(link.opener, link.acceptor) { return true }
         let receiver = network.receiver(parcel)
         if receiver >= 0, lives[receiver].state == .frozen { return true }
-        // Towards a host that is off the net.
+        // The packet goes to a host that is off the network.
         return link.acceptor >= 0 && outcome(link) == .silent && (parcel.toAcceptor || !link.isEstablished)
     }
 
@@ -199,7 +201,7 @@ extension ManualCluster {
             if isDeliverable(parcel, link, message) {
                 read(message, parcel, link)
             } else if parcel.toAcceptor, link.isEstablished, !link.acceptorOpen {
-                // The other end knows nothing of this connection: a reset.
+                // The other end does not know this connection, so it sends a reset.
                 network.post(.init(link: parcel.link, toAcceptor: false, content: .end))
             }
             bus.release(message)

@@ -75,7 +75,8 @@ struct RandomFaultTests {
         }
     }
 
-    /// Why the cluster is not whole: not all serve, name the same owners and roles, and accuse nobody.
+    /// The reasons why the cluster is unhealthy. It is healthy if all nodes serve, agree on owners and roles, and flag
+    /// no node as failing.
     private static func quarrels(_ cluster: ManualCluster) -> [String] {
         let owners = ownership(cluster, 0)
         var found: [String] = []

@@ -1,15 +1,16 @@
 import Foundation
 
-/// A test as text: commands, `----`, and what they print. Comments start with `#`; blocks are separated by blank lines.
+/// A test as text: commands, `----`, and their output. Comments start with `#`, and blocks are separated by blank
+/// lines.
 struct Transcript {
     var blocks: [Block] = []
 
     struct Block {
         /// Comments and commands, as written.
         var lines: [String] = []
-        /// nil where the file has no `----` yet.
+        /// Nil if the file has no `----` yet.
         var expected: [String]?
-        /// Of the first line in the file, from 1.
+        /// The one-based number of the block's first line in the file.
         var number = 0
 
         var commands: [String] { lines.filter { !$0.hasPrefix("#") && !$0.isEmpty } }
@@ -43,7 +44,7 @@ struct Transcript {
     }
 }
 
-/// A command that makes no sense; the transcript fails with it.
+/// An invalid command, which fails the transcript.
 struct TranscriptError: Error, CustomStringConvertible {
     var description: String
 }

@@ -126,7 +126,7 @@ extension ManualCluster {
     // MARK: Forged packets
 
     /// `inject 2>5 ping gossip=1:fail?:-3s,4:ok:-1s epoch=9 ...`: node 5 reads a packet as node 2 would send it now,
-    /// but for what the words say. `on=outbound` makes it arrive on 5's own link to 2, as answers do.
+    /// except for the given fields. `on=outbound` makes it arrive on 5's own link to 2, as replies do.
     private func inject(_ command: TranscriptCommand) throws {
         guard command.words.count == 2, let type = type(command.words[1]) else { throw command.fail("inject 1>2 TYPE") }
         let (from, to) = try pair(command, command.words[0])
@@ -147,7 +147,7 @@ extension ManualCluster {
         if !deliversByHand { deliver() }
     }
 
-    /// A connection of a node that has none to `to`.
+    /// A connection for a node that has none to `to`.
     private func strangersLink(_ from: Int, _ to: Int) -> ConnectionID {
         var link = ManualNetwork.Link(opener: from, openerPeer: noPeer, address: lives[to].address)
         link.acceptor = to

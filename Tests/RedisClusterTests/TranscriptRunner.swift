@@ -4,7 +4,7 @@ import RedisCluster
 struct TranscriptRunner {
     private var stage: ManualCluster?
 
-    /// Runs a block's commands; what they print.
+    /// Runs a block's commands, and returns their output.
     mutating func run(_ commands: [String]) throws -> [String] {
         var output: [String] = []
         for line in commands { output += try run(TranscriptCommand(line)) }
@@ -30,7 +30,7 @@ struct TranscriptRunner {
             seed: UInt64(try command.integer("seed", default: 1)), conf: try conf(command), rules: try rules(command))
     }
 
-    /// Empty nodes that know nobody; `parts` is how many pieces the slots come in.
+    /// Empty nodes that know no other node. `parts` is the number of slot ranges.
     private func fresh(_ command: TranscriptCommand) throws -> ManualCluster {
         ManualCluster(
             layout: .evenly(masters: try command.integer("parts", default: 3)),
@@ -38,7 +38,7 @@ struct TranscriptRunner {
             conf: try conf(command), rules: try rules(command))
     }
 
-    /// Redis 7.0's, or those of `engine=`.
+    /// The rules of Redis 7.0, or those of `engine=`.
     private func rules(_ command: TranscriptCommand) throws -> EngineRules {
         let name = command.values["engine"] ?? "redis:7.0"
         guard let engine = EngineVersion.all.first(where: { $0.version.name == name }) else {
@@ -82,7 +82,7 @@ struct TranscriptRunner {
         return []
     }
 
-    /// `until WORDS [limit=60s]`: ticks until a line of the log holds the words, or the limit.
+    /// `until WORDS [limit=60s]`: ticks until a line of the log contains the words, or until the limit.
     private func until(_ command: TranscriptCommand, _ stage: ManualCluster) throws -> [String] {
         let wanted = command.words.joined(separator: " ")
         let limit = stage.now + (try command.duration(command.values["limit"] ?? "60s"))

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Transcripts of the protocol")
 struct TranscriptTests {
-    /// The files as they lie in the source tree, so that they can be rewritten.
+    /// The files in the source tree, so that they can be rewritten.
     private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appendingPathComponent("Transcripts")
 

@@ -4,7 +4,7 @@ import Replay
 import SystemModel
 import Testing
 
-/// What a recording says, and what it can't say.
+/// What a recording can and can't show.
 struct AcceptanceTests {
     static let options = ReplayOptions(replications: 100, seed: 2, jobs: 2)
 

@@ -29,9 +29,9 @@ struct CalibrationTests {
         #expect(replays.allSatisfy { $0.violation == nil })
     }
 
-    /// A constantly polled server ticks slightly more slowly. When replications were polled only from the fault on,
-    /// their ticks were up to 30 ms early, pings fell on the other side of the fault, and 13 of 188 suspicions lay
-    /// outside the band; 1 in 50 is expected.
+    /// A constantly polled server ticks slightly more slowly. If runs are polled only from the fault on, their ticks
+    /// are up to 30 ms early and pings fall on the other side of the fault: 13 of 188 PFAILs were outside the band,
+    /// where 1 in 50 is expected.
     @Test("What was recorded long before the fault does not mislead the prediction")
     func longLead() throws {
         let model = try Rehearsed.model()

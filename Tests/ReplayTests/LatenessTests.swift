@@ -5,7 +5,7 @@ import Testing
 
 /// A busy machine delays answers, and a cut delays packets. Neither is evidence against the model.
 struct LatenessTests {
-    /// µs.
+    /// In µs.
     static let delay: Int64 = 200_000
 
     static func stages(_ recording: Recording) throws -> [RecordingReplay.ComparedStage] {

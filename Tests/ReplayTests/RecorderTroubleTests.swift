@@ -98,7 +98,7 @@ struct RecorderTroubleTests {
         var recording = try Self.recording("kill-master")
         let victim = try #require(try AcceptanceTests.replay(recording).victims.first)
         let name = try Reconstruction(recording, base: try Rehearsed.model()).names[victim]
-        // The recording starts a second before the fault. Make it start 0.2 s after it, before any suspicion.
+        // The recording starts 1 s before the fault. Make it start 0.2 s after it, before any PFAIL.
         recording.begin(at: 1_200_000)
         #expect(!recording.entries.contains { $0.observer == name })
         let judgement = try Self.verdict(recording)
@@ -106,7 +106,7 @@ struct RecorderTroubleTests {
         #expect(judgement.reasons.contains { $0.contains("did not answer when the recording began") })
     }
 
-    /// As when a pod's address disappears with it: each poll waits for a second.
+    /// Each poll waits for 1 s, as when a pod's address disappears with the pod.
     @Test("Who comes back to its old address was back when it first heard from the others")
     func blindReturn() throws {
         let scenario = Scenario(

@@ -5,13 +5,13 @@ import Recording
 import RedisCluster
 import SystemModel
 
-/// Records a simulated cluster as a recorder records a real one: by asking each node at an interval, from a phase of
-/// its own, and writing down what differs.
+/// Records a simulated cluster as a recorder records a real one: it polls each node at an interval, with its own phase,
+/// and records the differences.
 struct SimulatedRecorder {
-    /// ns.
+    /// In ns.
     var interval: Int64 = 50_000_000
     var statusInterval: Int64 = 1_000_000_000
-    /// Recorded before the fault, ns.
+    /// The time recorded before the fault, in ns.
     var lead: Int64 = 1_000_000_000
     var writesNotes = true
     /// Whether CONFIG GET is allowed.
@@ -46,7 +46,7 @@ struct SimulatedRecorder {
     /// µs after the recording's start.
     private func recorded(_ time: Int64) -> Int64 { (time + lead) / 1000 }
 
-    /// Spread without a generator: any irrational step does.
+    /// Spreads the phases without a random generator. Any irrational step works.
     private func phase(_ observer: Int, _ index: Int) -> Double {
         (Double(index * 31 + observer) * 0.618_033_988_749).truncatingRemainder(dividingBy: 1)
     }
@@ -93,7 +93,7 @@ struct SimulatedRecorder {
         }
     }
 
-    /// Whether a process answers at a time, and how it refuses if not.
+    /// Whether a process responds at a given time, and how it fails if not.
     private func answer(_ observer: Int, _ watch: Watch, at time: Int64) -> ObservedSilence.Kind {
         switch watch.answers.last(where: { $0.process == observer && $0.time <= time })?.kind {
         case nil, .answers: .answers

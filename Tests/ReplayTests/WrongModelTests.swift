@@ -5,7 +5,7 @@ import Replay
 import SystemModel
 import Testing
 
-/// Models that are wrong on purpose must be called wrong, and for the right reason.
+/// Deliberately wrong models must be rejected, and for the right reason.
 struct WrongModelTests {
     static let options = ReplayOptions(replications: 1000, seed: 9, jobs: 2)
 
@@ -25,7 +25,7 @@ struct WrongModelTests {
         #expect(explanation.clause.contains("cluster-node-timeout were"), "\(explanation.clause)")
     }
 
-    /// What comes after the return has narrow bands, beside which nothing before it may lie far out.
+    /// The transitions after the master's return have narrow bands, beside which the earlier ones may not look far out.
     @Test("Thrice the node timeout leaves most transitions outside of all replications, though a master returns")
     func thriceTheTimeout() throws {
         let scenario = Scenario(
@@ -72,9 +72,9 @@ struct WrongModelTests {
         #expect(explanation.clause.hasPrefix("storage were"), "\(explanation.clause)")
     }
 
-    /// One of two replicas lags, because its stream waits for TCP's next attempt after a cut, and the other dies with
-    /// their master: the dead one's rank still goes first, if it has announced its offset in time. That makes most
-    /// elections a second later, which several recordings reveal.
+    /// One of two replicas lags, because its stream waits for TCP's next retry after a partition. The other dies with
+    /// their master, but still ranks first if it announced its offset in time. That delays most elections by 1 s, which
+    /// several recordings reveal.
     @Test("A model that ignores ranks is noticed")
     func ignoredRanks() throws {
         let overrides = ["cluster-node-timeout=2000", "cluster.replicas-per-master=2", "environment.load=100"]

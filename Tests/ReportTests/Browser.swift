@@ -1,19 +1,19 @@
 import Foundation
 import Testing
 
-/// A headless Chromium that looks at a file.
+/// A headless Chromium that opens a file.
 struct Browser {
-    /// What opening a page brought about.
+    /// The result of opening a page.
     struct Visit {
         /// The document after loading, as HTML.
         var document: String
-        /// What the page, or the browser about it, said on the console.
+        /// The console messages from the page, or from the browser about the page.
         var console: [String]
-        /// Addresses that the page asked for; the browser's own errands are not among them.
+        /// The URLs that the page requested, without the browser's own requests.
         var requests: [String]
     }
 
-    /// Debian's, or nil where there is none.
+    /// Debian's browser, or nil if there is none.
     static let executable: String? = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"]
         .first(where: FileManager.default.isExecutableFile(atPath:))
 
@@ -55,7 +55,7 @@ struct Browser {
         if browser.isRunning { kill(browser.processIdentifier, SIGKILL) }
         browser.waitUntilExit()
         let words = try String(contentsOf: errors, encoding: .utf8).split(separator: "\n").map(String.init)
-        // Each event is a line; a request's names who wanted it, for which a file is "null".
+        // Each event is a line. A request's line names its initiator, which is "null" for a file.
         let events = try String(contentsOf: network, encoding: .utf8).split(separator: "\n")
         let requests = events.filter { $0.contains("\"initiator\":\"null\"") && $0.contains("\"url\":\"") }
         return Visit(

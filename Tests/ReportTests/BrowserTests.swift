@@ -5,8 +5,8 @@ import Testing
 
 @Suite("Reports in a browser", .needsBrowser, .needsGnuplot, .serialized)
 struct BrowserTests {
-    /// Runs in a copy of the page that allows it: texts that a drawing cuts off or that lie on one another, and
-    /// texts whose colour is too near the background's.
+    /// Runs in a copy of the page that allows it. It finds texts that are clipped by a drawing or overlap, and texts
+    /// with too little contrast to the background.
     private static let inspection = """
         <script>
         const found = [];
@@ -71,7 +71,7 @@ struct BrowserTests {
         let reports = ReportBuilder.reports(of: try results + Samples.shipped.map(Samples.shippedResult))
         var page = try HTMLPage(reports, gnuplot: Gnuplot()).text()
         if isNarrow {
-            // No window of the browser is as narrow as a telephone.
+            // The browser's window can't be made as narrow as a phone.
             page = page.replacing("max-width:34rem", with: "max-width:999rem")
                 .replacing("main{max-width:56rem", with: "main{max-width:390px")
                 .replacing("main.drawn{max-width:80rem", with: "main.drawn{max-width:390px")

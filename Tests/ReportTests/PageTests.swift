@@ -72,9 +72,9 @@ struct PageTests {
         let page = try HTMLPage(reports, gnuplot: Gnuplot()).text()
         #expect(!FileManager.default.fileExists(atPath: directory + "/owned"))
         #expect(!page.contains("<script") && !page.contains("\u{202e}"))
-        // In the drawing as elsewhere.
+        // The name is escaped in the drawing too.
         #expect(page.components(separatedBy: "&lt;script&gt;alert(1)&lt;/script&gt;").count > 4)
-        // Between backquotes, more than the command has, nothing is markup.
+        // The command is inside a longer run of backquotes than it contains, so none of it is markup.
         let lines = MarkdownPage(reports).text.split(separator: "\n").filter { !$0.hasPrefix("- Command: `` rehearse") }
         let markdown = lines.joined(separator: "\n")
         #expect(!markdown.contains("<script") && !markdown.contains(" **x**"))
@@ -96,7 +96,7 @@ struct PageTests {
         let first = try page()
         #expect(first == (try page()))
         #expect(first.components(separatedBy: "<svg").count == 11, "five charts, each for two widths")
-        // Every colour is the page's, and every name in it belongs to one figure.
+        // Every colour is one of the page's, and every ID belongs to one figure.
         #expect(!first.contains("rgb("))
         let names = first.matches(of: /id="([^"]+)"/).map { String($0.1) }
         #expect(Set(names).count == names.count)
@@ -150,7 +150,7 @@ struct PageTests {
         #expect(page.contains("\n- problem: a: x: y\n- problem: b: x\\\n  -&gt; z\n- note: c: w: v\\\n  -&gt; u\n"))
         let html = try HTMLPage(ReportBuilder.reports(of: [result]), gnuplot: nil).text()
         #expect(html.contains("<li>problem: b: x<br>-&gt; z</li>"))
-        // A terminal that is not asked for more names what is true of most clusters.
+        // By default a terminal only names the findings that apply to most clusters.
         let brief = result.result.report(in: .narrow).sections.flatMap(\.blocks)
         #expect(
             brief.contains(.paragraph("Also true here, as in most clusters: w. --verbose explains them.")),
@@ -187,7 +187,7 @@ struct PageTests {
     }
 }
 
-/// What an engineer who sees nothing else was once misled by.
+/// Cases in which a report once misled an engineer who had no other information.
 @Suite("Charts and answers say what is so")
 struct TruthfulPageTests {
     private func figures(_ text: String) throws -> [Report.Picture] {
@@ -196,7 +196,7 @@ struct TruthfulPageTests {
         }
     }
 
-    /// Each box' right end, by the name of its marks.
+    /// The right end of each box, by the name of its marks.
     private func ends(_ chart: Chart) -> [String: Double] {
         var ends: [String: Double] = [:]
         for case .boxes(let boxes, _, _, let name?) in chart.marks { ends[name] = boxes.map(\.x.upperBound).max() }
@@ -255,7 +255,7 @@ struct TruthfulPageTests {
         #expect(script.contains("set label '\(name)'") && script.contains("unset ytics"))
         let short = Chart.horizontal([("a", bar), ("b", bar)], axis: Chart.Axis("s"))
         #expect(ChartScript(chart: short).text.contains("set ytics ('a' 1.0") && short.height < long.height)
-        // A telephone has room for few letters beside a bar.
+        // A phone has room for only a few characters beside a bar.
         let middling = Chart.horizontal([("draining node1", bar)], axis: Chart.Axis("s"))
         #expect(!middling.y.ticksStandAbove && middling.forNarrowScreens.y.ticksStandAbove)
     }

@@ -4,12 +4,12 @@ import Testing
 
 @testable import Reports
 
-/// Two shards on two machines; the fault takes the master of the first.
+/// Two shards on two workers. The fault hits the master of the first.
 @Suite("Pictures of a forecast")
 struct RunPictureTests {
     private static let healthy = #""state": "running", "clusterState": "ok", "suspectedBy": [], "failedFor": []"#
 
-    /// - Parameter changes: after the fault, in the order of time.
+    /// - Parameter changes: the changes after the fault, in chronological order.
     private static func picture(_ changes: [String]) -> String {
         """
         {"machines": [{"name": "w0"}, {"name": "w1"}],

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Reports
 
-/// Results for tests: what the shipped reports are made of, and one with everything hostile in it.
+/// Results for tests: those of the shipped reports, and one with every kind of hostile input.
 enum Samples {
     static let package = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent()
@@ -24,7 +24,7 @@ enum Samples {
         try #require(try result(text).result as? Value)
     }
 
-    /// The reports of a damaged result; none if it is refused with the name of a field.
+    /// The reports of a damaged result; empty if it is refused with the name of a field.
     static func reports(ofDamaged text: String) -> [Report] {
         do throws(ResultFile.Fault) {
             return ReportBuilder.reports(of: [try ResultFile(name: "damaged.json", bytes: Array(text.utf8))])
@@ -119,7 +119,7 @@ enum Samples {
         """
 }
 
-/// What needs a program that is not there is skipped, and the skipping says which.
+/// Tests that need a missing program are skipped, with a message that names it.
 extension Trait where Self == ConditionTrait {
     static var needsGnuplot: Self {
         .enabled(if: (try? Gnuplot()) != nil, "gnuplot is absent: apt-get install gnuplot-nox")

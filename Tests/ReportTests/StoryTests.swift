@@ -5,7 +5,7 @@ import Testing
 
 @testable import Reports
 
-/// Two shards on two machines; the master of the first dies, and its replica takes over.
+/// Two shards on two workers. The master of the first dies, and its replica takes over.
 enum SampleStory {
     static func text(victim: String = "a0") -> String {
         let name = String(decoding: (try? JSONEncoder().encode(victim)) ?? Data(), as: UTF8.self)
@@ -75,7 +75,7 @@ struct StoryTests {
         #expect(reel.ending.slots[0].master == "a1")
     }
 
-    /// What a script makes of the data, and so what anybody sees who jumps to the end.
+    /// Applies the data as the script does, which gives the picture that a reader sees after jumping to the end.
     @Test("The data in the page has the whole picture, and leads to its end")
     func data() throws {
         let page = try SampleStory.page()
@@ -157,7 +157,7 @@ struct StoryPlayerTests {
     func policy(scheme: Browser.Scheme) throws {
         let visit = try visit(try SampleStory.page(), scheme)
         #expect(visit.console == [] && visit.requests == [])
-        // The script has shown what plays.
+        // The script has revealed the playback controls.
         #expect(visit.document.contains("<div class=\"controls\">"))
     }
 

@@ -3,7 +3,7 @@ import Testing
 
 @testable import RequestTap
 
-/// What the tap makes of bytes that pass, however they are cut.
+/// How the tap parses passing bytes, however they are split.
 struct ScannerTests {
     private static func command(_ name: String, key: Int64) -> RESPValue {
         .array([.bulkString(Array(name.utf8)), .integer(2), .array([]), .integer(key)])
@@ -58,7 +58,7 @@ struct ScannerTests {
         #expect(String(decoding: out, as: UTF8.self) == wanted)
     }
 
-    /// Nothing is lost of what it doesn't understand.
+    /// Bytes that the scanner doesn't understand pass through unchanged.
     @Test func unknownAnswersPass() {
         var scanner = ReplyScanner(.init(old: [1], new: [2]))
         var out: [UInt8] = []

@@ -6,7 +6,7 @@ import Testing
 
 @testable import RequestTap
 
-/// What passes between two ends, and what is made of it.
+/// The data that passes between two ends, and how it is recorded.
 struct TapConnectionTests {
     private final class Told: Sendable {
         let events = Mutex<[String]>([])
@@ -75,7 +75,7 @@ struct TapConnectionTests {
         #expect(ends.read(27, from: ends.server) == "GET foo\r\nGET bar\r\nGET foo\r\n")
         ends.write("$1\r\nx\r\n-MOVED 5061 127.1.2.3:7000\r\n", to: ends.server)
         close(ends.server)
-        // All that the server has said arrives, and then the end.
+        // Everything that the server sent arrives, and then the connection ends.
         #expect(ends.read(1000, from: ends.client) == "$1\r\nx\r\n-MOVED 5061 127.1.3.3:7000\r\n")
         try await ends.awaitEnd()
         let events = ends.told.events.withLock { $0 }
@@ -83,7 +83,7 @@ struct TapConnectionTests {
         close(ends.client)
     }
 
-    /// What a client doesn't read stays with the server, beyond what buffers hold.
+    /// Data that a client doesn't read stays with the server once the buffers are full.
     @Test func aClientThatDoesNotReadHoldsTheServerUp() async throws {
         let ends = try await Ends()
         LocalAddress.setUp(ends.server)
@@ -96,7 +96,7 @@ struct TapConnectionTests {
             if count < 0 { try await Task.sleep(for: .milliseconds(10)) }
         }
         #expect(sent < 8 << 20, "\(sent)")
-        // It goes on when the client does.
+        // The transfer resumes when the client reads again.
         #expect(ends.read(sent + 1, from: ends.client).utf8.count == sent + 1)
         close(ends.client)
         try await ends.awaitEnd()

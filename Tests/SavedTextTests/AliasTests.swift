@@ -2,7 +2,7 @@ import Testing
 
 @testable import SavedText
 
-/// Aliases stand wherever YAML has them, and none can ask for more work than the text has signs.
+/// Aliases are accepted wherever YAML allows them, and none can cause more work than the text has characters.
 struct AliasTests {
     private func documents(_ text: String) throws -> [YAMLNode] {
         try YAMLReader.documents(of: SourceFile(path: "a.yaml", text: text))
@@ -17,14 +17,14 @@ struct AliasTests {
         #expect(node["key"]?.text == "5" && node["e"]?["f"]?["x"]?.text == "1")
     }
 
-    /// In a script or a sentence an asterisk is a letter.
+    /// In a script or a sentence, an asterisk is an ordinary character.
     @Test func textsAreLeftAlone() throws {
         let script = "case $1 in\n  *slave*) redis-cli role 2>&1 ;;\nesac\n"
         let indented = script.split(separator: "\n").map { "  \($0)\n" }.joined()
         #expect(try documents("run.sh: |\n\(indented)next: \"*x : &y\"\n")[0]["run.sh"]?.text == script)
     }
 
-    /// The values of a repeated alias stand where they are written.
+    /// The values of a repeated alias keep the locations where they are written.
     @Test func placesOfWhatIsRepeated() throws {
         let node = try documents("a: &a\n  x: 1\nb: *a\n")[0]
         #expect(node["b"]?["x"]?.place == .file("a.yaml", line: 2, column: 6))

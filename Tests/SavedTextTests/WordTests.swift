@@ -2,7 +2,7 @@ import Testing
 
 @testable import SavedText
 
-/// Durations, names that are alike, and signs that look like others.
+/// Durations, similar names, and lookalike characters.
 struct WordTests {
     @Test(arguments: [
         ("4ms", 4_000_000), ("100us", 100_000), ("100µs", 100_000), ("1.5s", 1_500_000_000), ("2min", 120_000_000_000),

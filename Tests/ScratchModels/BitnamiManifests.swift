@@ -6,12 +6,12 @@ package struct BitnamiManifests {
     /// Lines of the container's script before the image's scripts run.
     package var script = ""
     package var variables: [String: String] = [:]
-    /// Further fields of the container, in YAML's flow style.
+    /// Additional fields of the container, in YAML's flow style.
     package var container = ""
     /// Files in the image's directory `mounted-etc`.
     package var mounted: [(key: String, text: String)] = []
     package var publishesUnreadyPods = true
-    /// Adds Pod objects, of which the last is Pending for want of a worker.
+    /// Adds Pod objects. The last is Pending because no worker is available.
     package var hasPendingPod = false
     package var pods = 6
     package var objects: [String] = []

@@ -8,7 +8,7 @@ package enum OperatorManifests {
         "storage: {volumeClaimTemplate: \(claim), nodeConfVolume: true, nodeConfVolumeClaimTemplate: \(claim)}",
     ]
 
-    /// The first of the further fields is in line 7.
+    /// The first additional field is on line 7.
     package static func redisCluster(
         _ fields: [String] = [], kubernetes: String = "image: 'quay.io/opstree/redis:v7.0.15'"
     ) -> String {
@@ -17,7 +17,7 @@ package enum OperatorManifests {
             ["clusterSize: 3", "kubernetesConfig: {\(kubernetes)}"] + fields)
     }
 
-    /// The first of the further fields is in line 7.
+    /// The first additional field is on line 7.
     package static func valkeyCluster(_ fields: [String] = [], shards: Int = 3, replicas: Int = 1) -> String {
         resource("valkey.io/v1alpha1", "ValkeyCluster", ["shards: \(shards)", "replicas: \(replicas)"] + fields)
     }

@@ -2,17 +2,15 @@ package import Foundation
 package import ModelFile
 package import SavedText
 
-/// A model in a directory of its own, made from one of Tests/FixedModels or from nothing, that a test may break.
-///
-/// Tests/FixedModels holds models that don't change with the shipped ones, so that a line named in a test stays that
-/// line.
+/// A model in its own directory that a test may break. It is a copy from Tests/FixedModels, or starts empty.
+/// The models in Tests/FixedModels don't change with the shipped ones, so line numbers in tests stay valid.
 package final class ScratchModel {
     package let path: String
 
     private static let fixed = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .appendingPathComponent("FixedModels").path
 
-    /// A copy of a model of Tests/FixedModels; an empty directory where the name is nil.
+    /// A copy of a model in Tests/FixedModels, or an empty directory if the name is nil.
     package convenience init(copyOf name: String? = nil) throws {
         try self.init(at: name.map { "\(Self.fixed)/\($0)" })
     }

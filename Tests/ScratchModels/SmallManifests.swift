@@ -1,9 +1,9 @@
-/// Manifests of six pods, as short as they can be, around what a test is about.
+/// Minimal manifests of six pods, to which a test adds its subject.
 package enum SmallManifests {
     /// - Parameters:
-    ///   - container: further fields of the one container, in YAML's flow style: `command: [...]`.
-    ///   - pod: further fields of the pod's spec, likewise.
-    ///   - objects: further objects.
+    ///   - container: additional fields of the container, in YAML's flow style: `command: [...]`.
+    ///   - pod: additional fields of the pod's spec, in the same style.
+    ///   - objects: additional objects.
     package static func model(
         container: String, pod: String = "", storageClass: String? = nil, nodes: [String] = ["", "", ""],
         objects: [String] = []

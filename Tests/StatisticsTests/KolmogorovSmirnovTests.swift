@@ -20,7 +20,7 @@ import Testing
     }
 
     @Test func twoSamplesByHand() throws {
-        // After 3 the first has 3 of 4 behind it, the second 0 of 5.
+        // At the value 3, the first sample has passed 3 of 4 values, and the second 0 of 5.
         let test = try #require(KolmogorovSmirnov([1, 2, 3, 8], [4, 5, 6, 7, 9]))
         #expect(test.distance == 0.75)
         let same = try #require(KolmogorovSmirnov([1, 1, 2, 2], [2, 1]))
@@ -35,7 +35,7 @@ import Testing
         #expect(KolmogorovSmirnov([]) { $0 } == nil)
     }
 
-    /// Not a number is in no order: such a sample must neither hang the test nor pass it.
+    /// NaN is unordered. A sample that contains it must neither hang the test nor pass it.
     @Test(.timeLimit(.minutes(1))) func refusesWhatIsNoNumber() {
         #expect(KolmogorovSmirnov([1, .nan, 3], [1, 2, 3]) == nil)
         #expect(KolmogorovSmirnov([1, 2], [.nan]) == nil)

@@ -54,7 +54,7 @@ import Testing
         #expect(one.quantile(0.99) == 7 && one.standardDeviation == 0 && !one.meanEstimate().interval.isBounded)
     }
 
-    /// The promise itself: over many samples the interval holds the true quantile at least as often as stated.
+    /// Over many samples, the interval contains the true quantile at least as often as stated.
     @Test(arguments: [0.5, 0.9, 0.99]) func quantileIntervalsCoverWhatTheyPromise(p: Double) throws {
         var state: UInt64 = 88_172_645_463_325_252
         func uniform() -> Double {
@@ -83,7 +83,7 @@ import Testing
         let x = three.low / 1000
         #expect((3 * x * x - 2 * x * x * x - 0.01).magnitude < 1e-6)
         #expect((three.low + three.high - 1000).magnitude < 1e-6)
-        // An even number's median lies between the two middle ones.
+        // With an even count, the median is between the two middle values.
         let two = summary.medianBand(ofTrials: 2, probability: 0.98)
         #expect((two.low - 1000 * (1 - 0.99.squareRoot())).magnitude < 1e-6)
         let endless = try #require(Summary([1, .infinity, .infinity, .infinity]))

@@ -11,7 +11,7 @@ struct StatusServerTests {
         }
     }
 
-    /// What comes back on a connection that sends all of it at once.
+    /// The response on a connection that sends the whole text at once.
     private static func exchange(_ text: String, with server: StatusServer) throws -> String {
         let socket = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
         defer { close(socket) }

@@ -20,7 +20,7 @@ struct EvidencePropertyTests {
         let scratch = try ScratchModel()
         let files = cluster.files(evidence)
         for file in files { try scratch.write(file.text, to: file.name) }
-        // A refusal passes nothing either.
+        // A refused input does not pass either.
         return files.isEmpty ? nil : try? ModelReader.read(files.map { "\(scratch.path)/\($0.name)" })
     }
 
@@ -51,7 +51,7 @@ struct EvidencePropertyTests {
     @Test(arguments: 0..<40)
     func partialEvidence(seed: Int) throws {
         let cluster = TrueCluster(seed: seed)
-        // The rules must not need the scheduler's placements to refuse a pass, and drawing these takes long.
+        // The rules must be able to refuse a pass without the scheduler's placements, which take long to sample.
         for evidence in Self.subsets(seed: seed) where evidence.contains(.pods) || cluster.servers.count <= 8 {
             guard let model = try Self.read(cluster, evidence)?.model else { continue }
             let (lenient, strict) = (ClusterState(model), ClusterState(model, isStrict: true))

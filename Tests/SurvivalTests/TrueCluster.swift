@@ -6,7 +6,7 @@ struct TrueCluster {
         /// The pod crashes, and CLUSTER NODES flags it `fail`.
         case down
         case noFailover
-        /// Only INFO shows these two.
+        /// Only INFO shows these two states.
         case linkDown, outOfMemory
         /// Only CONFIG GET shows it.
         case needsReplica
@@ -43,7 +43,7 @@ struct TrueCluster {
             servers += (0...replicas).map { Server(shard: shard, isMaster: $0 == 0) }
         }
         place(&random)
-        // Failovers have moved the roles, so ordinals say nothing of them.
+        // Failovers have moved the roles, so they don't follow from the ordinals.
         for index in servers.indices.reversed() { servers.swapAt(index, random.below(index + 1)) }
         minReplicas = replicasPerMaster ?? 0 > 0 && random.below(6) == 0 ? 1 : 0
         isMigrating = random.below(10) == 0

@@ -20,7 +20,7 @@ struct Evidences: OptionSet, CustomStringConvertible {
     }
 }
 
-/// The files that kubectl, redis-cli and `kubectl rehearse` print of a true cluster.
+/// The files that kubectl, redis-cli and `kubectl rehearse` print for a true cluster.
 extension TrueCluster {
     func files(_ evidence: Evidences) -> [(name: String, text: String)] {
         var objects: [String] = []
