@@ -8,6 +8,7 @@ import SystemModel
 import Testing
 
 /// Validates the simulation against real clusters of Redis 7.0.15 on loopback (3 + 3 nodes, node timeout 5 s, idle).
+///
 /// Each file holds the milestones of measured trials in ms after the fault, read from the servers' own logs.
 struct MeasuredTruthTests {
     struct Case: CustomTestStringConvertible, Sendable {

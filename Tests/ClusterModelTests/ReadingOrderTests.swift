@@ -7,6 +7,7 @@ import Testing
 @testable import ClusterModel
 
 /// The order in which a server that was busy reads the messages that arrived meanwhile.
+///
 /// On 7.0.15 a node sometimes treats the new master as a replica again until the next ping, 1 s later. This happened in
 /// 4 of 210 failovers with five masters on a machine with busy CPUs, and in none of 288 with three masters on a machine
 /// whose CPUs were not busy.

@@ -7,8 +7,8 @@ import Testing
 
 @testable import ClusterModel
 
-/// What a process does first after SIGCONT. On 18 real servers (7.0.15, Valkey 9.1.2) that were frozen for 15 s, and
-/// replaced meanwhile, the demotion was logged 3 to 11 ms after it.
+/// The first actions of a process after SIGCONT. On 18 real servers (7.0.15, Valkey 9.1.2) that were frozen for 15 s
+/// and replaced meanwhile, the demotion was logged 3 to 11 ms after SIGCONT.
 struct ThawTests {
     private static let second: Int64 = 1_000_000_000
 

@@ -2,6 +2,7 @@ import Foundation
 import Testing
 
 /// Pins the exact output of commands on the shipped models, so that the effects of a code change are visible.
+///
 /// `make answers` regenerates the files, and git shows what has changed.
 @Suite("Answers stay as they are")
 struct PinnedAnswerTests {

@@ -89,7 +89,7 @@ struct SharedWorkTests {
                 "append-only-on-n-f-s", "clients-from-outside", "full-coverage", "majority-in-one-place", "no-budget",
                 "note", "one-server-for-all", "save-points", "shard",
             ])
-        // Each is in the file of its own object.
+        // Each finding is located in the file of its own object.
         let files = Set(text.matches(of: /"uri": "(.*?)"/).map { String($0.1) })
         #expect(files.isSuperset(of: ["nodes", "redis"].map { "\(Tool.twoNodes)/kubernetes/\($0).yaml" }), "\(files)")
     }

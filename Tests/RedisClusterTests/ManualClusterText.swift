@@ -43,7 +43,7 @@ extension ManualCluster {
         return words.joined(separator: " ")
     }
 
-    /// Type, epochs where they matter, and the gossip section.
+    /// A message's type, its epochs if they matter, and its gossip section.
     func describe(_ ref: MessageRef) -> String {
         let message = bus[ref]
         var words = [message.type.statistic]

@@ -9,7 +9,7 @@ enum Samples {
     static let package = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent()
 
-    /// The results that the repository ships beside its reports, if it does.
+    /// The results that the repository ships next to its reports, if any.
     static let shipped: [URL] = {
         let directory = package.appending(path: "reports")
         let names = (try? FileManager.default.contentsOfDirectory(atPath: directory.path)) ?? []

@@ -3,6 +3,7 @@ package import ModelFile
 package import SavedText
 
 /// A model in its own directory that a test may break. It is a copy from Tests/FixedModels, or starts empty.
+///
 /// The models in Tests/FixedModels don't change with the shipped ones, so line numbers in tests stay valid.
 package final class ScratchModel {
     package let path: String

@@ -1,4 +1,5 @@
 /// An error in the user's input.
+///
 /// It gives the location, the input, the reason and the correction. It has the format that compilers use, so that
 /// editors can jump to it: `file:line:column: what: why; write instead`.
 package struct Diagnostic: Error, Sendable, Equatable, CustomStringConvertible {

@@ -3,7 +3,7 @@ import SystemModel
 
 /// Which losses of a worker or a zone the cluster survives, by the exact rule and in its currently observed state.
 package struct LiveSurvival: Sendable, Equatable {
-    /// What is known about where the servers run.
+    /// The source of the servers' placement.
     package enum Placement: Sendable, Equatable {
         /// Each address is a host.
         case addresses

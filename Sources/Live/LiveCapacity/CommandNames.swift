@@ -1,5 +1,6 @@
 /// The commands that read keys and those that write them, according to the `COMMAND` flags of 6.2.5, 7.0.15, 8.2.3 and
 /// Valkey 9.1.2. Commands that empty, move or swap databases are excluded.
+///
 /// EVAL, FCALL and similar commands are in neither set: INFO counts the commands that scripts call separately.
 enum CommandNames {
     static let reads = names(

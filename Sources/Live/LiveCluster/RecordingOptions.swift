@@ -38,6 +38,7 @@ package struct RecordingOptions: Sendable {
     }
 
     /// The fast interval for a cluster of this size.
+    ///
     /// The cost of a round of CLUSTER NODES grows with the square of the server count. A recorder that runs for months
     /// therefore polls more than 50 servers less often: 60 servers every 90 ms, 100 every 250 ms, and 200 or more at
     /// the quiet interval.

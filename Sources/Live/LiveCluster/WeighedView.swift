@@ -1,6 +1,7 @@
 import RedisCluster
 
 /// One cluster view, reconciled from the views of several nodes.
+///
 /// A node that is cut off or has just restarted has a stale view, with replaced masters and old epochs. So the base is
 /// the view of the node that is in contact with the most masters. Each node is the authority on itself, and a slot goes
 /// to the claim with the latest epoch, as in the cluster itself (clusterUpdateSlotsConfigEpochs).

@@ -2,8 +2,10 @@
 ///
 ///     decoder.feed(bytes)
 ///     while let value = try decoder.next() { ... }
+///
 /// The same bytes give the same values and the same error, however they are split. Time is linear in the bytes. A
 /// caller that takes every value after each `feed` never holds more than `limits.valueBytes` plus the last chunk.
+///
 /// Source: the RESP2 page of the Redis documentation and the RESP3 specification, with streamed strings, arrays, sets
 /// and maps. redis-server up to 7.4 and Valkey up to 9 send no streamed types.
 package struct RESPDecoder: Sendable {

@@ -1,4 +1,5 @@
 /// One RESP2 or RESP3 reply or push from a server, as received.
+///
 /// Strings are kept as bytes, because a bulk string may hold anything. Maps and attributes keep the server's order.
 package indirect enum RESPValue: Sendable, Equatable {
     case simpleString([UInt8])

@@ -1,4 +1,5 @@
 /// Received bytes that are not consumed yet, and the stream offset of the first of them.
+///
 /// Appending and consuming take amortised constant time per byte, however the bytes are split.
 struct ReceiveBuffer: Sendable {
     private var storage: [UInt8] = []

@@ -14,6 +14,7 @@ package struct ObservedTransition: Sendable, Equatable {
 extension Recording {
     /// The changes in each observer's view, in the order in which they became known. Each observer's changes keep their
     /// order.
+    ///
     /// An observer's first view is its initial state, not a change. After a silence, its new view is compared with the
     /// previous one.
     package var transitions: [ObservedTransition] {

@@ -1,6 +1,7 @@
 package import RedisCluster
 
 /// Observations of a live cluster, each with its observer and the two replies that bound it.
+///
 /// Polling never sees the exact moment, so every change has an interval. It starts when the last query that still
 /// showed the old state was sent, and ends when the first reply with the new state was read. Times are µs after the
 /// recording's start on a monotonic clock; `Header.startedAt` ties them to the wall clock.
@@ -49,6 +50,7 @@ package struct Recording: Sendable, Equatable {
 }
 
 /// The interval between two replies, in µs after the recording's start.
+///
 /// `after` is when the query for the earlier reply was sent, so a change always falls within the interval. For a first
 /// view there is no earlier reply, and it is when the query that was answered at `before` was sent.
 package struct ObservedInterval: Sendable, Equatable {

@@ -12,6 +12,7 @@ package struct RecordingError: Error, Equatable, CustomStringConvertible {
 }
 
 /// Reads a recording from a file or from bytes.
+///
 /// An unreadable last line without a newline is ignored, because the recorder was killed while writing it. If a file
 /// was appended to, each part has its own header, and the times of later parts are aligned with the first by the wall
 /// clock.

@@ -1,6 +1,7 @@
 import Glibc
 
 /// Appends entries to a file as they arrive.
+///
 /// `append` passes all lines to the system in one write(2). Written entries survive if any signal kills the program,
 /// but not if the machine crashes. Not thread-safe.
 package final class RecordingWriter {

@@ -2,6 +2,7 @@ package import RedisCluster
 
 /// Replaces everything that identifies a cluster, including in notes: node IDs, run IDs, addresses, host names, and
 /// names of pods and workers. The same value gets the same pseudonym for the redactor's lifetime. Ports are kept.
+///
 /// IDs are hashed with a random key that is never stored, so that they can't be recovered by brute force. Their order,
 /// which Redis uses to break epoch ties, is not preserved. IPv4 addresses are mapped to 198.18.0.0/15 (RFC 2544) and
 /// IPv6 addresses to 2001:db8::/32 (RFC 3849), in order of appearance.

@@ -2,6 +2,7 @@ import Glibc
 package import RESP
 
 /// One connection to one server. Requests are answered in order, and any task may send at any time.
+///
 /// Every request ends with its reply, with `.timeout`, or when the connection closes. After any error except `.server`
 /// and `.auth` the connection stays closed, and the caller must connect again.
 package final class RedisConnection: Sendable {

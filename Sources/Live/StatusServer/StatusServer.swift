@@ -3,6 +3,7 @@ import Glibc
 import Synchronization
 
 /// Serves GET and HEAD on a few addresses, on a dedicated thread.
+///
 /// libevent closes idle connections, and refuses long headers and other methods. It never blocks, so the handler must
 /// not block either.
 package final class StatusServer: Sendable {

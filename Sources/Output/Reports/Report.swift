@@ -1,6 +1,7 @@
 import Wording
 
 /// A human-readable result: the answer first, then its details, limitations and validation.
+///
 /// A report is built from a result's JSON alone, and the same JSON gives the same report. It is the only description of
 /// a page. A terminal and `-o markdown` show its answer, caption, sections and closing; HTML and Markdown files show
 /// all of it.
@@ -176,6 +177,7 @@ package struct Report: Sendable, Equatable {
     }
 
     /// A chart, with a description and its numbers for readers who can't see it.
+    ///
     /// On a terminal and with `-o markdown` nothing is drawn, and the chart is replaced by other blocks or omitted.
     package struct Picture: Sendable, Equatable {
         package var title: String

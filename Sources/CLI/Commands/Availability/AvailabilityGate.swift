@@ -60,6 +60,7 @@ struct AvailabilityGate {
 
 extension AvailabilityStudy {
     /// A figure at the expected rates, with its extremes over all three sets of rates.
+    ///
     /// The range also covers the sampling error. The error of the shorter forecasts is left out at the low end, where
     /// it would often reach zero.
     func range(decimals: Int, _ figure: (YearForecast) -> Estimate) -> RateRange {

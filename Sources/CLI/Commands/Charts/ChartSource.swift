@@ -4,6 +4,7 @@ import SavedText
 import Wording
 
 /// A Helm chart with its values, from `--chart` and `--values`.
+///
 /// The rendered text contains passwords, so it stays in memory. Readers find it under `word` among a model's paths.
 struct ChartSource: Sendable {
     /// A folder or a packaged chart.

@@ -8,6 +8,7 @@ import SystemModel
 import Wording
 
 /// `diff` for manifests that are applied on top of a dump.
+///
 /// If the change recreates pods, both sides are simulated after a rollout, so that the differences come from the
 /// change. The risks of the restart itself are found by comparing the verdicts with today's.
 struct RolloutSurvey {

@@ -3,6 +3,7 @@ import Wording
 
 extension Report.Table {
     /// Columns of text, aligned by their widest cell, after `indent` spaces. No line has trailing spaces.
+    ///
     /// If the table is wider than the terminal, its longest texts are wrapped within their columns. If it is still too
     /// wide, long names are shortened in the middle. As a last resort, each row is printed on several lines.
     func lines(indent: Int = 2, width: Int) -> [String] {

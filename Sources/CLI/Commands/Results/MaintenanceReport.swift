@@ -195,7 +195,7 @@ struct MaintenanceReport {
         return estimates.map(Phrase.estimate(ofDuration:))
     }
 
-    /// The hook, unless an operator would undo it. The user of a chart is told where it goes.
+    /// The hook, unless an operator would undo it. For a chart, this also says where the hook goes.
     private var hook: [String] {
         guard loaded.model.shape.isReplicated else { return [] }
         let (lines, owner) = (HandOverHook.lines(for: loaded.model), loaded.owner)

@@ -12,7 +12,7 @@ struct ZonePlacement {
     let domains: [FaultDomain]
     private let everyDomain: [FaultDomain]
 
-    /// Nil if the workers share no zones, or if each has one of its own.
+    /// Nil if the workers share no zones, or if each has its own zone.
     init?(_ model: SystemModel) {
         guard case .kubernetes(let deployment) = model.deployment else { return nil }
         everyDomain = deployment.faultDomains

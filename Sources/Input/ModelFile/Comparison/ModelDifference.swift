@@ -54,7 +54,7 @@ package struct ModelDifference: Sendable, Equatable {
             other.objects.pods.removeAll(where: other.roster.owns)
             return properties(.deployment, one, other, passing: passed) + standing
         case (.processes(let one), .processes(let other)): return properties(.deployment, one, other) + standing
-        // The topology says which is which.
+        // The topology section already reports which deployment is which.
         default: return standing
         }
     }

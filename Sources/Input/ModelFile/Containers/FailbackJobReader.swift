@@ -13,7 +13,7 @@ struct FailbackJobReader {
 
     /// - Parameters:
     ///   - port: the servers' port without TLS.
-    ///   - listsLostNodes: CLUSTER NODES has nodes that are gone, and that nobody has removed.
+    ///   - listsLostNodes: whether CLUSTER NODES lists nodes that are gone but were never removed.
     init(_ documents: [YAMLNode], _ deployment: KubernetesDeployment, port: Int, listsLostNodes: Bool) {
         // The same job may appear twice, as a manifest and as the live object. Both must be valid.
         var (working, broken): ([String: FailbackJob], Set<String>) = ([:], [])

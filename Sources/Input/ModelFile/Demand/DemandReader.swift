@@ -1,7 +1,7 @@
 package import SavedText
 package import SystemModel
 
-/// Reads a demand file, with the `--set demand.PATH=VALUE` options applied.
+/// Reads a workload file, with the `--set demand.PATH=VALUE` options applied.
 package enum DemandReader {
     /// The prefix of the workload's `--set` keys.
     private static let prefix = "demand."

@@ -50,6 +50,7 @@ extension LoadedModel {
 extension Environment.Process {
     /// Stretches CPU-bound times for a server that gets only part of a core. A server with a CPU request is hardly
     /// affected, because it is busy 0.5 % of the time; one without a request may get less than that.
+    ///
     /// The kernel runs a short burst at once, and the thread then waits until it is eligible again (fair.c,
     /// entity_eligible). A loop that is always busy makes the same progress either way.
     ///

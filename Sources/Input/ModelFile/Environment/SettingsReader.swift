@@ -65,7 +65,7 @@ struct SettingsReader {
         number(
             fields, "busyNeighbours", LoadedModel.neighbours, in: 0...1, "a share of a worker's processors",
             \.process.busyNeighbours)
-        // If it is omitted, it is reported only where it matters (`besideNeighbours`).
+        // If it is omitted, it is reported only if it matters (`besideNeighbours`).
         environment.provenance.removeAll {
             $0.path == LoadedModel.neighbours && $0.source == Environment.Provenance.unstated
         }

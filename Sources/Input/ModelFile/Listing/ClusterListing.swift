@@ -152,7 +152,7 @@ struct ClusterListing {
     private func isStranded(_ master: Int) -> Bool {
         guard silentMasters.contains(master) else { return false }
         let node = members[master]
-        // Nobody pings a node without an address, so it is never flagged as failed.
+        // A node without an address is never pinged, so it is never flagged as failed.
         guard node.flags.has(.fail) else { return node.flags.has([.noAddress, .handshake]) }
         // With a majority, a replica that can take over does so about a second after FAIL. A listing rarely catches
         // that second. A master that is connected again only waits for the flag to expire.

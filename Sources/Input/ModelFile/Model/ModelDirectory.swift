@@ -119,7 +119,7 @@ struct ModelDirectory {
         return URL(filePath: path).standardizedFileURL.lastPathComponent
     }
 
-    /// The demand file of a model's directory; nil if it has none.
+    /// The workload file of a model's directory; nil if it has none.
     static func demandPath(in directory: String) -> String? {
         ["demand.yaml", "demand.yml", "demand.json"].map { "\(directory)/\($0)" }.first { SourceFile.exists($0) }
     }

@@ -3,6 +3,7 @@ import SavedText
 import SystemModel
 
 /// Reads a failure domain that a step targets as a whole: all workers of a zone, a rack, or any other topology label.
+///
 /// The forms are `zone: NAME`, `rack: NAME`, and the kubectl-style selector `topology: LABEL=VALUE`, which may also be
 /// written as a mapping with `key` and `value`.
 struct PlaceReader {

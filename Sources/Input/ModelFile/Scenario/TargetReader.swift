@@ -2,6 +2,7 @@ import SavedText
 import SystemModel
 
 /// Reads the target of a step.
+///
 /// In a step's own mapping, the target is one of the keys `pod`, `process`, `node`, `role` (with `count`), `shard`,
 /// `replicasOf`, `sameAs`, `successorOf`, `target`, `zone`, `rack`, `topology`. A standalone target may also be a
 /// string (`one`, `all`, `master`, `replica`, `shard`, `pod/NAME`, `node/NAME`, `zone/NAME`, `rack/NAME`, `process/N`)

@@ -3,6 +3,7 @@ import Randomness
 import SystemModel
 
 /// Two hosts made of network namespaces, on one bridge through which this machine reaches both.
+///
 /// A partition isolates the bridge's two ports from each other (`bridge_slave isolated`). Packets between the hosts are
 /// dropped, including ARP, and no connection is reset, as when a switch fails. The bridge itself, and so the recorder,
 /// still reaches both hosts. Links have Ethernet's MTU of 1500. Needs root.

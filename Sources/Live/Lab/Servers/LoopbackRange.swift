@@ -2,6 +2,7 @@ import Glibc
 import Randomness
 
 /// Addresses 127.a.b.1, .2, ... and a free port.
+///
 /// On Linux all of 127.0.0.0/8 is local, so a server can have its own address without root, and a restarted server can
 /// get a new one, as a pod does.
 struct LoopbackRange: Sendable {

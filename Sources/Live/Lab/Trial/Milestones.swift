@@ -2,6 +2,7 @@ package import Quantities
 package import RedisCluster
 
 /// The milestones of one trial, from the servers' logs, in µs after the fault.
+///
 /// PFAIL, FAIL, cluster states and elections are taken from nodes that the fault did not hit. An old master's demotion
 /// and resync are taken from nodes that it did hit.
 package struct Milestones: Sendable, Equatable {
@@ -133,6 +134,7 @@ package struct TrialProgress: Sendable {
     private static let patience: Int64 = 10_000_000
 
     /// True if no more events are expected at `now`, given the time of the last step. Both are in µs after the fault.
+    ///
     /// Either the slots of every master that was hit have a new owner, every state is ok and returned servers are in
     /// sync; or two node timeouts and 10 s have passed, in which every PFAIL becomes FAIL or is cleared. An election
     /// that was started but not won may be repeated after four node timeouts.

@@ -1,6 +1,7 @@
 import Glibc
 
 /// The directory of a lab's results: a recording for each trial, and trials.jsonl with a line for each.
+///
 /// Numbering continues from the existing trials, so a lab can be repeated to add more.
 actor TrialWriter {
     nonisolated let first: Int

@@ -1,6 +1,7 @@
 import Foundation
 
 /// A chart as gnuplot commands, including its data.
+///
 /// Names come from the user's files. All texts are therefore in single quotes, within which gnuplot expands neither
 /// backquotes nor macros, and `noenhanced` keeps it from parsing them as markup.
 struct ChartScript {

@@ -1,4 +1,5 @@
 /// The colours of a page, for light and dark mode.
+///
 /// Text has a contrast ratio of 4.5 to the background, and marks of 3, as WCAG 2.1 requires (1.4.3 and 1.4.11); a test
 /// checks both. The six series use Okabe and Ito's colour-blind-safe palette, darkened or lightened for contrast.
 enum Palette {

@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-/// Where the scheduler puts the pods (`rehearse.place/v1`) as a report.
+/// The scheduler's placements of the pods (`rehearse.place/v1`) as a report.
 struct PlacementPage {
     let result: PlaceResult
     let room: Report.Room

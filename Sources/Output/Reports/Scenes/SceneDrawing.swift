@@ -1,6 +1,7 @@
 import Wording
 
 /// A picture of the cluster as HTML: zones and workers as boxes, the servers in them, and the slots below.
+///
 /// Each trait is an attribute that the style sheet draws, plus a text if it has one. A script changes the picture by
 /// changing both.
 struct SceneDrawing {

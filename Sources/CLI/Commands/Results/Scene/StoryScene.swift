@@ -4,6 +4,7 @@ import Results
 import SystemModel
 
 /// The data for a story's picture: the initial placement, and each change with its time.
+///
 /// The run is simulated three times with the same random numbers, to observe the servers' views, which servers are
 /// alive, and the replies that clients get at the moments found by the first pass. Observing does not change the run.
 struct StoryScene {
