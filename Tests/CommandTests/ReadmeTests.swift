@@ -102,6 +102,7 @@ struct ReadmeTests {
         try FileManager.default.createSymbolicLink(
             at: scratch.url.appending(path: "models"), withDestinationURL: Tool.package.appending(path: "models"))
         for name in ["cluster.yaml", "my.yaml"] { try scratch.write(name, ClusterDump().text) }
+        try scratch.write("nodes.txt", ClusterDump.roles())
         let result = try Tool.shell("\"$REHEARSE\" \(command)\(fewer)", in: scratch.url)
         #expect(statuses.contains(result.status), "\(command): \(result.errors)")
         #expect(!result.output.isEmpty)
