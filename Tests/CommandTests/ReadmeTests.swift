@@ -108,6 +108,21 @@ struct ReadmeTests {
         #expect(!result.output.isEmpty)
     }
 
+    @Test("The tutorial's gate fails without its fix, and passes with it")
+    func tutorial() throws {
+        let page = try #require(ReadmeTests.pages.first { $0.path == "docs/tutorial.md" })
+        let scratch = try Scratch()
+        try FileManager.default.createSymbolicLink(
+            at: scratch.url.appending(path: "models"), withDestinationURL: Tool.package.appending(path: "models"))
+        var statuses: [Int32] = []
+        for line in page.code where line.hasPrefix("rehearse models/") && line.contains(" --") {
+            let command = line.dropFirst("rehearse ".count)
+            let result = try Tool.shell("\"$REHEARSE\" \(command) --replications 2", in: scratch.url)
+            statuses.append(result.status)
+        }
+        #expect(statuses == [0, 2, 0])
+    }
+
     @Test("Every link leads to a file, and to a heading of it", arguments: pages)
     func links(page: Page) {
         for line in page.prose {
