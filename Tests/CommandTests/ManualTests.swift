@@ -3,8 +3,8 @@ import Testing
 
 @Suite("The manual")
 struct ManualTests {
-    /// The pages under docs/ for developers.
-    static let developersPages: Set = ["architecture", "contributing"]
+    /// The pages under docs/ without a man page: those for developers, and the index.
+    static let developersPages: Set = ["architecture", "contributing", "README"]
 
     @Test("Every command and every guide has its page, which mandoc and groff take without a complaint")
     func pages() throws {

@@ -3,7 +3,9 @@ import Foundation
 /// The user guides under docs/, which are also pages of the manual.
 enum Guide: String, CaseIterable {
     case models, scenarios, verdicts, availability, results, recordings, watch, accuracy, fixes, operators
-    case design
+    case capacity, design, tutorial, install, helm, validate, glossary
+    case liveCluster = "live-cluster"
+    case nodeTimeout = "node-timeout"
     case pullRequests = "pull-requests"
 
     init?(file: some StringProtocol) {
@@ -15,8 +17,9 @@ enum Guide: String, CaseIterable {
     var section: Int {
         switch self {
         case .models, .results, .recordings: 5
-        case .scenarios, .availability, .watch: 1
+        case .scenarios, .availability, .watch, .capacity: 1
         case .verdicts, .accuracy, .pullRequests, .fixes, .operators, .design: 7
+        case .tutorial, .install, .helm, .validate, .glossary, .liveCluster, .nodeTimeout: 7
         }
     }
 
@@ -28,6 +31,14 @@ enum Guide: String, CaseIterable {
         case .verdicts: "how survival is decided, missing evidence, and gates"
         case .fixes: "--patch: Helm values, patches, edited manifests and commands.sh"
         case .design: "capacity --goal: the cheapest new cluster, or the smallest change, that meets a goal"
+        case .capacity: "the sizes that a workload needs"
+        case .tutorial: "from the example cluster to an applied fix in ten minutes"
+        case .install: "build from source, and make packages"
+        case .helm: "check a Helm chart before deploying"
+        case .validate: "compare the forecast with your own cluster"
+        case .glossary: "the terms that Rehearse uses"
+        case .liveCluster: "check a live cluster"
+        case .nodeTimeout: "choose cluster-node-timeout"
         case .operators: "RedisCluster and ValkeyCluster, and what their operators do"
         case .pullRequests: "diff on manifests or Helm values, and gates in CI"
         case .availability: "a year of failures and maintenance, SLOs, and the failback job"
