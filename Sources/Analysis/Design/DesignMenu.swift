@@ -26,11 +26,6 @@ package struct DesignMenu {
 
     package static let usualTimeouts: [Int64] = [15000, 10000, 5000, 3000, 2000]
     package static let mostShards = 100
-    /// Clients notice the queueing above this utilisation of a server's thread.
-    private static let mostThread = 0.7
-    /// A larger server stops for 0.4 s whenever it forks, and needs minutes for a full resync.
-    private static let largestServer = 32 * 0x1p30
-    private static let largestWorker = (cores: 32, gibibytes: 256)
 
     /// - Parameter sample: a cluster with the engine and the configuration to size for. Its shape does not matter.
     package init(like sample: SystemModel, directives: SizingDirectives, demand: Demand, fixed: Fixed) {
@@ -64,12 +59,12 @@ package struct DesignMenu {
     }
 
     private static func excess(of sizes: ServerSizes) -> String? {
-        if sizes.cores > mostThread + 1e-9 {
-            return "a server's thread would be over \(Digits.fixed(mostThread * 100, 0)) % busy"
+        if sizes.cores > SizeBounds.thread + 1e-9 {
+            return "a server's thread would be over \(Digits.fixed(SizeBounds.thread * 100, 0)) % busy"
         }
-        guard sizes.memoryRequest > largestServer else { return nil }
+        guard sizes.memoryRequest > SizeBounds.serverMemory else { return nil }
         return "a server would peak at \(Phrase.bytes(sizes.memoryRequest)), and the most is "
-            + Phrase.bytes(largestServer)
+            + Phrase.bytes(SizeBounds.serverMemory)
     }
 
     private mutating func add(shards: Int, replicas: Int, _ sizes: ServerSizes, _ fixed: Fixed) {
@@ -80,7 +75,7 @@ package struct DesignMenu {
             let even = (max(3, zones)...servers).filter { $0.isMultiple(of: zones) || $0 == servers }
             let fitting = even.filter { workers in
                 let worker = WorkerSize(pods: (servers + workers - 1) / workers, sizes)
-                return worker.cores <= Self.largestWorker.cores && worker.gibibytes <= Self.largestWorker.gibibytes
+                return worker.cores <= SizeBounds.workerCores && worker.gibibytes <= SizeBounds.workerGibibytes
             }
             let usual = fitting.filter { $0 <= fitting[0] + 3 || $0 == servers }
             for workers in fixed.workers.map({ wanted in even.filter { $0 == wanted } }) ?? usual {

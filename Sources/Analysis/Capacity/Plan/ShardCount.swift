@@ -9,10 +9,6 @@ struct ShardCount {
     /// The names of the limits that more shards lift.
     let limitNames: [String]
 
-    /// Above this thread utilisation, clients notice the queueing.
-    static let busiestThread = 0.7
-    /// A larger server stops for 0.4 s whenever it forks, and needs minutes for each full resync.
-    private static let largestServer = 32 * 0x1p30
     private static let mostShards = 1000
 
     /// Nil if no number is enough.
@@ -22,15 +18,15 @@ struct ShardCount {
         var uses = model.uses(demand)
         let thread = uses.largest(\.thread)
         // High latency on a mostly idle thread comes from the storage, and more shards don't help.
-        let isQueueing = thread > Self.busiestThread && reached.contains { $0.limit.name == "expectation.latency" }
+        let isQueueing = thread > SizeBounds.thread && reached.contains { $0.limit.name == "expectation.latency" }
         limitNames = (model.site.coreShare >= 1 ? ["cpu.thread"] : []) + (isQueueing ? ["expectation.latency"] : [])
         // Servers may stay as large as the user has already made them.
-        let largest = max(Self.largestServer, model.site.memoryLimit ?? 0, model.site.memoryRequest ?? 0)
+        let largest = max(SizeBounds.serverMemory, model.site.memoryLimit ?? 0, model.site.memoryRequest ?? 0)
         var (shards, amounts) = (today, demand)
         if thread > 1 || isQueueing || uses.largest(\.largest.resident) > largest {
             // A server's base needs don't shrink with its share, so one step may not be enough.
             while case let excess = max(
-                uses.largest(\.thread) / Self.busiestThread, uses.largest(\.largest.resident) / largest), excess > 1
+                uses.largest(\.thread) / SizeBounds.thread, uses.largest(\.largest.resident) / largest), excess > 1
             {
                 let wanted = (Double(shards) * excess).rounded(.up)
                 guard wanted <= Double(Self.mostShards), shards < Self.mostShards else { return nil }

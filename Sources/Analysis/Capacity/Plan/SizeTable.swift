@@ -13,9 +13,6 @@ struct SizeTable {
     private let resized: CapacityModel
     private let uses: [ServerUse]
 
-    /// Above these sizes, workers are added instead of enlarged.
-    private static let largestWorker = (memory: 256 * 0x1p30, cores: 32.0)
-
     /// - Parameter limits: the earliest first.
     init(_ model: CapacityModel, shards: ShardCount, limits: [LimitForecast], months: Double) {
         (self.model, self.shards, self.limits, self.months) = (model, shards, limits, months)
@@ -44,7 +41,10 @@ struct SizeTable {
             case (false, true): [.backlog, .cpuRequest, .shards].contains(resource) ? .advice : .otherSizes
             default: nil
             }
-        sizes.append(Sizing.Size(resource: resource, today: today, needed: needed, limits: own, cause: cause))
+        sizes.append(
+            Sizing.Size(
+                resource: resource, today: today, needed: needed, limits: own, cause: cause,
+                lacksMargin: needed < wanted))
     }
 
     private func needed(_ resource: Sizing.Resource) -> Double? { sizes.first { $0.resource == resource }?.needed }
@@ -92,7 +92,7 @@ struct SizeTable {
 
     private mutating func addProcessorSizes() {
         let (site, thread) = (model.site, uses.largest(\.thread))
-        let roomy = (thread / ShardCount.busiestThread * 10).rounded(.up) / 10
+        let roomy = (thread / SizeBounds.thread * 10).rounded(.up) / 10
         let limit = site.coreLimit.map { thread <= $0 ? $0 : roomy }
         add(.cpuRequest, today: site.coreRequest, use: thread, wanted: min(wanted.cores, limit ?? .infinity))
         // A limit is never lowered: a child process that writes a snapshot uses what the server leaves.
@@ -115,8 +115,9 @@ struct SizeTable {
         let cores = needed(.cpuRequest) ?? 0
         let proportional = (today * shards.needed + shards.today - 1) / shards.today
         var (workers, crowd) = (proportional, resized.mostServersOnAWorker(shards.amounts))
-        let largest = max(Self.largestWorker.memory, site.workers.compactMap(\.memoryBytes).max() ?? 0)
-        while crowd > 1, Double(crowd) * memory > largest || Double(crowd) * cores > Self.largestWorker.cores {
+        let largest = max(
+            Double(SizeBounds.workerGibibytes) * 0x1p30, site.workers.compactMap(\.memoryBytes).max() ?? 0)
+        while crowd > 1, Double(crowd) * memory > largest || Double(crowd) * cores > Double(SizeBounds.workerCores) {
             workers += 1
             crowd = (servers + workers - 2) / (workers - 1)
         }

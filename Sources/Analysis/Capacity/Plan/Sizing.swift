@@ -36,6 +36,8 @@ package struct Sizing: Sendable {
         /// The limits that today's size sets, the earliest first.
         package let limits: [LimitForecast]
         package let cause: Cause?
+        /// Today's size holds the forecast use, but not the usual margin.
+        package let lacksMargin: Bool
 
         package var isShort: Bool { today.map { needed > $0 } ?? false }
     }

@@ -56,6 +56,7 @@ struct SizeRows {
         case (.otherSizes, _): "for the larger backlog and buffer"
         case (.advice, .shards): "limits the size of a server"
         case (.advice, _): "advised: \(purpose(of: size.resource))"
+        case (nil, .memoryLimit) where size.lacksMargin: "enough, but without the usual margin"
         case (nil, .replicaBuffer) where size.today != model.directives.replicaBufferHard:
             "the soft limit, for a full resync"
         case (nil, _): purpose(of: size.resource)

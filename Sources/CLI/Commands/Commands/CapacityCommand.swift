@@ -95,6 +95,7 @@ struct CapacityCommand: ParsableCommand {
 
     func validate() throws {
         if goal == nil { try system.validate() }
+        if goal != nil, failOn != nil { throw ValidationError("--goal is a gate itself: leave out --fail-on") }
         if goal != nil, !from.isEmpty {
             throw ValidationError(
                 "--goal does not take --from: run rehearse import, and name its folder or demand.yaml")
@@ -139,7 +140,9 @@ struct CapacityCommand: ParsableCommand {
         }
         result.patch = patch.folder
         try output.give(result) { _, stream in stream.write(JUnit.text(of: conditions)) }
-        try patch.write([report.resizing?.proposal].compactMap(\.self), of: loaded, from: system)
+        try patch.write(
+            [report.resizing?.proposal].compactMap(\.self), of: loaded, from: system,
+            preview: .init(command: "capacity", options: workloadOptions))
         if !plan.isComplete {
             Console.error("interrupted: the results under load and for the largest load are incomplete")
             throw ExitCode(Interruption.exitStatus)
@@ -196,12 +199,14 @@ struct CapacityCommand: ParsableCommand {
 
     /// The arguments that affect the numbers. Formatting options are left out.
     private var arguments: [String] {
+        system.paths + workloadOptions + ["--replications", "\(replications)", "--seed", "\(random.seed)"]
+    }
+
+    private var workloadOptions: [String] {
         let demand = demand.map { ["--demand", $0] } ?? []
         let live = from.flatMap { ["--from", "\($0)"] }
         let looks = from.isEmpty ? [] : ["--watch", watch.defaultValueDescription, "--sample", "\(sample)"]
-        return system.paths + demand + live + looks
-            + (later.map { ["--in", $0] } ?? [])
-            + ["--replications", "\(replications)", "--seed", "\(random.seed)"]
+        return demand + live + looks + (later.map { ["--in", $0] } ?? [])
     }
 
     private func observe() throws -> ClusterReading {

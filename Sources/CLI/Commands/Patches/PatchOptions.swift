@@ -14,6 +14,12 @@ struct PatchOptions: ParsableArguments {
                 + "applies them.", valueName: "folder"), completion: .directory)
     var folder: String?
 
+    /// The command that shows the cluster with the patch.
+    struct Preview {
+        var command = "overview"
+        var options: [String] = []
+    }
+
     func validate() throws {
         guard let folder else { return }
         if FileManager.default.fileExists(atPath: folder) {
@@ -22,7 +28,9 @@ struct PatchOptions: ParsableArguments {
     }
 
     /// Writes the whole patch or nothing, and lists its contents on standard error.
-    func write(_ proposals: [Proposal], of loaded: LoadedModel, from system: ModelOptions) throws {
+    func write(_ proposals: [Proposal], of loaded: LoadedModel, from system: ModelOptions, preview: Preview = Preview())
+        throws
+    {
         guard let folder else { return }
         guard !proposals.isEmpty else {
             var reason = "there is no advice"
@@ -31,14 +39,14 @@ struct PatchOptions: ParsableArguments {
             }
             return Console.error("--patch: \(reason), so nothing was written")
         }
-        let patch = try contents(proposals, of: loaded, from: system)
+        let patch = try contents(proposals, of: loaded, from: system, preview: preview)
         try PatchFolder(path: folder).write(patch.files)
         for line in patch.summary { Console.error(line) }
     }
 
     /// The files of the folder, and the lines that describe them.
     func contents(
-        _ proposals: [Proposal], of loaded: LoadedModel, from system: ModelOptions
+        _ proposals: [Proposal], of loaded: LoadedModel, from system: ModelOptions, preview: Preview = Preview()
     ) throws -> (files: [PatchFolder.File], summary: [String]) {
         let change = proposals.reduce(FileChange()) { $0 + $1.files + $1.filesAfterSteps }
         let chart = try system.chart()
@@ -46,7 +54,7 @@ struct PatchOptions: ParsableArguments {
         let layout = PatchLayout(files, loaded, outcome: outcome(of: proposals, loaded))
         let script = PatchScript(proposals, files, layout, model: loaded, chart: chart)
         let all = layout.files + [.init(path: "commands.sh", text: script.text)]
-        return (all, summary(files, layout, proposals, system))
+        return (all, summary(files, layout, proposals, system, preview))
     }
 
     private func outcome(of proposals: [Proposal], _ loaded: LoadedModel) -> PatchOutcome {
@@ -59,7 +67,10 @@ struct PatchOptions: ParsableArguments {
         return PatchOutcome(from: loaded, to: after, settings: settings)
     }
 
-    private func summary(_ files: ChangedFiles, _ layout: PatchLayout, _ proposals: [Proposal], _ system: ModelOptions)
+    private func summary(
+        _ files: ChangedFiles, _ layout: PatchLayout, _ proposals: [Proposal], _ system: ModelOptions,
+        _ preview: Preview
+    )
         -> [String]
     {
         let (folder, changed) = (folder ?? "", layout.changedPaths.joined(separator: ", "))
@@ -83,7 +94,7 @@ struct PatchOptions: ParsableArguments {
         let forecast =
             system.paths.contains("-")
             ? "name \(Phrase.shellQuoted(folder)) after the same input"
-            : ResultEnvelope.command("overview", system.paths + [folder], system.overrides)
+            : ResultEnvelope.command(preview.command, system.paths + [folder] + preview.options, system.overrides)
         return lines + [
             "To see the result first: \(forecast)", "To apply it: sh \(Phrase.shellQuoted(folder + "/commands.sh"))",
         ]
