@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # A dump whose memory limit, maxmemory and replica buffer are too small. The advice: the sizes that capacity lists.
 sed -i '/^          ports:/i\          resources: {limits: {memory: 100Mi}}' manifests/statefulset.yaml
-sed -i '$a\    maxmemory 40mb\n    client-output-buffer-limit replica 1mb 1mb 60\n    client-output-buffer-limit pubsub 9mb 0 0' \
+sed -i '$a\    maxmemory 40mb\n    client-output-buffer-limit replica 99kb 99kb 60\n    client-output-buffer-limit pubsub 9mb 0 0' \
     manifests/config.yaml
 add_workers node1 node2 node3
 deploy node1 node2 node3 node2 node3 node1

@@ -80,9 +80,7 @@ package struct LoadedModel: Sendable {
         readersFindings = all.findings
         givenDirectives = conf.given.map(\.name)
         let written = conf.given.compactMap { given in given.writtenValue.map { (given.name, $0) } }
-        writtenDirectives = Dictionary(conf.others.map { ($0.name, $0.arguments.joined(separator: " ")) } + written) {
-            $1
-        }
+        writtenDirectives = conf.writtenOthers.merging(written) { $1 }
         self.editable = editable ?? EditableObjects(directory)
         places = FindingPlaces(directory, conf)
         understood = Understanding.lines(of: model, conf: conf)

@@ -38,6 +38,8 @@ struct RedisConfReader {
     /// Directives that are not simulated, with their arguments; sizing uses some of them. If one is given twice, the
     /// last wins.
     private(set) var others: [(name: String, arguments: [String], place: Place)] = []
+    /// Their values in the files, even if a server's answer or `--set` overrides them.
+    private(set) var writtenOthers: [String: String] = [:]
     /// The configuration includes files that are not available, which may set any directive that it omits.
     private(set) var hasUnseenFiles = false
     /// Directives whose last value is known only inside the pods.
@@ -289,6 +291,7 @@ struct RedisConfReader {
         }
         unknown.remove(directive.name)
         others.append((name, arguments, valuePlace))
+        if source == .manifest || source == .file { writtenOthers[name] = arguments.joined(separator: " ") }
         // Values that scripts fill in, or that newer versions may accept, are not errors.
         let isWritten = arguments.allSatisfy { ShellText.isKnown($0) && !$0.contains("{{") }
         guard isWritten, let release, RedisDirective.isCovered(release) else { return }
