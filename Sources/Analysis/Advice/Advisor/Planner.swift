@@ -36,7 +36,11 @@ extension Advisor {
             }
             // A fix for drift follows the steps that move servers, because it keeps them from being undone.
             let followsMove = steps.last?.proposal.kind.changesLayout ?? false
-            if !kind.changesLayout, !kind.isFundamental, followsMove || savingOfCure > candidates[index].saving {
+            // A PodDisruptionBudget rules out the fixes for drift that leave drained pods Pending, so these go first.
+            let addsBudget = (kind == .disruptionBudget || kind == .safeDrain) && !steps.isEmpty
+            if addsBudget { hasTriedCure = false }
+            let isDue = followsMove || addsBudget || savingOfCure > candidates[index].saving
+            if !kind.changesLayout, !kind.isFundamental, isDue {
                 try addCure(isLastTry: false)
             }
             if steps.isEmpty { candidates[index] = try complete(candidates[index]) }
