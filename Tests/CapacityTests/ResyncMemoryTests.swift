@@ -69,13 +69,15 @@ struct ResyncMemoryTests {
 
     @Test(
         "The limit holds the peak at half of a stated speed, and at a tenth of the default one",
-        arguments: [(rate: 80e6, slowdown: 2.0), (rate: Demand.Server().snapshotRate, slowdown: 10)], [50.0, 500, 5000])
-    func slowServers(speed: (rate: Double, slowdown: Double), writes: Double) throws {
-        let planned = try model(writes: writes) { $0.server.snapshotRate = speed.rate }
+        arguments: [true, false], [50.0, 500.0, 5000.0])
+    func slowServers(isStated: Bool, writes: Double) throws {
+        let rate: Double = isStated ? 80e6 : Demand.Server().snapshotRate
+        let slowdown: Double = isStated ? 2 : 10
+        let planned = try model(writes: writes) { $0.server.snapshotRate = rate }
         let sizes = ServerSizes(planned, for: planned.demand)
         let slow = try model(writes: writes) { demand in
-            demand.server.snapshotRate = speed.rate / speed.slowdown
-            demand.server.loadRate /= speed.slowdown
+            demand.server.snapshotRate = rate / slowdown
+            demand.server.loadRate /= slowdown
         }
         .withAtLeast(backlog: try #require(sizes.backlog), replicaBuffer: try #require(sizes.replicaBuffer))
         let peak = slow.uses(slow.demand).largest(\.largest.resident)
