@@ -25,6 +25,8 @@ package struct ServerSizes: Sendable, Equatable {
     /// Memory is sized for this multiple of the workload.
     private static let memoryMargin = 1.05
     private static let volumeMargin = 1.1
+    /// Probes, hooks and the container runtime count against the limit too.
+    private static let smallestLimit = 64 * 0x1p20
 
     /// Forks and full resyncs may take this many times as long as forecast. A stated speed halves if the child shares
     /// a core. The default speed is for a whole core, but a busy worker gives a pod only its CPU request, which may be
@@ -55,7 +57,7 @@ package struct ServerSizes: Sendable, Equatable {
         maxMemory = Self.rounded(used + full.largest(\.memory.keyspace.previousTables), steps: 64)
         memoryRequest = Self.rounded(uses.largest(\.largest.resident))
         let slowPeak = full.flatMap { $0.memory.slowed(by: slowdown).stacks }.map(\.resident).max() ?? 0
-        memoryLimit = Self.rounded(slowPeak * maxMemory / max(used, 1))
+        memoryLimit = max(Self.smallestLimit, Self.rounded(slowPeak * maxMemory / max(used, 1)))
         peak = uses.max { $0.largest.resident < $1.largest.resident }?.largest.state ?? .steady
         let files = uses.largest(\.files.peak)
         volume = files > 0 && files.isFinite ? (files * Self.volumeMargin / 0x1p30).rounded(.up) * 0x1p30 : nil
