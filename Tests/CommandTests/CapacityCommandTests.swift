@@ -85,13 +85,13 @@ struct CapacityCommandTests {
 
     @Test("The headline and --fail-on full answer for the time that was asked")
     func horizon() throws {
-        let command = Self.command + ["--set", "maxmemory=32mb", "--fail-on", "full", "--in"]
+        let command = Self.command + ["--set", "maxmemory=48mb", "--fail-on", "full", "--in"]
         let soon = try Tool.run(command + ["1month"])
         #expect(soon.status == 0 && soon.output.contains("FITS for 1 month."), "\(soon.output)")
         let later = try Tool.run(command + ["12months"])
         #expect(later.status == 2 && later.output.contains("DOES NOT FIT for 12 months: the maxmemory"))
         #expect(try Tool.run(command + ["12months", "-o", "junit"]).output.contains("<failure"))
-        #expect(try Tool.run(Self.command + ["--set", "maxmemory=32mb", "--in", "12months"]).status == 0)
+        #expect(try Tool.run(Self.command + ["--set", "maxmemory=48mb", "--in", "12months"]).status == 0)
     }
 
     @Test("The screen and the patch have the same sizes, and they last")

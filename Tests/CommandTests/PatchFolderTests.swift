@@ -166,7 +166,8 @@ struct PatchFolderTests {
             cd "\(Tool.package.path)/Tests/OldPatch"
             rehearse diff dump.yaml fix --on nodes.txt --replications 2 --quiet
             """, files: [:])
-        #expect(result.status == 0 && result.output.contains("better") && !result.output.contains("Pending"), "\(result)")
+        #expect(result.status == 0 && result.output.contains("better"), "\(result)")
+        #expect(!result.output.contains("days"), "\(result)")
     }
 
     @Test(
