@@ -37,6 +37,12 @@ struct DriftAdviceTests {
         #expect(try advisor(state).cure(mayWait: true) == nil)
     }
 
+    @Test("The spread constraint is advised before a PodDisruptionBudget can rule it out")
+    func spreadBeforeBudget() throws {
+        let kinds = try advisor(try Ring().state()).plan().steps.map(\.proposal.kind)
+        #expect(kinds.contains(.hostnameSpread) && !kinds.contains(.workerPerPod), "\(kinds)")
+    }
+
     @Test("A hook would let a rolling restart undo today's safety, so it comes with the failback job")
     func hookNeedsFailback() throws {
         let advisor = advisor(try Ring(pod: Ring.spread).state())

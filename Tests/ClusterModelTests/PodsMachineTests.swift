@@ -78,7 +78,9 @@ struct PodsMachineTests {
 
     /// Three of a small zone's four workers are lost. Their pods are not evicted until the fourth is lost too.
     @Test func aZoneThatIsPartlyLostWaitsUntilItIsWhollyLost() throws {
-        var model = try ModelReader.read(directory: PodsReference.path, overrides: Self.quickMonitor).model
+        // Since 1.34 the first worker is tainted before the others are found unresponsive.
+        let settings = Self.quickMonitor.dropFirst() + ["kubernetes=1.33"]
+        var model = try ModelReader.read(directory: PodsReference.path, overrides: Array(settings)).model
         guard case .kubernetes(var deployment) = model.deployment else { return }
         for name in ["node3", "node4"] {
             var node = deployment.objects.nodes[1]
@@ -94,7 +96,7 @@ struct PodsMachineTests {
         let scenario = Scenario(
             name: "test", question: "", parameters: [], timeline: steps, horizon: 520 * PodsReference.second)
         let evictions = ClusterSimulation(model: model, scenario: scenario, seed: 1).tell(0).times("evicted")
-        #expect(evictions.count == 6 && evictions.allSatisfy { $0 > 435 }, "\(evictions)")
+        #expect(evictions.count == 6 && evictions.allSatisfy { $0 > 440 }, "\(evictions)")
     }
 
     /// When a worker returns, the other worker's timers restart.

@@ -106,6 +106,20 @@ struct SafeEditTests {
         #expect(changed == text.replacing("slave 256mb 64mb 60", with: limit))
     }
 
+    @Test func aDirectiveIsPatchedAlthoughTheServersReportItsOldValue() throws {
+        let report = """
+            ---
+            apiVersion: rehearse/v1
+            kind: ServerReport
+            pod: redis-0
+            config: {maxmemory: "41943040"}
+
+            """
+        let text = Self.manifest("args: [--cluster-enabled, 'yes', --maxmemory, 40mb]") + "\n" + report
+        let files = try apply(FileChange([.directive(name: "maxmemory", value: "1gb")]), to: text).files
+        #expect(files.omissions.isEmpty, "\(files.omissions)")
+    }
+
     @Test func aValueFromAVariableIsLeftToTheUser() throws {
         let server = "args: [--cluster-enabled, 'yes', --cluster-node-timeout, $(T)]\nenv: [{name: T, value: '5000'}]"
         let files = try apply(Self.timeout, to: Self.manifest(server)).files

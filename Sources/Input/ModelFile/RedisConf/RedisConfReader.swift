@@ -292,10 +292,10 @@ struct RedisConfReader {
         unknown.remove(directive.name)
         others.append((name, arguments, valuePlace))
         // The buffer limit has a line for each class of clients, and only that of replicas is ever changed.
-        let isOfOtherClients = name == "client-output-buffer-limit" && ["normal", "pubsub"].contains(arguments.first)
-        if source == .manifest || source == .file, !isOfOtherClients {
-            writtenOthers[name] = arguments.joined(separator: " ")
-        }
+        let value = arguments.joined(separator: " ")
+        let isOfOtherClients =
+            name == "client-output-buffer-limit" && ["normal", "pubsub"].contains(where: value.hasPrefix)
+        if source == .manifest || source == .file, !isOfOtherClients { writtenOthers[name] = value }
         // Values that scripts fill in, or that newer versions may accept, are not errors.
         let isWritten = arguments.allSatisfy { ShellText.isKnown($0) && !$0.contains("{{") }
         guard isWritten, let release, RedisDirective.isCovered(release) else { return }
