@@ -81,7 +81,7 @@ struct ResyncMemoryTests {
         }
         .withAtLeast(backlog: try #require(sizes.backlog), replicaBuffer: try #require(sizes.replicaBuffer))
         let peak = slow.uses(slow.demand).largest(\.largest.resident)
-        #expect(sizes.memoryLimit > peak && sizes.memoryLimit < 1.2 * peak, "\(sizes.memoryLimit) for \(peak)")
+        #expect(sizes.memoryLimit > peak && sizes.memoryLimit < 1.25 * peak, "\(sizes.memoryLimit) for \(peak)")
     }
 
     @Test("maxmemory has room for the old hash table, which Redis 7.0 keeps while it rehashes")

@@ -28,6 +28,9 @@ struct DirectiveText {
         return ["replica", "slave"].contains(first) ? ["replica", "slave"] : [first]
     }
 
+    /// It sets the buffer limit of other clients than replicas, which no advice changes.
+    var isOfOtherClients: Bool { classes?.contains("replica") == false }
+
     private var words: [String] { value.split(separator: " ").map(String.init) }
 
     /// Whether this text, which follows the directive's name, is about the same class.

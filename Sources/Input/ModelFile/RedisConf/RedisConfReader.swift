@@ -291,11 +291,8 @@ struct RedisConfReader {
         }
         unknown.remove(directive.name)
         others.append((name, arguments, valuePlace))
-        // The buffer limit has a line for each class of clients, and only that of replicas is ever changed.
-        let value = arguments.joined(separator: " ")
-        let isOfOtherClients =
-            name == "client-output-buffer-limit" && ["normal", "pubsub"].contains(where: value.hasPrefix)
-        if source == .manifest || source == .file, !isOfOtherClients { writtenOthers[name] = value }
+        let written = DirectiveText(name: name, value: arguments.joined(separator: " "))
+        if source == .manifest || source == .file, !written.isOfOtherClients { writtenOthers[name] = written.value }
         // Values that scripts fill in, or that newer versions may accept, are not errors.
         let isWritten = arguments.allSatisfy { ShellText.isKnown($0) && !$0.contains("{{") }
         guard isWritten, let release, RedisDirective.isCovered(release) else { return }
