@@ -7,9 +7,13 @@ struct Pace {
     private var brisk: Duration
     private(set) var isAtRest = false
     private var briskUntil: Instant
+    private var lastLateAnswer: Instant?
 
     /// How long polling stays fast after a late answer, and after the first answers, in which everything is new.
     private static let brief = Duration.seconds(3)
+
+    /// On a busy machine some answer is always late, so late answers speed polling up at most this often.
+    private static let lateAnswerPause = Duration.seconds(120)
 
     init(_ options: RecordingOptions, at now: Instant) {
         self.options = options
@@ -24,6 +28,10 @@ struct Pace {
     ///
     /// - Parameter isCertain: false for a late answer, which may mean nothing.
     mutating func stir(at now: Instant, isCertain: Bool = true) -> Bool {
+        if !isCertain {
+            if let lastLateAnswer, now - lastLateAnswer < Self.lateAnswerPause { return false }
+            lastLateAnswer = now
+        }
         let isBrief = !isCertain || now - start < Self.brief
         briskUntil = max(briskUntil, now + (isBrief ? Self.brief : options.calmAfter))
         defer { isAtRest = false }
