@@ -94,6 +94,19 @@ struct CapacityCommandTests {
         #expect(try Tool.run(Self.command + ["--set", "maxmemory=48mb", "--in", "12months"]).status == 0)
     }
 
+    @Test("No event counts as survived if the workload does not fit into the memory limit")
+    func overviewOfFullCluster() throws {
+        let scratch = try Scratch()
+        let limited = "image: redis:7.2\n          resources: {limits: {memory: 192Mi}}"
+        try scratch.write("dump.yaml", ClusterDump().text.replacing("image: redis:7.2", with: limited))
+        try scratch.write("nodes.txt", ClusterDump.roles())
+        let gate = "\"$REHEARSE\" dump.yaml nodes.txt --no-advice --fail-on kill-master --set demand.keys="
+        let small = try Tool.shell(gate + "20k", in: scratch.url)
+        #expect(small.status == 0, "\(small)")
+        let full = try Tool.shell(gate + "20M", in: scratch.url)
+        #expect(full.status == 3 && full.output.contains("memory limit"), "\(full)")
+    }
+
     @Test("The screen and the patch have the same sizes, and they last")
     func patch() throws {
         let scratch = try Scratch()

@@ -73,6 +73,22 @@ struct PatchFolderTests {
         #expect(result.output.contains("kubectl -n shop patch statefulset/redis "))
     }
 
+    @Test("A chart that was rendered without a release name gets no command with a made-up name")
+    func unknownRelease() throws {
+        let rendered = Self.release(isKnown: true).replacing(
+            ", annotations: {meta.helm.sh/release-name: carts}", with: ""
+        )
+        .replacing(/, uid: [ab]/, with: "").replacing(
+            "{name: redis, namespace", with: "{name: release-name-redis, namespace")
+        let result = try run(
+            """
+            rehearse run all.yaml \(Self.hook)
+            echo | RELEASE=carts CHART=repo/cache sh fix/commands.sh | grep -c -- --release; cat calls
+            """, files: ["all.yaml": rendered])
+        #expect(
+            result.output.hasPrefix("1\nhelm upgrade carts ") && !result.output.contains("release-name"), "\(result)")
+    }
+
     @Test("helm gets the release, version, namespace and context that were read, and keeps the old values")
     func helmArguments() throws {
         let result = try run(

@@ -73,6 +73,7 @@ struct RecorderTimeTests {
         }
         #expect(isAtRest(stirredAt: 1, isCertain: true, after: 4))
         #expect(isAtRest(stirredAt: 10, isCertain: false, after: 4))
+        #expect(isAtRest(stirredAt: 15, isCertain: false, after: 0))
         #expect(!isAtRest(stirredAt: 20, isCertain: true, after: 119))
         #expect([6, 60, 100, 300].map(options.interval) == [50, 90, 250, 1000].map { Duration.milliseconds($0) })
     }

@@ -67,10 +67,11 @@ struct CapacityHeadline {
     private var basis: String {
         let isGuess = demand.provenance.contains { $0.path == "keys" && $0.isGuess }
         let values = demand.provenance.first { $0.path == "values" && $0.source == "default" }
+        let statesGrowth = [demand.keys, demand.reads, demand.writes].contains { $0.growth != .none }
         let guesses = [
             isGuess ? "\(Phrase.amount(demand.keys.value)) keys" : nil, values?.value,
             demand.writes.value == 0 ? "no writes" : nil,
-            months > 0 && !demand.grows ? "no growth (--set demand.growth=5%/month states one)" : nil,
+            months > 0 && !statesGrowth ? "no growth (--set demand.growth=5%/month states one)" : nil,
         ].compactMap(\.self)
         return guesses.isEmpty ? "" : " Assumed: \(guesses.joined(separator: "; "))."
     }

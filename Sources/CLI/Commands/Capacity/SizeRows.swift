@@ -56,7 +56,8 @@ struct SizeRows {
         case (.otherSizes, _): "for the larger backlog and buffer"
         case (.advice, .shards): "limits the size of a server"
         case (.advice, _): "advised: \(purpose(of: size.resource))"
-        case (nil, .memoryLimit) where size.lacksMargin: "enough, but without the usual margin"
+        case (nil, .memoryLimit) where size.lacksMargin, (nil, .workerMemory) where size.lacksMargin:
+            "enough, but without the usual margin"
         case (nil, .replicaBuffer) where size.today != model.directives.replicaBufferHard:
             "the soft limit, for a full resync"
         case (nil, _): purpose(of: size.resource)
@@ -75,7 +76,10 @@ struct SizeRows {
         case .volume: model.model.conf.appendOnly ? "the peak of an AOF rewrite" : "two snapshots"
         case .shards: "one thread each"
         case .workers: "for \(Phrase.count(sizing.servers, server))"
-        case .workerMemory: isBare ? crowd : "\(crowd), also with a worker lost"
+        case .workerMemory where isBare: crowd
+        case .workerMemory where model.site.servers.contains(where: \.refuges.isEmpty):
+            "\(crowd); lost pods may stay Pending"
+        case .workerMemory: "\(crowd), also with a worker lost"
         case .workerCores: "\(crowd) and a snapshot"
         case .workerDisk: crowd
         }

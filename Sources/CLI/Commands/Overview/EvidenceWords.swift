@@ -52,7 +52,7 @@ struct EvidenceWords {
         case .moreRuns: "on which side of the limit the downtime's p99 is"
         case .settings: "the servers' settings"
         case .replicaSync: "whether the replicas are in sync"
-        case .writeHealth: "whether a server is over its maxmemory or can't save"
+        case .writeHealth: "whether a server is out of memory or can't save"
         case .slotMigrations: "whether a slot is being migrated"
         case .separateHosts: "whether each address is a separate host"
         case .clusterOperator:

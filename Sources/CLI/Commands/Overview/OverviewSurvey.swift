@@ -64,7 +64,7 @@ struct OverviewSurvey {
             "overview", arguments: options.system.paths, loaded: loaded, scenario: nil, settings: overrides)
         return options.study(total: expectedRuns(size)) { effort in
             var report = OverviewReport(
-                loaded: loaded, name: name, envelope: envelope, growth: limits.min { $0.factor < $1.factor },
+                loaded: loaded, name: name, envelope: envelope, growth: limits.mostUrgent,
                 study: OverviewStudy(Assessment(state, effort)))
             report.isComplete = (try? complete(&report, overrides)) != nil
             return report

@@ -10,15 +10,26 @@ extension LoadedModel {
             of: CapacityModel(model, directives: directives, volumeBytes: dataVolumeBytes, demand: demand))
     }
 
-    /// A workload that does not fit into `maxmemory` contradicts the assumption that the servers accept writes.
+    /// A workload that does not fit into `maxmemory` or the memory limit contradicts the assumption that the servers
+    /// accept writes.
     var modelWithWorkload: SystemModel {
-        guard (try? sizingDirectives())?.maxMemoryPolicy == "noeviction",
-            capacityLimits.contains(where: { $0.limit.name == "memory.maxmemory" && $0.factor < 1 })
-        else { return model }
+        let exceeded = capacityLimits.filter(\.isExceeded).map(\.limit.name)
+        let refusesWrites = (try? sizingDirectives())?.maxMemoryPolicy == "noeviction"
+        // A server that evicts keys stays at its maxmemory, and `check` compares that with the limit.
+        let isFull = exceeded.contains("memory.maxmemory") ? refusesWrites : exceeded.contains("memory.limit")
+        guard isFull else { return model }
         var model = model
         for server in 0..<model.shape.nodes where model.servers[server].writeRefusal.origin == .assumed {
             model.servers[server].writeRefusal.origin = .unknown
         }
         return model
+    }
+}
+
+extension [LimitForecast] {
+    /// An enforced limit that is already exceeded, or else the nearest one.
+    var mostUrgent: LimitForecast? {
+        let nearest = sorted { $0.factor < $1.factor }
+        return nearest.first { $0.isExceeded && $0.limit.kind == .hard } ?? nearest.first
     }
 }

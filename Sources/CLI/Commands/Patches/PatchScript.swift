@@ -8,6 +8,8 @@ import Wording
 
 /// The commands.sh of a patch: the steps of each fix, and the commands that apply the files.
 struct PatchScript {
+    private typealias Section = (title: String, steps: [Step])
+
     private let proposals: [Proposal]
     private let files: ChangedFiles
     private let layout: PatchLayout
@@ -25,7 +27,19 @@ struct PatchScript {
         var script = StepScript(loaded.model)
         (script.namespace, script.kubectlOptions) = (namespace, Self.contextOptions(named: "--context"))
         script.asksForNamespace = loaded.isKustomized && !loaded.hasDump
-        return script.text(of: sections)
+        return script.text(of: withoutMadeUpNames(sections).map { StepScript.Section($0.title, $0.steps) })
+    }
+
+    /// Without a release name, Helm renders the objects under made-up names, which no command may use.
+    private func withoutMadeUpNames(_ sections: [Section]) -> [Section] {
+        guard case .chart = files.owner, chart?.release == nil, !loaded.hasDump else { return sections }
+        func isUsable(_ step: Step) -> Bool { !step.script.contains { $0.contains("release-name-") } }
+        guard !sections.allSatisfy({ $0.steps.allSatisfy(isUsable) }) else { return sections }
+        let warning = Step.manual(
+            "this script leaves out the steps that name pods or workloads, because their names depend on the release: "
+                + "to get them, stop here and run rehearse again with the release's name (--release)")
+        return [("The release's name is unknown", [warning])]
+            + sections.map { ($0.title, $0.steps.filter(isUsable)) }
     }
 
     /// Manifests without a namespace go where the user's context puts them.
@@ -45,9 +59,9 @@ struct PatchScript {
     }
 
     /// Steps name today's masters, and a rollout may change these. So the files come last, unless a step needs them.
-    private var sections: [StepScript.Section] {
+    private var sections: [Section] {
         let isOfOperator = if case .resource = files.owner { true } else { false }
-        var sections: [StepScript.Section] = []
+        var sections: [Section] = []
         var isApplied = false
         for proposal in proposals {
             var steps: [Step] = []
@@ -59,10 +73,10 @@ struct PatchScript {
                 if !isApplied { steps += application(reaching: proposal) }
                 isApplied = true
             }
-            sections.append(.init(proposal.title, steps))
+            sections.append((proposal.title, steps))
         }
         guard !isApplied, let last = proposals.last else { return sections }
-        return sections + [.init("Apply the changed files", application(reaching: last))]
+        return sections + [("Apply the changed files", application(reaching: last))]
     }
 
     // MARK: Applying the files
