@@ -30,7 +30,7 @@ package struct ServerSizes: Sendable, Equatable {
 
     /// Forks and full resyncs may take this many times as long as forecast. A stated speed halves if the child shares
     /// a core. The default speed is for a whole core, but a busy worker gives a pod only its CPU request, which may be
-    /// a tenth of one.
+    /// as low as 100m.
     private static func slowdown(_ server: Demand.Server) -> Double {
         server.snapshotRate == Demand.Server().snapshotRate ? 10 : 2
     }
