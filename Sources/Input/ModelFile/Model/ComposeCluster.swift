@@ -49,14 +49,17 @@ struct ComposeCluster {
         guard let first = servers.first else {
             return Diagnostic(
                 at: root.place, "a docker-compose file without a cluster", "none of its services runs Redis or Valkey",
-                instead: "name the file whose services are the cluster, or pipe in what redis-cli cluster nodes prints")
+                instead:
+                    "pass the file that defines the cluster's services, or pipe in the output of redis-cli "
+                    + "cluster nodes"
+            )
         }
         if topology == .standalone, let unseen = servers.first(where: { $0.isInClusterMode == nil }) {
             return Diagnostic(
                 at: unseen.node.place, "a docker-compose file that shows no cluster",
-                "the configuration of \(PrintableText.line(of: unseen.name)) is not beside it, and nothing else "
+                "the configuration of \(PrintableText.line(of: unseen.name)) is not next to it, and nothing else "
                     + "suggests cluster mode",
-                instead: "put the mounted redis.conf beside it, or pipe in what redis-cli cluster nodes prints")
+                instead: "put the mounted redis.conf next to it, or pipe in the output of redis-cli cluster nodes")
         }
         return topology.refusal(
             of: "service \(first.name)", servers: servers.reduce(0) { $0 + $1.count }, at: first.node.place,
@@ -116,11 +119,12 @@ struct ComposeCluster {
         for server in servers.dropFirst() {
             let own = options(of: server)
             guard let other = own.first(where: { one in !first.contains { $0 == one } }) else { continue }
-            let known = first.first { $0.name == other.name }?.value ?? "nothing of it"
+            let known = first.first { $0.name == other.name }?.value ?? "no such directive"
             return Diagnostic(
                 at: server.node.place, "\(other.name) \(other.value) of \(PrintableText.line(of: server.name))",
-                "\(PrintableText.line(of: servers[0].name)) has \(known), and one configuration counts for all servers",
-                instead: "write the same for each")
+                "\(PrintableText.line(of: servers[0].name)) has \(known), and all servers are simulated with one "
+                    + "configuration",
+                instead: "use the same value for all services")
         }
         return nil
     }
@@ -157,11 +161,11 @@ struct ComposeCluster {
             }
             let own = server.configuration
             if let file = line.file, own == nil {
-                return "\(YAMLNode.shortened(file)) of \(name) is not beside \(path)"
+                return "\(YAMLNode.shortened(file)) of \(name) is not next to \(path)"
             }
             let isAlike = own.flatMap { own in first.map { $0.difference(own) == nil } } ?? (own == nil && first == nil)
             guard isAlike, options(of: server).count == options(of: servers[0]).count else {
-                return "\(name) has another configuration than \(PrintableText.line(of: servers[0].name))"
+                return "\(name) is configured differently from \(PrintableText.line(of: servers[0].name))"
             }
         }
         return nil

@@ -28,33 +28,34 @@ struct EngineChoice {
             guard stranger.origin != nil else {
                 log.error(
                     at: place, image,
-                    "\(stranger.name) has neither the cluster bus nor the elections of Redis Cluster, and nothing that "
-                        + "is said here would hold for it",
+                    "\(stranger.name) has neither the cluster bus nor the elections of Redis Cluster, so the forecasts "
+                        + "would not apply to it",
                     instead: "name the StatefulSet that runs Redis or Valkey: redis: {statefulSet: NAME} under spec in "
                         + "environment.yaml")
                 return
             }
             notes.warn(
                 at: place, image,
-                "\(stranger.name) is another product: it is simulated as \(engine.rawValue), from which it was forked",
-                instead: "compare forecasts with what your servers do")
+                "\(stranger.name) is a different product: it is simulated as \(engine.rawValue), from which it "
+                    + "was forked",
+                instead: "validate the forecasts against your servers")
         } else if let (version, source) = server.told {
             guard !isExact else {
-                let releases = engine.version.lastRelease == nil ? "" : ", the rules of releases up to that one"
-                notes.assume("engine", "\(engine.rawValue)\(releases), as \(PrintableText.line(of: source)) says")
+                let releases = engine.version.lastRelease == nil ? "" : ", which covers releases up to that one"
+                notes.assume("engine", "\(engine.rawValue)\(releases), according to \(PrintableText.line(of: source))")
                 return
             }
             notes.warn(
                 at: place, image,
                 "\(server.product.spoken) \(version) is not modelled: it is simulated as "
-                    + "\(engine.rawValue), the nearest to the image's \(version)",
-                instead: "write engine: under spec in environment.yaml if another is nearer")
+                    + "\(engine.rawValue), the closest to the image's \(version)",
+                instead: "write engine: under spec in environment.yaml if another engine is closer")
         } else {
             notes.warn(
                 at: place, image,
-                "it names no version: it is simulated as \(engine.rawValue), the newest \(server.product.spoken) that "
-                    + "is modelled",
-                instead: "write the version that runs as its tag, or engine: under spec in environment.yaml")
+                "it has no version tag: it is simulated as \(engine.rawValue), the newest "
+                    + "\(server.product.spoken) that is modelled",
+                instead: "put the running version in the tag, or write engine: under spec in environment.yaml")
         }
     }
 }

@@ -19,7 +19,9 @@ extension KubernetesModelReader {
         let waiting = down.pods.filter { $0.why == "Pending" }.map(\.number)
         let missing = nodes.indices.filter { nodes[$0] == nil && !waiting.contains($0) }
         if !missing.isEmpty, file.isResized {
-            return notes.assume("placement", "what the files say is for another size; the scheduler places the pods")
+            return notes.assume(
+                "placement", "the placement in the files is for a different cluster size; the scheduler places the pods"
+            )
         }
         if let first = missing.first, let pin = file.placement.first {
             return log.error(
@@ -60,9 +62,9 @@ extension KubernetesModelReader {
         let actual = YAMLNode.shortened(listedNode(ofPod: first, of: roster) ?? "")
         notes.warn(
             at: pin.place,
-            "the Pod objects have another placement: \(roster.name(of: first)) is on \(actual)"
+            "the Pod objects show a different placement: \(roster.name(of: first)) is on \(actual)"
                 + (moved.count > 1 ? ", and \(moved.count - 1) more differ" : ""),
-            "the answer is for pods that run as kubernetes.placement says, not for the cluster as it is",
+            "the results are for kubernetes.placement, not for the cluster's current placement",
             instead: "delete kubernetes.placement, unless you want to try that placement")
         return Set(moved)
     }

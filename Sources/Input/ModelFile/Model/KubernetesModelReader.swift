@@ -160,9 +160,9 @@ struct KubernetesModelReader {
             notes.findings.append(
                 Finding(
                     .problem, "statefulset/\(pods.set.name)",
-                    "its scripts delete \(data.identityPath), which holds a server's identity, before each start: the "
-                        + "server comes back with a new id, and its shard stays one server short",
-                    advice: "leave the file alone", isFundamental: true))
+                    "its scripts delete \(data.identityPath), which holds a server's node ID, before each start: the "
+                        + "server comes back with a new ID, and its shard stays one server short",
+                    advice: "don't delete the file", isFundamental: true))
             return files
         }
     }
@@ -170,10 +170,11 @@ struct KubernetesModelReader {
     /// Determines the manifests' namespace and the workloads of the server pods.
     private mutating func settleObjects() {
         if let namespace = manifests.findNamespace() {
-            notes.assume("namespaces", "objects without one are in \(namespace), where their pods are")
+            notes.assume("namespaces", "objects without a namespace are assumed to be in \(namespace), like their pods")
         }
         for owner in manifests.takeInServers(named: file.statefulSets.map(\.name)) {
-            notes.assume("pods", "\(owner), which makes them, is not among the manifests: it is inferred from the pods")
+            notes.assume(
+                "pods", "\(owner), which creates them, is not among the manifests: it is inferred from the pods")
         }
     }
 
@@ -183,7 +184,7 @@ struct KubernetesModelReader {
             let written = manifests.objects.statefulSets.first { ($0.namespace, $0.name) == (set.namespace, set.name) }
             guard let written, written.replicas != set.replicas else { return nil }
             return Diagnostic(
-                at: place(of: set), "a starter for \(set.replicas) pods of \([set].spoken)",
+                at: place(of: set), "a starter file for \(set.replicas) pods of \([set].spoken)",
                 "it has \(written.replicas) replicas, and the two would contradict each other",
                 instead: "write replicas: \(set.replicas) here first, or leave the size out of --set")
         }
@@ -203,8 +204,9 @@ struct KubernetesModelReader {
         if objects.namespaces.isEmpty, templates.contains(where: \.needsNamespaces) {
             notes.assume(
                 "namespaces",
-                "no Namespace object gives their labels, by which affinity selects them: they have none "
-                    + "but their names; kubectl get ns -o yaml prints them")
+                "affinity selects namespaces by label, but there is no Namespace object: each is assumed to have only "
+                    + "its name label; add the output of kubectl get ns -o yaml"
+            )
         }
         let implied = ImpliedClasses(manifests)
         let named = Set(templates.flatMap(\.claimNames))
@@ -245,7 +247,7 @@ struct KubernetesModelReader {
         notes.findings.append(
             Finding(
                 .note, "nodes",
-                "what \(names) can hold is not among the manifests: assumed to be enough "
+                "the capacity of \(names) is not in the manifests: assumed to be enough "
                     + "for all pods",
                 advice: "run \(command("nodes", "nodes")), or add status: {allocatable: {cpu: \"2\", memory: 4Gi}}"))
     }
@@ -266,7 +268,7 @@ struct KubernetesModelReader {
         else { return }
         for index in silent { objects.nodes[index].allocatable.others[storage] = .max }
         let names = silent.count == 1 ? objects.nodes[first].name : "\(silent.count) nodes"
-        notes.assume("nodes", "enough ephemeral-storage for all pods on \(names), whose status does not name it")
+        notes.assume("nodes", "enough ephemeral-storage for all pods on \(names), whose status does not report it")
     }
 
     func place(of set: StatefulSet) -> Place {
@@ -288,13 +290,14 @@ struct KubernetesModelReader {
         guard sets.count > 1 else {
             notes.assume(
                 sets.reference,
-                "it runs Redis; redis: {statefulSet: NAME} in environment.yaml chooses another")
+                "it runs Redis; redis: {statefulSet: NAME} in environment.yaml selects a different one")
             return
         }
         notes.assume(
             sets.reference,
             "they run one cluster: \(choice.family(of: sets[0])?.tie ?? ""); redis: {statefulSet: NAME}, or a list, in "
-                + "environment.yaml chooses others")
+                + "environment.yaml selects different ones"
+        )
     }
 
     /// Warns if only part of a cluster is selected: masters would lack replicas, or replicas would count as masters.
@@ -302,7 +305,7 @@ struct KubernetesModelReader {
         guard let family = choice.family(of: sets[0]), !family.sets.allSatisfy(sets.contains) else { return }
         let names = family.sets.map(\.name).joined(separator: ", ")
         notes.warn(
-            at: file.statefulSets[0].place, "a part of the \(family.sets.spoken)",
+            at: file.statefulSets[0].place, "only some of the \(family.sets.spoken)",
             "they look like one cluster: \(family.tie)",
             instead: "write statefulSet: [\(names)], or leave it out")
     }
@@ -332,7 +335,7 @@ struct KubernetesModelReader {
         }
         if let storage = file.storage {
             log.error(
-                at: storage.place, "storage in a model with manifests", "the volumes are those of the manifests",
+                at: storage.place, "storage in a model with manifests", "the manifests define the volumes",
                 instead: "delete the line")
         }
         if let directive = file.directives.first {
@@ -351,12 +354,12 @@ struct KubernetesModelReader {
     private mutating func version() -> KubernetesVersion {
         if let given = file.kubernetesVersion { return given.value }
         guard let release else {
-            notes.assume("kubernetes", "the current release (no node says its version)")
+            notes.assume("kubernetes", "the current release (no node reports its version)")
             return .current
         }
         if release != KubernetesRelease(major: 1, minor: 17) {
             let rules = release.rules == .v117 ? "v1.17" : "the current release"
-            notes.assume("kubernetes", "the rules of \(rules), for \(release) as the nodes report it")
+            notes.assume("kubernetes", "the rules of \(rules), because the nodes report \(release)")
         }
         return release.rules
     }

@@ -38,7 +38,7 @@ extension LoadedModel {
         {
             return Diagnostic(
                 at: place, "no scenario \"\(name)\"",
-                "without manifests, machines are called hosts",
+                "without manifests, workers are called hosts",
                 instead: "run \(name.replacing("worker", with: "host"))")
         }
         guard BuiltInScenarios.namesOfPlaces.contains(name) else { return nil }
@@ -46,13 +46,13 @@ extension LoadedModel {
         guard case .processes(let deployment) = model.deployment else {
             return Diagnostic(
                 at: place, "no scenario \"\(name)\"",
-                "the scheduler places the pods, and no label tells its nodes' \(kinds) apart",
+                "the scheduler places the pods, and no label distinguishes the nodes' \(kinds)",
                 instead: "label the Nodes in kubernetes/ with topology.kubernetes.io/\(kinds.dropLast())")
         }
         let why =
             switch deployment.places.count(where: { $0.kind == kinds.dropLast() }) {
             case 0: "the files don't say in which \(kinds) the servers run"
-            case 1: "there is one, with all servers"
+            case 1: "there is only one, and it holds all servers"
             default: "each of the \(kinds) has one server"
             }
         return Diagnostic(

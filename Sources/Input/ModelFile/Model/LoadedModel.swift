@@ -104,8 +104,8 @@ package struct LoadedModel: Sendable {
             throw ModelError([
                 unsuited(name)
                     ?? Diagnostic(
-                        at: place, "no scenario, and no file, \"\(YAMLNode.shortened(name))\"",
-                        "there are \(scenarioNames.joined(separator: ", "))",
+                        at: place, "no scenario or file named \"\(YAMLNode.shortened(name))\"",
+                        "the scenarios are \(scenarioNames.joined(separator: ", "))",
                         instead: Suggestion.nearest(to: name, among: scenarioNames).map { "did you mean \"\($0)\"?" }
                             ?? "write one of these")
             ])

@@ -20,8 +20,8 @@ enum LooseConfiguration {
             return [
                 Diagnostic(
                     at: given.place, "\(given.name) \(written) is ignored",
-                    "the servers' own configuration counts, which has \(counting)",
-                    instead: "name this file too if it is the one that counts")
+                    "the servers' own configuration takes precedence, and it has \(counting)",
+                    instead: "to use this file instead, pass it on the command line too")
             ]
         }
         return []

@@ -76,7 +76,7 @@ struct ModelDirectory {
         let folder = firstFile.map { file in file.lastIndex(of: "/").map { String(file[...$0]) } ?? "" }
         let candidates = (names + names.map { "more-\($0)" }).map { "\(folder ?? manifestRoot + "/")\($0).yaml" }
         let path = candidates.first { !SourceFile.exists($0) } ?? "another.yaml"
-        return "> \(ShellArgument.quoted(path))" + (folder == nil ? "" : ", and name that file as well")
+        return "> \(ShellArgument.quoted(path))" + (folder == nil ? "" : ", and pass that file as well")
     }
 
     /// Creates an empty model, to which the files are added one by one.
@@ -139,7 +139,7 @@ struct ModelDirectory {
         guard let first = present.first else { return nil }
         if present.count > 1 {
             log.error(
-                at: .start(of: present[1]), "a second environment", "\(first) is there already",
+                at: .start(of: present[1]), "a second environment", "\(first) already exists",
                 instead: "keep one of them")
         }
         let documents = documents(at: first, log)
@@ -184,7 +184,7 @@ struct ModelDirectory {
         if size <= Self.sizeLimit { return true }
         log.error(
             at: .start(of: file), "more than \(Self.sizeLimit >> 20) MiB up to this file",
-            "a model's files are small texts", instead: "keep only the objects that Redis needs")
+            "that is the size limit for a model's files", instead: "keep only the objects that Redis needs")
         return false
     }
 
@@ -203,7 +203,7 @@ struct ModelDirectory {
             if let twin = scenarios.first(where: { $0.name == scenario }) {
                 log.error(
                     at: .start(of: "\(directory)/\(name)"), "a second scenario \(YAMLNode.shortened(scenario))",
-                    "\(twin.path) has that name already", instead: "rename one of the two files")
+                    "\(twin.path) already has that name", instead: "rename one of the two files")
             }
             scenarios.append(ScenarioFile(name: scenario, path: "\(directory)/\(name)"))
         }

@@ -32,7 +32,7 @@ enum ModelLimits {
         if count <= machines { return true }
         log.error(
             at: place, "\(count) \(noun)", "at most \(machines) are modelled",
-            instead: "keep those on which Redis may run")
+            instead: "keep only those on which Redis can run")
         return false
     }
 }

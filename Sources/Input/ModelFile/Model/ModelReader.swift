@@ -55,8 +55,8 @@ package enum ModelReader {
             throw ModelError([
                 Diagnostic(
                     at: directory.place, "no model",
-                    "there are neither manifests nor environment.yaml nor CLUSTER NODES",
-                    instead: "put there what kubectl get -o yaml prints, or redis-cli cluster nodes")
+                    "there are no manifests, no environment.yaml and no CLUSTER NODES output",
+                    instead: "add the output of kubectl get -o yaml or of redis-cli cluster nodes")
             ])
         }
         let file = EnvironmentFile(environment, log: log)
@@ -144,7 +144,7 @@ package enum ModelReader {
         var notes = reader.manifests.remarks
         if directory.environment == nil {
             notes.assume(
-                "environment.yaml", "there is none; rehearse check \(directory.path) --starter prints one to begin with"
+                "environment.yaml", "there is none; rehearse check \(directory.path) --starter prints a starter file"
             )
         }
         notes += reader.notes

@@ -18,8 +18,8 @@ extension ModelDirectory {
         guard directories.count < 2 else {
             throw ModelError([
                 Diagnostic(
-                    at: .start(of: directories[1]), "a second directory", "\(directories[0]) is one model already",
-                    instead: "name one directory, and files beside it")
+                    at: .start(of: directories[1]), "a second directory", "\(directories[0]) is already a model",
+                    instead: "pass only one directory, plus any extra files")
             ])
         }
         var model = directories.first.map { ModelDirectory($0, log: log) } ?? ModelDirectory(of: paths)
@@ -79,8 +79,8 @@ extension ModelDirectory {
                 throw ModelError([
                     Diagnostic(
                         at: .start(of: path), "no such file or directory",
-                        "a model is a directory, or files such as kubectl get and CLUSTER NODES print",
-                        instead: "name one, such as models/two-nodes-six-pods, or - for what is piped in")
+                        "a model is a directory, or files with the output of kubectl get or CLUSTER NODES",
+                        instead: "pass one, such as models/two-nodes-six-pods, or - for standard input")
                 ])
             }
         }
@@ -92,8 +92,9 @@ extension ModelDirectory {
         if PastedListing.isOne(file), object == nil || !PastedListing.isWithinText(file) {
             if let line = object {
                 log.error(
-                    at: .file(file.path, line: line + 1, column: 1), "Kubernetes objects beside CLUSTER NODES",
-                    "one text holds one of them", instead: "save each to a file, and name both: rehearse run FILE FILE")
+                    at: .file(file.path, line: line + 1, column: 1), "Kubernetes objects mixed with CLUSTER NODES",
+                    "a file can hold only one of the two",
+                    instead: "save each to a file, and pass both: rehearse run FILE FILE")
             }
             listings.add(file, file.path, .named)
             // CLUSTER NODES and other input may arrive through one pipe.
@@ -130,7 +131,7 @@ extension ModelDirectory {
             return log.error(
                 at: kind.place, "\(kind.spoken) as kind",
                 "a model has an Environment, a Demand, Scenarios and ServerReports",
-                instead: "write one of these; an Experiment is what rehearse sweep takes")
+                instead: "write one of these; pass an Experiment to rehearse sweep")
         }
         let objects = others.filter(Self.isObject)
         if !objects.isEmpty {
@@ -143,8 +144,7 @@ extension ModelDirectory {
         }
         log.error(
             at: .start(of: file.path), documents.isEmpty ? "an empty file" : "a file of an unknown kind",
-            "a model is made of Kubernetes objects, of what CLUSTER NODES prints, of redis.conf, or of files of "
-                + "Rehearse's own",
+            "a model consists of Kubernetes objects, CLUSTER NODES output, redis.conf, or Rehearse's own files",
             instead:
                 "pipe one in: redis-cli cluster nodes | rehearse run -, or "
                 + "kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb -o yaml | rehearse run -"

@@ -45,13 +45,13 @@ struct ProcessModelReader {
         let size = file.masters ?? file.replicasPerMaster
         guard ModelLimits.admit(shape, at: size?.place ?? file.place, log) else { return nil }
         if !file.engineIsGiven { notes.assume("engine", file.engine.rawValue) }
-        if file.storage == nil { notes.assume("storage", "each process has a local disk") }
+        if file.storage == nil { notes.assume("storage", "each server has a local disk") }
         if file.saysPlaces {
             guard let laidOut = laidOut(shape) else { return nil }
             return file.paired(shape, log).map { (laidOut, $0) }
         }
         if file.hosts.isEmpty, directory.listing == nil {
-            notes.assume("hosts", "all processes run on one host, named host")
+            notes.assume("hosts", "all servers run on one host, named host")
         }
         guard let placement = placement(shape) else { return nil }
         var deployment = ProcessDeployment(
@@ -64,7 +64,7 @@ struct ProcessModelReader {
 
     private mutating func read(_ listing: ClusterListing) -> (deployment: ProcessDeployment, shape: ClusterShape)? {
         var deployment = listing.deployment
-        notes.assume("cluster", "\(listing.shape.spoken), as CLUSTER NODES says", at: listing.place)
+        notes.assume("cluster", "\(listing.shape.spoken), according to CLUSTER NODES", at: listing.place)
         notes += listing.notes
         for member in listing.members.indices {
             listing.describe(member, in: &servers[member])
@@ -75,13 +75,13 @@ struct ProcessModelReader {
         warnOfWhatIsOpen(listing)
         if file.hosts.isEmpty {
             resolvePlacement(byAddressesOf: listing)
-            notes.assume("hosts", "each address is a host of its own: \(Self.few(deployment.hosts))")
+            notes.assume("hosts", "each address is a separate host: \(Self.few(deployment.hosts))")
         }
         if !file.engineIsGiven { notes.assume("engine", file.engine.rawValue) }
         if let storage = file.storage?.value {
             deployment.storage = storage
         } else {
-            notes.assume("storage", "each process has a local disk")
+            notes.assume("storage", "each server has a local disk")
         }
         if !file.hosts.isEmpty {
             deployment.hosts = file.hosts.map(\.name)
@@ -95,8 +95,8 @@ struct ProcessModelReader {
             (deployment.placement, deployment.places) = (laidOut.placement, laidOut.places)
             evidence.placement = .unknown
             notes.warn(
-                at: listing.place, "the listed servers are spread over zones by a rule",
-                "their real zones are unknown", instead: "name each address under hosts, with its zone")
+                at: listing.place, "the listed servers are assigned to zones automatically",
+                "their real zones are unknown", instead: "list each address under hosts, with its zone")
         }
         for host in file.hosts { deployment.resources[host.name] = host.resources }
         return (deployment, listing.shape)
@@ -111,11 +111,12 @@ struct ProcessModelReader {
         guard evidence.placement == .unknown else { return }
         evidence.workers = .unknown
         notes.warn(
-            at: listing.place, "these addresses look like those of pods",
+            at: listing.place, "these addresses look like pod IPs",
             "CLUSTER NODES does not show which pods share a worker",
             instead:
-                "run kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb -n NAMESPACE -o yaml > cluster.yaml, and name "
-                + "that file too; if each address is a host, add --set cluster.addresses=hosts")
+                "run kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb -n NAMESPACE -o yaml > cluster.yaml, and pass "
+                + "that file too; if each address is a host, add --set cluster.addresses=hosts"
+        )
     }
 
     /// The evidence for a cluster that environment.yaml, a compose file or `--set` describes.
@@ -134,9 +135,9 @@ struct ProcessModelReader {
         notes.warn(
             at: listing.place, "the roles and flags of CLUSTER NODES are not used",
             structure.isHypothetical
-                ? "environment.yaml describes another cluster, which counts as healthy"
+                ? "environment.yaml describes a different cluster, which is assumed to be healthy"
                 : "environment.yaml contradicts them, so roles and health are unknown",
-            instead: "to ask about the cluster as it is, delete the cluster section, and the processes of hosts")
+            instead: "to simulate the cluster as it is, delete the cluster section and the processes under hosts")
         guard !structure.isHypothetical else { return }
         structure.listing = listing
         structure.doubts.append(.init(clause: "environment.yaml contradicts CLUSTER NODES"))
@@ -150,14 +151,15 @@ struct ProcessModelReader {
         if !file.engineIsGiven {
             notes.warn(
                 at: listing.place, "the servers are assumed to be \(file.engine.rawValue)",
-                "CLUSTER NODES does not say it", instead: "write --set engine=..., as INFO server has it")
+                "CLUSTER NODES does not show the version",
+                instead: "write --set engine=... with the version from INFO server")
         }
         // If a redis.conf omits the directive, the default applies.
         if directory.redisConf == nil, !conf.given.contains(where: { $0.name == "cluster-node-timeout" }) {
             notes.warn(
                 at: listing.place, "cluster-node-timeout is assumed to be \(conf.conf.nodeTimeout) ms",
-                "CLUSTER NODES does not say it, and every failover waits for it",
-                instead: "write --set cluster-node-timeout=..., as CONFIG GET has it, or add redis.conf")
+                "CLUSTER NODES does not show it, and every failover waits for it",
+                instead: "write --set cluster-node-timeout=... with the value from CONFIG GET, or add redis.conf")
         }
     }
 
@@ -170,7 +172,8 @@ struct ProcessModelReader {
     private mutating func laidOut(_ shape: ClusterShape) -> ProcessDeployment? {
         guard let layout = file.layout(shape, log) else { return nil }
         if !file.hosts.isEmpty || directory.listing != nil {
-            notes.assume("hosts", "those of the files are ignored: each server has one of its own in the zones")
+            notes.assume(
+                "hosts", "the hosts in the files are ignored: each server has its own host in one of the zones")
         }
         return layout.deployment(shape, file.storage?.value ?? .local)
     }
@@ -188,11 +191,11 @@ struct ProcessModelReader {
         if let version = file.kubernetesVersion {
             log.error(
                 at: version.place, "a Kubernetes version in a model without manifests",
-                "its processes run on bare hosts", instead: "leave it out, or add kubernetes/ with the manifests")
+                "its servers run directly on hosts", instead: "leave it out, or add kubernetes/ with the manifests")
         }
         if let pin = file.placement.first {
             log.error(
-                at: pin.place, "a placement of pods in a model without manifests", "its processes run on bare hosts",
+                at: pin.place, "a placement of pods in a model without manifests", "its servers run directly on hosts",
                 instead: "list processes under hosts, or add kubernetes/ with the manifests")
         }
     }
@@ -224,7 +227,7 @@ struct ProcessModelReader {
         conf.markUnread(clause)
         notes.warn(
             at: file.place, clause, "the servers' configuration is unknown",
-            instead: "name their redis.conf, or the output of CONFIG GET '*', on the command line")
+            instead: "pass their redis.conf, or the output of CONFIG GET '*', on the command line")
     }
 
     /// A host that is named after a listed address gets the servers at that address, unless it lists other servers.
@@ -242,15 +245,15 @@ struct ProcessModelReader {
             evidence.placement = .unknown
             notes.warn(
                 at: file.hosts[0].place, "the hosts are not named by the addresses in CLUSTER NODES",
-                "which server runs on which host is unknown, and a rule spreads them",
+                "each server's host is unknown, so the servers are spread automatically",
                 instead: "name the hosts \(Self.few(listed.hosts))")
         } else if splitsAddress || pairs.count != Set(placement).count && !file.hostsFollowNodeIDs {
             if splitsAddress, listed.hosts != [ListedAddresses.loopback] { evidence.placement = .unknown }
             notes.warn(
                 at: file.hosts[0].place, "hosts groups the servers differently from their addresses in CLUSTER NODES",
-                "the answer is for these hosts, and the numbers of processes change with each failover",
+                "the results are for these hosts, and the process numbers change with each failover",
                 instead:
-                    "to ask about the cluster as it is, name the hosts \(Self.few(listed.hosts)), without processes")
+                    "to simulate the cluster as it is, name the hosts \(Self.few(listed.hosts)), without processes")
         }
         return placement
     }
@@ -264,7 +267,10 @@ struct ProcessModelReader {
         let listed = hosts.flatMap { $0.processes ?? [] }
         if file.isResized, listed.sorted() != Array(0..<shape.nodes) {
             notes.assume(
-                "hosts", "their lists are for another size; masters spread evenly, each replica away from its master")
+                "hosts",
+                "their process lists are for a different cluster size; masters are spread evenly, and replicas avoid "
+                    + "their master's host"
+            )
             return HostPlacement.byRule(shape, hosts: hosts.count)
         }
         return HostPlacement.listed(hosts, shape, log)

@@ -111,11 +111,12 @@ extension ModelDirectory {
         guard let composed = composed.first, case .file(let path, _, _) = composed.environment.place else { return }
         if let difference = composed.difference { log.add(difference) }
         environments.add(composed.environment, path, .found)
-        notes.assume("hosts", "\(path) has its services as processes of one host")
+        notes.assume("hosts", "the services of \(path) all run on one host")
         if composed.hasMixedRestartPolicies {
             notes.warn(
                 at: composed.environment.place, "the servers have different restart policies",
-                "the weakest is simulated for all", instead: "write the same restart: for each")
+                "the weakest policy is simulated for all of them",
+                instead: "use the same restart: value for all services")
         }
         if let conf = composed.configurationPath { addConfiguration(at: conf, log) }
         compose = composed
@@ -128,12 +129,15 @@ extension ModelDirectory {
             passOver(other.path)
             guard winner.claim != .named else {
                 notes.assume(
-                    what, "\(relative(winner.path)) counts, since it is named, and not \(relative(other.path))")
+                    what,
+                    "\(relative(winner.path)) is used instead of \(relative(other.path)), because it is on the "
+                        + "command line"
+                )
                 continue
             }
             notes.warn(
                 at: .start(of: other.path), "a second \(what), which is ignored",
-                "\(relative(winner.path)) has the name that such a file has",
+                "\(relative(winner.path)) is used, because it has the standard file name",
                 instead: "to use it, pass it after the directory: rehearse run \(ShellArgument.quoted(path)) "
                     + ShellArgument.quoted(other.path))
         }
@@ -147,9 +151,9 @@ extension ModelDirectory {
         guard isNeeded else { return }
         log.error(
             at: place ?? .start(of: second), "a second \(what)",
-            "a model has one, and \(relative(first)) is it already",
+            "a model can have only one, and it already has \(relative(first))",
             instead: isFolder
-                ? "pass the one that counts after the directory, or move the other away" : "name one of the two files")
+                ? "pass the one to use after the directory, or move the other away" : "pass only one of the two files")
     }
 
     private mutating func settleListing(_ log: DiagnosticLog) {
@@ -179,7 +183,7 @@ extension ModelDirectory {
             let folder = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
             let target = path == SourceFile.standardInput ? "FOLDER" : ShellArgument.quoted(folder)
             log.error(
-                at: node.place, "a kustomization that is not rendered", "it changes the manifests that it names",
+                at: node.place, "a kustomization that is not rendered", "it modifies the manifests that it lists",
                 instead: "run kubectl kustomize \(target) | rehearse run -")
         }
     }

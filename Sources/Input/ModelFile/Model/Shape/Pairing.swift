@@ -65,8 +65,9 @@ extension EnvironmentFile {
             follows.masters.allSatisfy({ (0..<shape.masters).contains($0) })
         else {
             log.error(
-                at: follows.place, "follows names \(follows.masters.count) masters",
-                "each of the \(shape.nodes - shape.masters) replicas has one of the masters 0 to \(shape.masters - 1)",
+                at: follows.place, "follows lists \(follows.masters.count) masters",
+                "each of the \(shape.nodes - shape.masters) replicas needs one of the masters 0 to "
+                    + "\(shape.masters - 1)",
                 instead: "write \(shape.pairing)")
             return nil
         }

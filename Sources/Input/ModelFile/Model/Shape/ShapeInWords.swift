@@ -5,7 +5,7 @@ extension ClusterShape {
     var spoken: String {
         let leading = "\(masters) master\(masters == 1 ? "" : "s")"
         let following = nodes - masters
-        guard following == masters * replicasPerMaster else { return "\(leading) with \(following) replicas in all" }
+        guard following == masters * replicasPerMaster else { return "\(leading) with \(following) replicas in total" }
         return "\(leading) with \(replicasPerMaster) replica\(replicasPerMaster == 1 ? "" : "s") each"
     }
 }

@@ -66,7 +66,7 @@ struct ShapeReader {
         if file.isResized {
             guard let scaled = SetLayout.scaled(sets, to: plain) else {
                 log.error(
-                    at: given, "\(plain.spoken) in \(sets.count) StatefulSets", "nothing says which of these grow",
+                    at: given, "\(plain.spoken) in \(sets.count) StatefulSets", "it is unclear which of them to scale",
                     instead: "change them in kubernetes/")
                 return nil
             }
@@ -121,10 +121,11 @@ struct ShapeReader {
         if arbitrary == nil, !hasStaleAddresses, let owner = matched.ownerWithoutPod {
             return log.error(
                 at: listing.place, "\(listing.spoken(owner)) owns slots, and no pod has its address",
-                "an answer about these pods would leave its slots out",
+                "results for these pods would leave out its slots",
                 instead: listing.silentMasters.contains(owner)
-                    ? "it has failed, so these slots take no writes now: give them a master, then save both again"
-                    : "dump the pods of all servers, or ask about CLUSTER NODES alone")
+                    ? "it has failed, so these slots are down now: give them a master, then save the dump and CLUSTER "
+                        + "NODES again"
+                    : "dump the pods of all servers, or pass only CLUSTER NODES")
         }
         if let arbitrary { take(arbitrary) }
         guard !hasStaleAddresses else { return }
@@ -132,9 +133,9 @@ struct ShapeReader {
         notes.warn(
             at: listing.place, "CLUSTER NODES lists \(count == 0 ? "none" : "only \(count)") of the pods",
             arbitrary == nil
-                ? "it also has another number of servers, so the roles and the number of replicas are unknown"
-                : "its masters, replicas and flags count, but which pod is which server is unknown",
-            instead: "take both at the same time, with pods among what kubectl gets")
+                ? "it also has a different number of servers, so the roles and the number of replicas are unknown"
+                : "its masters, replicas and flags are used, but servers can't be matched to pods",
+            instead: "save the dump and CLUSTER NODES at the same time, and include pods in kubectl get")
     }
 
     private mutating func take(_ matched: ListedPods) {
@@ -209,9 +210,9 @@ struct ShapeReader {
     ) {
         let said = "\(count) pods are \(shape.spoken)"
         switch layout.basis {
-        case .roles(let words): return assume("\(said), as \(words) tell")
+        case .roles(let words): return assume("\(said), judging by \(words)")
         case .shards:
-            assume("\(said): each of the \(sets.count) StatefulSets is a shard, and its first pod the master")
+            assume("\(said): each of the \(sets.count) StatefulSets is a shard, and its first pod is the master")
             if sets.allSatisfy({ $0.name.contains("shard") }) { return }
         case .none:
             assume(said)
@@ -220,9 +221,9 @@ struct ShapeReader {
         }
         notes.warn(
             at: place, "\(count) pods are assumed to be \(shape.spoken)",
-            "nothing in the files says it",
+            "the files don't specify this",
             instead: "write cluster: {masters: \(shape.masters), replicasPerMaster: \(shape.replicasPerMaster)} "
-                + "under spec in environment.yaml, or other numbers there")
+                + "under spec in environment.yaml, with the real numbers")
     }
 
     // MARK: Pairing
@@ -234,9 +235,10 @@ struct ShapeReader {
         let roster = PodRoster(sets, order: created.order)
         let isStated = file.masters != nil && file.replicasPerMaster != nil
         if !isStated {
-            let unused = creation.isUnused ? ", which nothing here runs," : ""
+            let unused = creation.isUnused ? ", which nothing in the manifests runs" : ""
             assume(
-                "\(count) pods are \(created.shape.spoken), as \(creation.source)\(unused) says", at: creation.place)
+                "\(count) pods are \(created.shape.spoken), according to \(creation.source)\(unused)",
+                at: creation.place)
         }
         if sets.count == 1, zip(created.order, created.order.dropFirst()).contains(where: { $0.ordinal > $1.ordinal }) {
             let names = roster.names.enumerated().map { "\($0.offset) \($0.element)" }
@@ -247,15 +249,16 @@ struct ShapeReader {
             let stated = file.paired(created.shape, log)
             if let stated, listed != nil, stated.pairing != created.shape.pairing {
                 notes.warn(
-                    at: creation.place, "CLUSTER NODES has other pairs than cluster.follows in environment.yaml",
-                    "the simulation uses those of environment.yaml, and the roles count as unknown",
-                    instead: "delete follows there")
+                    at: creation.place,
+                    "CLUSTER NODES pairs replicas and masters differently from cluster.follows in environment.yaml",
+                    "the simulation uses the pairs in environment.yaml, and treats the roles as unknown",
+                    instead: "delete cluster.follows")
             }
             return stated.map { (roster, $0) }
         }
         sayPairs(
             created.shape, roster,
-            created.isOfOneStep ? "as redis-cli --cluster create does" : "as \(creation.source) says")
+            created.isOfOneStep ? "as redis-cli --cluster create does" : "according to \(creation.source)")
         return (roster, created.shape)
     }
 
@@ -267,23 +270,23 @@ struct ShapeReader {
         if !strangers.isEmpty, listed == nil {
             notes.warn(
                 at: creation.place, "nothing adds \(strangers.joined(separator: ", ")) to the cluster",
-                "they are assumed to be replicas of the masters that have the fewest",
+                "they are assumed to be replicas of the masters with the fewest replicas",
                 instead:
-                    "write masters and follows under spec.cluster in environment.yaml, as CLUSTER NODES has them")
+                    "write masters and follows under spec.cluster in environment.yaml to match CLUSTER NODES")
         }
         let shape = created.shape
         if shape.masters < 3, created.isOfOneStep {
             notes.warn(
                 at: creation.place, "a cluster of \(shape.spoken)",
-                "redis-cli creates none with less than three masters",
-                instead: "write fewer replicas, or have more pods")
+                "redis-cli needs at least 3 masters to create a cluster",
+                instead: "use fewer replicas per master, or add pods")
         }
         let alone = (0..<shape.masters).filter { !shape.hasReplicas($0) }
         if !alone.isEmpty, alone.count < shape.masters {
             notes.warn(
                 at: creation.place, "\(alone.map(roster.name).joined(separator: ", ")) without a replica",
-                "others have some: its slots are gone until it returns",
-                instead: "give each master one: --cluster-master-id chooses it")
+                "if such a master fails, its slots are down until it returns",
+                instead: "give each master a replica with --cluster-master-id")
         }
     }
 
@@ -295,7 +298,7 @@ struct ShapeReader {
         assume(
             "replicas follow masters \(custom): \(pairs.joined(separator: ", "))"
                 + "\(shape.nodes - shape.masters > 6 ? ", ..." : ""); if CLUSTER NODES says otherwise, write "
-                + "follows: \(shape.pairing.prefix(12)) under cluster, with each one's master")
+                + "follows: \(shape.pairing.prefix(12)) under cluster, with each replica's master")
     }
 
     /// Pairs replicas with masters if the manifests don't specify it.

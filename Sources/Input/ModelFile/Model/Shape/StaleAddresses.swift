@@ -31,7 +31,7 @@ struct StaleAddresses {
 
     func notes(_ cli: RedisCLI) -> Notes {
         let cause = "the pods have new addresses, and the servers still look for each other at the old ones"
-        let consequence = "the cluster takes no writes until they meet again"
+        let consequence = "the cluster is down until they reconnect"
         let remedy =
             "run: for pod in \(pods.dropFirst().map(ShellArgument.quoted).joined(separator: " ")); do kubectl exec -n "
             + "\(ShellArgument.quoted(set.namespace)) $pod -- \(cli.inContainer()) CLUSTER MEET "
