@@ -52,8 +52,8 @@ final class ManifestNotes {
             Diagnostic(
                 at: place, "an unknown field \(YAMLNode.shortened(path))",
                 isSameWord
-                    ? "Kubernetes field names are case-sensitive: it is ignored, and its rule with it"
-                    : "it is ignored, and its rule with it",
+                    ? "Kubernetes field names are case-sensitive: it is ignored, so its rule has no effect"
+                    : "it is ignored, so its rule has no effect",
                 instead: "did you mean \"\(meant)\"?"))
     }
 
@@ -74,7 +74,7 @@ final class ManifestNotes {
         all.warnings.append(
             Diagnostic(
                 at: place, "an object of kind \(YAMLNode.shortened(kind))",
-                "Kubernetes has no such kind, and is case-sensitive: the object is ignored",
+                "Kubernetes has no such kind (kinds are case-sensitive): the object is ignored",
                 instead: "write kind: \(meant)"))
     }
 }
@@ -99,7 +99,7 @@ final class ManifestFields {
     init?(_ node: YAMLNode, _ path: String, _ notes: ManifestNotes) {
         guard let entries = node.entries else {
             notes.log.error(
-                at: node.place, "\(path) is \(node.spoken)", "Kubernetes has a mapping here",
+                at: node.place, "\(path) is \(node.spoken)", "Kubernetes expects a mapping here",
                 instead: "write fields with their values under it")
             return nil
         }
@@ -150,7 +150,7 @@ final class ManifestFields {
     func elements(_ key: String) -> [YAMLNode] {
         guard let node = take(key) else { return [] }
         if let elements = node.elements { return elements }
-        refuse(node, key, "a list is needed", "write each item on a line of its own, after \"- \"")
+        refuse(node, key, "a list is needed", "write each item on its own line, after \"- \"")
         return []
     }
 
@@ -173,7 +173,7 @@ extension ManifestFields {
         if let text = text(key), !text.isEmpty { return text }
         if take(key) == nil {
             notes.log.error(
-                at: node.place, "\(path) has no \(key)", "everything refers to it by its name",
+                at: node.place, "\(path) has no \(key)", "other objects refer to it by name",
                 instead: "add \(key): NAME")
         }
         return ""
@@ -191,7 +191,7 @@ extension ManifestFields {
     func boolean(_ key: String) -> Bool {
         guard let node = take(key) else { return false }
         if let value = node.kubectlBoolean { return value }
-        refuse(node, key, "it is either true or false", "write true or false")
+        refuse(node, key, "a boolean is needed", "write true or false")
         return false
     }
 
@@ -200,7 +200,8 @@ extension ManifestFields {
         guard let node = take(key) else { return nil }
         if let value = node.kubectlInteger, range.contains(value) { return value }
         refuse(
-            node, key, "a whole number from \(range.lowerBound) to \(range.upperBound) is needed", "write such a number"
+            node, key, "a whole number from \(range.lowerBound) to \(range.upperBound) is needed",
+            "write a number in that range"
         )
         return nil
     }
@@ -233,7 +234,7 @@ extension ManifestFields {
         case .empty: "a quantity can't be empty"
         case .malformedNumber: "that is not a number"
         case .unknownSuffix(let suffix): "there is no suffix \"\(YAMLNode.shortened(suffix))\""
-        case .tooLarge: "that is more than any machine has"
+        case .tooLarge: "that quantity is too large"
         case .negative: "a quantity can't be negative"
         }
     }
@@ -245,7 +246,7 @@ extension ManifestFields {
         if let text = node.text, let value = Value(rawValue: text) { return value }
         let legal = Value.allCases.map(\.rawValue)
         refuse(
-            node, key, "Kubernetes knows \(legal.joined(separator: ", "))",
+            node, key, "Kubernetes accepts \(legal.joined(separator: ", "))",
             Suggestion.sentence(for: node.text ?? "", among: legal, noun: "value"))
         return nil
     }
@@ -254,7 +255,7 @@ extension ManifestFields {
     func labels(_ key: String) -> Labels? {
         guard let node = take(key) else { return nil }
         guard let entries = node.entries else {
-            refuse(node, key, "a mapping of names to texts is needed", "write name: text lines under it")
+            refuse(node, key, "a mapping of names to strings is needed", "write name: value lines under it")
             return nil
         }
         var labels: [(key: String, value: String)] = []
@@ -264,7 +265,7 @@ extension ManifestFields {
             } else if entry.value.isNull {
                 labels.append((entry.key, ""))
             } else {
-                refuse(entry.value, "\(key).\(entry.key)", "a text is needed", "quote the text")
+                refuse(entry.value, "\(key).\(entry.key)", "a string is needed", "quote the value")
             }
         }
         return Labels(labels)

@@ -136,18 +136,18 @@ struct ManifestSet {
         guard let kind, !kind.isEmpty else {
             if node["items"]?.elements != nil {
                 return notes.log.error(
-                    at: node.place, "a listing without its end", "kubectl prints kind: List as one of the last lines",
-                    instead: "copy all of it; what is missing may be servers")
+                    at: node.place, "a truncated listing", "kubectl prints kind: List as one of the last lines",
+                    instead: "copy the whole output; the missing part may contain servers")
             }
             notes.log.error(
-                at: node.place, "an object without a kind", "nothing says what it describes",
+                at: node.place, "an object without a kind", "every Kubernetes object needs one",
                 instead: "add kind: StatefulSet, Node, Service, ...")
             return
         }
         if node["apiVersion"]?.text?.hasPrefix("rehearse/") == true {
             notes.log.error(
-                at: node.place, "a file of Rehearse's own among the manifests",
-                "kubernetes/ holds what the cluster holds", instead: "move it up, to environment.yaml or scenarios/")
+                at: node.place, "a Rehearse file among the manifests",
+                "kubernetes/ is for Kubernetes objects only", instead: "move it up, to environment.yaml or scenarios/")
             return
         }
         if kind.hasSuffix("List"), let items = node["items"] {
@@ -217,8 +217,8 @@ struct ManifestSet {
         guard known[key] == nil || kind == "Namespace" else {
             let first = self.source(kind, name.namespace, name.name)?.node.place
             notes.log.error(
-                at: node.place, "\(kind) \(name.name) is described twice",
-                "a cluster has only one\(first.map { ", and \($0.fileAndLine) describes it too" } ?? "")",
+                at: node.place, "\(kind) \(name.name) is defined twice",
+                "a cluster can have only one\(first.map { ", and \($0.fileAndLine) also defines it" } ?? "")",
                 instead: "delete one of the two")
             return
         }

@@ -41,8 +41,8 @@ enum ReadAsOthers {
             notes.warn(
                 Diagnostic(
                     at: node.place, "DeploymentConfig \(YAMLNode.shortened(name))",
-                    "such objects are read as Deployments; what triggers their rollouts, and their hooks, are not",
-                    instead: "compare forecasts of rollouts with what OpenShift does"))
+                    "it is read as a Deployment, without its rollout triggers and hooks",
+                    instead: "validate rollout forecasts against OpenShift"))
         }
         var spec = (node["spec"]?.entries ?? []).filter { !["triggers", "strategy", "test"].contains($0.key) }
         if let index = spec.firstIndex(where: { $0.key == "selector" }), spec[index].value["matchLabels"] == nil {

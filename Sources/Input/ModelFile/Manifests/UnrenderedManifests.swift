@@ -37,9 +37,9 @@ struct UnrenderedManifests {
             name: "kustomization \(tree.path(folders[0]))",
             refusal: Diagnostic(
                 at: .start(of: tree.path(file)), "a kustomization that is not rendered",
-                "it changes the manifests that it names",
+                "it modifies the manifests that it lists",
                 instead: "run kubectl kustomize \(ShellArgument.quoted(tree.path(folders[0]))) > \(target)"
-                    + (others.isEmpty ? "" : " (or with \(others.joined(separator: " or ")), whichever runs)")))
+                    + (others.isEmpty ? "" : " (or with \(others.joined(separator: " or ")), whichever is deployed)")))
     }
 
     static func template(at place: Place, _ file: String, _ tree: FileTree) -> UnrenderedManifests {
@@ -47,8 +47,10 @@ struct UnrenderedManifests {
             name: "template \(tree.path(file))",
             refusal: Diagnostic(
                 at: place, "a template that is not rendered", "only helm fills in {{ }}",
-                instead: "run helm template NAME CHART > \(ShellArgument.quoted(freeFile("rendered", tree))), with the "
-                    + "directory of the chart that it is from"))
+                instead:
+                    "run helm template NAME CHART > \(ShellArgument.quoted(freeFile("rendered", tree))), with the "
+                    + "directory of its chart as CHART"
+            ))
     }
 
     /// A chart whose file is named on the command line or piped in.
@@ -67,8 +69,8 @@ struct UnrenderedManifests {
         return UnrenderedManifests(
             name: "OpenShift template \(path)",
             refusal: Diagnostic(
-                at: template.place, "a Template of OpenShift that is not processed",
-                "its objects are made when its parameters are filled in",
+                at: template.place, "an OpenShift Template that is not processed",
+                "its objects are created when its parameters are filled in",
                 instead: "run oc process --local -f \(file) -o yaml | rehearse run -, with -p NAME=VALUE for parameters"
             ))
     }

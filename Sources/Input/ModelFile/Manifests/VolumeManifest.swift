@@ -126,7 +126,7 @@ enum VolumeManifest {
             if let mode = node.text.flatMap(AccessMode.init(rawValue:)) { return mode }
             let legal = AccessMode.allCases.map(\.rawValue)
             spec.refuse(
-                node, "accessModes[]", "Kubernetes knows \(legal.joined(separator: ", "))",
+                node, "accessModes[]", "Kubernetes accepts \(legal.joined(separator: ", "))",
                 Suggestion.sentence(for: node.text ?? "", among: legal, noun: "access mode"))
             return nil
         }

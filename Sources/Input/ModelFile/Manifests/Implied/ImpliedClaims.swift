@@ -24,7 +24,7 @@ struct ImpliedClaims {
         notes.findings.append(
             Finding(
                 present.isEmpty ? .note : .warning, "persistentvolumeclaim/\(first)",
-                "pods name \(claim) not among the manifests (\(names)): assumed to exist; without \(them) they stay "
+                "pods use \(claim) not among the manifests (\(names)): assumed to exist; without \(them) they stay "
                     + "Pending",
                 advice: "run \(command)"))
     }

@@ -64,10 +64,10 @@ struct ImpliedClasses {
         return named.map { name in
             Finding(
                 .problem, "storageclass/\(name)",
-                "claims ask for it, and it is not among the StorageClasses of the manifests: without it their pods "
+                "claims request it, but it is not among the StorageClasses of the manifests: without it their pods "
                     + "stay Pending; here it is assumed to exist",
                 advice: Suggestion.nearest(to: name, among: known).map { "did you mean \($0)?" }
-                    ?? "add it, or name one of \(known.prefix(5).joined(separator: ", "))")
+                    ?? "add it, or use one of \(known.prefix(5).joined(separator: ", "))")
         }
     }
 
@@ -107,12 +107,15 @@ struct ImpliedClasses {
         case .everywhere:
             if isShown { return nil }
             return line(claim, "\(name) is not among the manifests: every node is assumed to reach its volumes")
-        case .node: place = "on the worker"
+        case .node: place = "on the worker where it is first placed"
         case .zone:
             let isKnown = objects.nodes.contains { made.reach.affinity(to: $0) != nil }
-            place = isKnown ? "in the zone" : "in the zone (which no node names, so that it may go anywhere)"
+            place =
+                isKnown
+                ? "in the zone where it is first placed"
+                : "in its first zone (but no node has a zone label, so it can move anywhere)"
         }
-        let kept = "its volumes keep a pod \(place) where it is first placed"
+        let kept = "its volumes keep a pod \(place)"
         guard isShown else {
             return line(
                 claim, "\(name) is not among the manifests, and is assumed to use \(made.provisioner): \(kept)")

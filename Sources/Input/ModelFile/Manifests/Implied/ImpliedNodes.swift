@@ -114,22 +114,23 @@ struct ImpliedNodes {
     func remark(at place: Place, shownBy command: String) -> Notes {
         let names = nodes.prefix(4).map(\.name).joined(separator: ", ") + (nodes.count > 4 ? ", ..." : "")
         let room = "each with room for all pods"
-        let turns = guessedKeys.isEmpty ? "" : "; \(guessedKeys.joined(separator: " and ")) taken in turn"
+        let turns = guessedKeys.isEmpty ? "" : "; \(guessedKeys.joined(separator: " and ")) assigned round-robin"
         if invented > 0 {
-            let kind = invented == nodes.count ? "equal workers are" : "workers more than pods and volumes name are"
+            let kind =
+                invented == nodes.count ? "identical workers are" : "workers beyond those named by pods and volumes are"
             return Notes(warnings: [
                 Diagnostic(
-                    at: place, "no Node object says which workers there are",
+                    at: place, "no Node objects describe the workers",
                     "\(invented) \(kind) assumed, \(room)\(turns)",
-                    instead: "run \(command); if you lack permission, the pods of a running cluster name their workers")
+                    instead: "run \(command); if you lack permission, dump the running pods, which name their workers")
             ])
         }
         let unknown =
-            nodes.contains { $0.zone != nil } ? "capacity, taints and release" : "capacity, zones, taints and release"
+            nodes.contains { $0.zone != nil } ? "capacity, taints and version" : "capacity, zones, taints and version"
         return Notes(findings: [
             Finding(
                 .note, "nodes",
-                "no Node object is among the manifests: the workers are those that pods and volumes name "
+                "no Node object is among the manifests: the workers are inferred from pods and volumes "
                     + "(\(names)), "
                     + "\(room)\(turns); their \(unknown) are unknown",
                 advice: "run \(command) if you have permission")

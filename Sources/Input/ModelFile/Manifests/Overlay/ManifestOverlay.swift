@@ -141,7 +141,7 @@ struct ManifestOverlay {
         }
         if !ignored.isEmpty {
             notes.assume(
-                "manifests", "the dump's version is used of " + ignored.map(\.reference).joined(separator: ", "))
+                "manifests", "the dump's version is used for " + ignored.map(\.reference).joined(separator: ", "))
         }
         return notes
     }

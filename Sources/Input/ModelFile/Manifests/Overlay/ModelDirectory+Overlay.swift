@@ -49,7 +49,7 @@ extension ModelDirectory {
             guard let promoted = heir.flatMap(line) else {
                 return log.error(
                     at: overlay.replacements.first { $0.scaling != nil }?.written.place ?? listing.place,
-                    "fewer replicas delete master \(listing.spoken(member)), and no replica can take over",
+                    "scaling down deletes master \(listing.spoken(member)), and no replica can take over",
                     "its slots and their keys would be lost",
                     instead: "move its slots first (redis-cli --cluster reshard), then save CLUSTER NODES again")
             }

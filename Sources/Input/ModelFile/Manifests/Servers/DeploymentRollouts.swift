@@ -19,8 +19,8 @@ struct DeploymentRollouts {
             notes.findings.append(
                 Finding(
                     .problem, set.reference,
-                    "its strategy is RollingUpdate, which starts the new pod first: that one waits for the lock of "
-                        + "nodes.conf\(disk), and the old one stays until it is Ready: a rollout hangs",
+                    "its strategy is RollingUpdate, which starts the new pod first: the new pod waits for the lock on "
+                        + "nodes.conf\(disk), and the old pod stays until the new one is Ready, so a rollout hangs",
                     advice: "write strategy: {type: Recreate}"))
         }
     }

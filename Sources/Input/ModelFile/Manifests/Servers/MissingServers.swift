@@ -22,10 +22,10 @@ struct MissingServers {
         if let object = operatorsObject {
             let namespace = object["metadata"]?["namespace"]?.text ?? "NAMESPACE"
             log.error(
-                at: object.place, "\(YAMLNode.shortened(object["kind"]?.text ?? "")) and no servers",
-                "its operator makes them, in the cluster",
+                at: object.place, "\(YAMLNode.shortened(object["kind"]?.text ?? "")) without its servers",
+                "its operator creates them in the Kubernetes cluster",
                 instead: "run kubectl get \(Self.kinds) -n \(ShellArgument.quoted(namespace)) -o yaml \(target), "
-                    + "which has what it made")
+                    + "which includes the objects that the operator created")
             return true
         }
         if let pod = ServerWorkloads(manifests: choice.manifests).barePods.first {
@@ -39,9 +39,11 @@ struct MissingServers {
         if let set = objects.first(where: { $0["kind"]?.text == "DaemonSet" && workloads.makesServers($0) }) {
             log.error(
                 at: set.place, "a DaemonSet that runs the servers",
-                "it has one on each node, however many there are: such clusters are not modelled",
-                instead: "write it as a StatefulSet with as many replicas as nodes, and required podAntiAffinity over "
-                    + "kubernetes.io/hostname")
+                "it runs one server on every node, and such clusters are not modelled",
+                instead:
+                    "write it as a StatefulSet with as many replicas as nodes, and required podAntiAffinity on "
+                    + "kubernetes.io/hostname"
+            )
             return true
         }
         if !workloads.deploymentsOfServers.isEmpty {
@@ -51,13 +53,14 @@ struct MissingServers {
         guard choice.manifests.objects.statefulSets.isEmpty else { return false }
         if objects.isEmpty, let listing = directory.manifests.first {
             log.error(
-                at: listing.place, "an empty listing", "kubectl found nothing where it looked",
-                instead: "name the namespace with the servers: kubectl get \(Self.kinds) -n NAMESPACE -o yaml")
+                at: listing.place, "an empty listing", "kubectl found no objects",
+                instead: "use the servers' namespace: kubectl get \(Self.kinds) -n NAMESPACE -o yaml")
             return true
         }
         log.error(
-            at: .start(of: directory.manifestRoot), "no StatefulSet, and no Deployment that runs a server of a cluster",
-            "nothing says which pods there are",
+            at: .start(of: directory.manifestRoot),
+            "no StatefulSet, and no Deployment that runs a Redis Cluster server",
+            "the pods are unknown",
             instead: "run kubectl get \(Self.kinds) -n NAMESPACE -o yaml \(target)")
         return true
     }

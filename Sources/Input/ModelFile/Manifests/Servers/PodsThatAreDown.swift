@@ -50,7 +50,7 @@ struct PodsThatAreDown {
         if nodes.contains(where: { $0.name == name && !$0.ready }) { return "\(name) is not Ready" }
         if let state = Self.status(of: container, in: status)?["state"] {
             let ended = state["waiting"] ?? state["terminated"]
-            return ended.map { PrintableText.line(of: $0["reason"]?.text ?? "its container does not run") }
+            return ended.map { PrintableText.line(of: $0["reason"]?.text ?? "its container is not running") }
         }
         let condition = status["conditions"]?.elements?.first { $0["type"]?.text == "Ready" }
         return condition.flatMap { $0["status"]?.text == "True" ? nil : "not Ready" }
@@ -69,9 +69,9 @@ struct PodsThatAreDown {
         return reasons.map { reason in
             Finding(
                 .problem, "pod/\(reason.pods.joined(separator: ", "))",
-                "\(reason.pods.count == 1 ? "it does" : "they do") not run (\(reason.why)): every forecast begins "
+                "\(reason.pods.count == 1 ? "it is" : "they are") not running (\(reason.why)): every forecast begins "
                     + "without \(reason.pods.count == 1 ? "it" : "them")",
-                advice: "fix that first (kubectl describe pod \(reason.pods[0])), and list the pods again",
+                advice: "fix that first (kubectl describe pod \(reason.pods[0])), and save a new dump",
                 isFundamental: true)
         }
     }

@@ -40,7 +40,7 @@ struct RedisChoice {
             at: .start(of: directory.manifestRoot), "it is unclear which \([sets[0]].kind) runs Redis",
             "it could be any of \(names)",
             instead: "add --set environment.redis.statefulSet=NAME, or write redis: {statefulSet: NAME} under spec in "
-                + "environment.yaml; [NAME, NAME] for those that are one cluster")
+                + "environment.yaml; use [NAME, NAME] if several form one cluster")
         return []
     }
 
@@ -67,13 +67,13 @@ struct RedisChoice {
         for (index, set) in sets.enumerated().dropFirst() {
             if sets[..<index].contains(set) {
                 log.error(
-                    at: names[index].place, "\([set].spoken) twice", "it has its pods once",
-                    instead: "name it once")
+                    at: names[index].place, "\([set].spoken) twice", "its pods can be counted only once",
+                    instead: "list it once")
             } else if set.namespace != sets[0].namespace {
                 log.error(
                     at: names[index].place, "\([set].spoken) in namespace \(set.namespace)",
-                    "\(sets[0].name) is in \(sets[0].namespace), and one cluster is modelled in one namespace",
-                    instead: "name sets of one namespace")
+                    "\(sets[0].name) is in \(sets[0].namespace), and a cluster must be in a single namespace",
+                    instead: "list StatefulSets from one namespace")
             }
         }
         return sets
@@ -86,7 +86,7 @@ struct RedisChoice {
         if found.count > 1 {
             log.error(
                 at: place, "\(found.count) StatefulSets \(YAMLNode.shortened(name))",
-                "each is in a namespace of its own",
+                "they are in different namespaces",
                 instead: "write one of \(found.map(spoken).joined(separator: ", "))")
             return nil
         }

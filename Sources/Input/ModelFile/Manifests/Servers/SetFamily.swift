@@ -44,7 +44,7 @@ struct SetFamily {
         return !mayBeAlone && !one.stem.isEmpty && one.stem == other.stem ? Self.alike : nil
     }
 
-    private static let alike = "their names are alike"
+    private static let alike = "their names are similar"
 
     /// A single server is not a cluster, so as a last resort its pods' application label links it to other servers.
     private func application(_ one: StatefulSet, _ other: StatefulSet) -> String? {

@@ -19,9 +19,10 @@ extension KubernetesDeployment {
             let sets = one.sets.map { roster.sets[$0] }
             return Finding(
                 .problem, sets.reference,
-                "they announce one address, \(PrintableText.line(of: one.address.replacing(" port 0", with: ""))): the "
-                    + "other servers can reach at most one of them there",
-                advice: "give each an address or a port of its own: cluster-announce-ip, cluster-announce-port",
+                "they announce the same address, "
+                    + "\(PrintableText.line(of: one.address.replacing(" port 0", with: ""))): the other servers can "
+                    + "reach at most one of them there",
+                advice: "give each its own address or port: cluster-announce-ip, cluster-announce-port",
                 causing: .oneAddress)
         }
     }

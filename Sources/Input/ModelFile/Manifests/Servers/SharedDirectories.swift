@@ -26,9 +26,9 @@ struct SharedDirectories {
             let isCertain = pods > workers
             return Finding(
                 isCertain ? .problem : .warning, sets.reference,
-                "its pods keep nodes.conf in one directory of their worker (hostPath): of two on a worker the second "
-                    + "exits, because the first has locked it",
-                advice: "keep them apart by required podAntiAffinity, or give each a claim of its own",
+                "its pods keep nodes.conf in the same directory on their worker (hostPath): if two share a worker, the "
+                    + "second exits because the first has locked the file",
+                advice: "separate them with required podAntiAffinity, or give each its own PersistentVolumeClaim",
                 causing: isCertain ? .oneDirectory : nil)
         }
     }
@@ -42,9 +42,9 @@ struct SharedDirectories {
             guard sets.reduce(0, { $0 + $1.replicas }) > 1 else { return nil }
             return Finding(
                 .problem, "persistentvolumeclaim/\(claim)",
-                "all pods of \(sets.spoken) keep the AOF and snapshots in one directory there: each reads at its next "
-                    + "start what the others have written; this is not simulated",
-                advice: "give each a directory: --dir /data/$(POD_NAME), or subPathExpr")
+                "all pods of \(sets.spoken) keep the AOF and snapshots in one directory there: after a restart, each "
+                    + "loads data that the others wrote; this is not simulated",
+                advice: "give each its own directory: --dir /data/$(POD_NAME), or subPathExpr")
         }
     }
 }

@@ -6,7 +6,7 @@ import SystemModel
 
 /// Distinguishes workloads that run a Redis Cluster from those that run standalone, replicated or Sentinel servers.
 extension RedisChoice {
-    private static let remedy = "write cluster-enabled yes, or name the servers' redis.conf on the command line"
+    private static let remedy = "write cluster-enabled yes, or pass the servers' redis.conf on the command line"
 
     /// - Parameter workloads: the manifests of at least one StatefulSet or Deployment.
     func refusal(of workloads: [ManifestSet.Source], at place: Place? = nil) -> Diagnostic {
@@ -73,9 +73,9 @@ extension PodConfigurationReader {
         conf.markUnread("the manifests don't show cluster-enabled yes")
         guard !isSuggested else { return }
         notes.warn(
-            at: place, "nothing says that these servers are a Redis Cluster",
+            at: place, "the files don't show that these servers are a Redis Cluster",
             "they are assumed to be one; standalone servers have no failover",
-            instead: "add the redis.conf that says so: cluster-enabled yes")
+            instead: "add the redis.conf that sets cluster-enabled yes")
     }
 
     /// - Parameter isSuggested: a name, a label or a port mentions a cluster.

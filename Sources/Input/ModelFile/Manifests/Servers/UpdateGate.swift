@@ -16,6 +16,6 @@ enum UpdateGate {
         let patch = release.patch.map { ".\($0)" } ?? ""
         notes.assume(
             "maxUnavailable",
-            "\(release)\(patch) updates one pod after another, unless the feature gate \(gate) is enabled")
+            "\(release)\(patch) updates one pod at a time, unless the feature gate \(gate) is enabled")
     }
 }
