@@ -41,8 +41,8 @@ struct OperatorExpansion {
             resources[index] = resource
         } else if !resource.isApplied, !first.node.saysTheSame(as: resource.node) {
             notes.log.error(
-                at: resource.node.place, "\(resource.kind.rawValue) \(resource.name) is described twice",
-                "a cluster has only one, and \(first.node.place.fileAndLine) describes it too",
+                at: resource.node.place, "\(resource.kind.rawValue) \(resource.name) is defined twice",
+                "a cluster can have only one, and \(first.node.place.fileAndLine) also defines it",
                 instead: "delete one of the two")
         }
     }
@@ -67,8 +67,8 @@ struct OperatorExpansion {
                 notes.warn(
                     Diagnostic(
                         at: resource.node.place, "\(name) has more pods than are running",
-                        "the additional pods count as down, because scaling is not simulated",
-                        instead: "ask about the resource with the Nodes only, without its running objects"))
+                        "the additional pods are treated as down, because scaling is not simulated",
+                        instead: "pass only the resource and the Nodes, without its running objects"))
             }
             replace(running, by: generated, of: resource)
         }
@@ -123,7 +123,7 @@ struct OperatorExpansion {
             "\(resource.kind.rawValue) \(YAMLNode.shortened(resource.name)) changes the volumes of StatefulSet "
                 + YAMLNode.shortened(set["metadata"]?["name"]?.text ?? ""),
             "the claim templates of a running StatefulSet can't be changed",
-            instead: "ask about the resource without its running objects")
+            instead: "pass the resource without its running objects")
     }
 
     /// Fields of a workload that an update can't change, and the labels that its selector must go on matching.

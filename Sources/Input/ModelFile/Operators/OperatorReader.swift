@@ -36,14 +36,14 @@ struct OperatorReader {
         if let reason = reasonToLeaveOut(kind, installation) {
             report(
                 "\(kind.operatorName) is not simulated", reason, at: installation?.image.place ?? owner.place,
-                instead: "read the answer as that of the servers alone")
+                instead: "expect results for the servers alone, without the operator")
             return
         }
         let settings = settings(kind, installation, engine)
         clusterOperator = settings
         let (subject, gaps) = (kind.operatorName, Self.gaps(settings))
         report(
-            "\(subject) is simulated in part", "the forecast leaves out \(gaps)", at: owner.place,
+            "\(subject) is only partly simulated", "the forecast leaves out \(gaps)", at: owner.place,
             instead: "see docs/operators.md for the actions that are simulated")
         guard settings.worker == nil else { return }
         notes.assume("operator", "the manifests don't show its worker, so each run puts it on a random one")
@@ -86,7 +86,7 @@ struct OperatorReader {
     /// The operator's actions that are not simulated.
     private static func gaps(_ settings: ClusterOperator) -> String {
         switch settings.kind {
-        case .valkeyOperator: "scaling, and its giving the slots of a shard that has lost all pods to an empty server"
+        case .valkeyOperator: "scaling, and moving slots to an empty server after a shard has lost all its pods"
         case .redisOperator where settings.repairsAddresses:
             "scaling, rebalancing, and its handling of servers that have lost nodes.conf"
         case .redisOperator:

@@ -133,7 +133,8 @@ extension ManifestFields {
                 Diagnostic(
                     at: field.first, "an unknown field \(YAMLNode.shortened(field.path))",
                     "the pods are simulated without it",
-                    instead: "if your version of the operator has it, ask about the running cluster: kubectl rehearse"))
+                    instead:
+                        "if your version of the operator has it, check the running cluster instead: kubectl rehearse"))
         }
     }
 }

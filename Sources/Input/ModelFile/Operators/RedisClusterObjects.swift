@@ -93,7 +93,7 @@ struct RedisClusterObjects {
             of: "resources", "the operator does not read it", instead: "move it to spec.kubernetesConfig.resources")
         spec.warn(
             of: "priorityClassName", "priority classes are not read, so the pods have priority 0",
-            instead: "expect them to be evicted and preempted in another order")
+            instead: "expect them to be evicted and preempted in a different order")
         // internal/webhook/pod_webhook.go, Handle.
         guard resource.annotation(Self.webhookAnnotation) == "true" else { return }
         spec.notes.warn(

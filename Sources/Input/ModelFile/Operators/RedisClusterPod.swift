@@ -55,7 +55,8 @@ struct RedisClusterPod {
             variables.append(.variable("PERSISTENCE_ENABLED", "true"))
         } else {
             storage.warn(
-                of: "volumeClaimTemplate", "it has no effect without persistenceEnabled, so the data is on no volume",
+                of: "volumeClaimTemplate",
+                "it has no effect without persistenceEnabled, so the data is not on a volume",
                 instead: "add persistenceEnabled: true under spec")
         }
         if storage.boolean("nodeConfVolume") {

@@ -167,7 +167,7 @@ struct RedisClusterStart {
         if let external, lacksExternalFile {
             notes.warn(
                 at: external.place, "ConfigMap \(YAMLNode.shortened(external.text ?? "")) has no \(Self.externalKey)",
-                "the servers read no other key of it", instead: "rename its key to \(Self.externalKey)")
+                "the servers read only that key", instead: "rename its key to \(Self.externalKey)")
         }
         if !usesAgent, let variable = Self.variable("REDIS_MAX_MEMORY", of: server) {
             notes.warn(

@@ -88,7 +88,7 @@ struct ValkeyClusterObjects {
         let place = (spec.node["persistence"] ?? spec.node).place
         if claim != nil, workloadType == .deployment {
             spec.notes.log.error(
-                at: place, "persistence with workloadType Deployment", "the API server refuses it",
+                at: place, "persistence with workloadType Deployment", "the API server rejects it",
                 instead: "delete workloadType")
         }
         guard let volumes = running.lazy.compactMap({ $0["spec"]?["template"]?["spec"]?["volumes"]?.elements }).first,
@@ -96,8 +96,8 @@ struct ValkeyClusterObjects {
         else { return }
         spec.notes.log.error(
             at: place, "persistence is \(claim == nil ? "removed from" : "added to") a running ValkeyCluster",
-            "the API server refuses that",
-            instead: "create a new cluster, and ask about its resource without the running objects")
+            "the API server rejects that change",
+            instead: "create a new cluster, and pass its resource without the running objects")
     }
 
     /// valkeycluster_controller.go, effectiveGracePeriodSeconds.

@@ -51,7 +51,7 @@ struct ValkeyScheduling {
         }
         fields.warn(
             of: "priorityClassName", "priority classes are not read, so the pods have priority 0",
-            instead: "expect them to be evicted and preempted in another order")
+            instead: "expect them to be evicted and preempted in a different order")
         for part in [node, zone, fields] { part?.finishResource() }
         refuseConflicts(fields)
     }
@@ -76,7 +76,7 @@ struct ValkeyScheduling {
             if taken.contains([spread.topologyKey, spread.whenUnsatisfiable]) {
                 fields.notes.log.error(
                     at: spread.field.place, "a second spread over \(spread.topologyKey) (\(spread.whenUnsatisfiable))",
-                    "the API server refuses two constraints of the same key and strength",
+                    "the API server rejects two constraints with the same topologyKey and whenUnsatisfiable",
                     instead: "set one of the two to another mode, or delete it")
             }
             taken.append([spread.topologyKey, spread.whenUnsatisfiable])
@@ -86,7 +86,7 @@ struct ValkeyScheduling {
         guard let pinned = pinnedZones.first, hasZoneRule else { return }
         fields.notes.log.error(
             at: pinned.place, "zone.pinning with zone.spread or a nodeSelector for zones",
-            "the API server refuses it, because pinning already gives each pod its zone",
+            "the API server rejects it, because pinning already gives each pod its zone",
             instead: "delete one of the two")
     }
 
