@@ -48,7 +48,8 @@ struct AnnouncedAddressReader {
         case nil where !written.contains("POD_IP") && !written.contains("hostname"):
             notes.assume(
                 "cluster-announce-ip",
-                "\(PrintableText.line(of: written)), known in the pods only, is assumed to be the pod's current address"
+                "\(PrintableText.line(of: written)), which is known only at run time, is assumed to be the pod's "
+                    + "current address"
             )
         default: break
         }
@@ -92,7 +93,7 @@ struct AnnouncedAddressReader {
         notes.findings.append(
             Finding(
                 .problem, object,
-                "its pods use their workers' network, and the container does not name port \(port): two may land on "
+                "its pods use their workers' network, and the container does not declare port \(port): two may land on "
                     + "one worker, where the second can't start",
                 advice: "list containerPort \(port) and \(port + 10_000) among its ports"))
     }
@@ -109,7 +110,7 @@ struct AnnouncedAddressReader {
                 .problem, object,
                 "all its \(set.replicas) pods announce the address \(PrintableText.line(of: known)): the other servers "
                     + "can reach at most one of them there",
-                advice: "announce each pod's own: --cluster-announce-ip $(POD_IP), from fieldRef status.podIP",
+                advice: "announce each pod's own IP: --cluster-announce-ip $(POD_IP), from fieldRef status.podIP",
                 causing: .oneAddress))
     }
 
@@ -118,7 +119,7 @@ struct AnnouncedAddressReader {
             .problem, object,
             "its servers announce the text \(PrintableText.line(of: text)), because redis-server does not expand "
                 + "variables: the other servers can't reach them",
-            advice: "give it on the command line: --cluster-announce-ip $(POD_IP)", causing: .unreachableAddress)
+            advice: "pass it on the command line: --cluster-announce-ip $(POD_IP)", causing: .unreachableAddress)
     }
 
     /// Both the client port and the bus port must be open on the worker: through the host network, a hostPort, or a

@@ -23,7 +23,7 @@ struct Caretakers {
         containers.map { one in
             Diagnostic(
                 at: one.place, "\(one.name) \(one.does)", Self.why,
-                instead: "read the answer as that of the servers alone, until then")
+                instead: "expect the results to hold only until it acts")
         }
     }
 
@@ -31,7 +31,7 @@ struct Caretakers {
         containers.map { one in
             Finding(
                 .note, one.object, "\(one.name) \(one.does): \(Self.why)",
-                advice: "compare the forecast with what happens before it steps in")
+                advice: "rely on the forecast only until that container acts")
         }
     }
 

@@ -49,7 +49,7 @@ struct ConnectionFindings {
         else { return nil }
         return Finding(
             .problem, object,
-            "bind \(addresses.joined(separator: " ")): no other pod reaches its servers, and they never become a "
+            "bind \(addresses.joined(separator: " ")): other pods can't reach its servers, so they never form a "
                 + "cluster",
             advice: "write bind 0.0.0.0, or delete the line", causing: .loopback)
     }
@@ -74,8 +74,7 @@ struct ConnectionFindings {
         guard access.asksForPassword, !access.isUnknown, !pods.conf.isSet("primaryauth") else { return nil }
         return Finding(
             .problem, object,
-            "the servers ask for a password, and replicas have none for their masters: none is ever in sync, nor "
-                + "promoted",
+            "the servers require a password, but masterauth is not set: replicas never sync and are never promoted",
             advice: "write masterauth with the same password", causing: .refusedReplicas)
     }
 }

@@ -25,7 +25,7 @@ struct ContainerServer {
         if let labels, labels.product == product {
             found.append((labels.version, "label \(Use.versionLabel) \(labels.version)"))
         }
-        if image.isStack { found.append(("7.4", "the name of Redis Stack, which ended with 7.4,")) }
+        if image.isStack { found.append(("7.4", "the Redis Stack image name (its last version is 7.4)")) }
         // The tag decides the major version; a source that adds the minor version is preferred.
         let major = image.written.map { $0.prefix { $0 != "." } }
         told =
@@ -68,7 +68,7 @@ struct ContainerServer {
             image.names.contains { digest(of: $0).map(digests.contains) ?? false }
         }
         return (reported + listed.flatMap(\.names)).compactMap { name in
-            ImageVersion(of: name).written.map { ($0, "image \(name), which it is,") }
+            ImageVersion(of: name).written.map { ($0, "image \(name), another name of the same image") }
         }
     }
 

@@ -50,17 +50,17 @@ struct ContainerStopReader {
     }
 
     private static func finding(_ refusal: ClientAccess.Refusal, _ access: ClientAccess, _ object: String) -> Finding {
-        let start = "its preStop hook hands nothing over: the server "
+        let start = "its preStop hook can't trigger a failover: the server "
         switch refusal {
         case .password:
             let line = access.login.loginLine ?? "export REDISCLI_AUTH with the server's password, from a Secret,"
             return Finding(
-                .problem, object, start + "asks for a password, and redis-cli is given none there (NOAUTH)",
+                .problem, object, start + "requires a password, and the hook's redis-cli has none (NOAUTH)",
                 advice: "\(line) before the hook's first redis-cli")
         case .tls:
             return Finding(
-                .problem, object, start + "takes TLS connections only, and redis-cli connects without TLS",
-                advice: "give redis-cli --tls there, with --cacert")
+                .problem, object, start + "accepts only TLS connections, and redis-cli connects without TLS",
+                advice: "add --tls and --cacert to the hook's redis-cli")
         }
     }
 }

@@ -41,7 +41,7 @@ struct FailbackJobReader {
         }
         guard let name = Set(working.keys).subtracting(broken).min() else { return }
         job = working[name]
-        notes.assume("cronjob/\(name)", "it is Rehearse's failback job: forecasts over a year include it")
+        notes.assume("cronjob/\(name)", "it is Rehearse's failback job: yearly forecasts include it")
     }
 
     static func runsScript(_ container: YAMLNode) -> Bool { script(of: container).contains(FailbackJob.marker) }
@@ -66,7 +66,7 @@ struct FailbackJobReader {
         }
         let arguments = ["command", "args"].flatMap { container[$0]?.elements ?? [] }.compactMap(\.text)
         guard value("FAILBACK_DRY_RUN") ?? "false" == "false", !arguments.contains("--dry-run") else {
-            throw Problem(why: "it only makes dry runs", instead: "set FAILBACK_DRY_RUN to \"false\"")
+            throw Problem(why: "it is in dry-run mode", instead: "set FAILBACK_DRY_RUN to \"false\"")
         }
         guard let quiet = Int64(value("FAILBACK_QUIET_SECONDS") ?? "1800"), (0...31_000_000).contains(quiet) else {
             throw Problem(
@@ -83,7 +83,7 @@ struct FailbackJobReader {
     private func requireLogin(_ container: YAMLNode) throws(Problem) {
         func value(_ name: String) -> String? { variable(name, of: container)?["value"]?.text }
         guard value("FAILBACK_PORT") ?? "6379" == "\(port)" else {
-            throw Problem(why: "it connects to another port than the servers'", instead: "set FAILBACK_PORT to \(port)")
+            throw Problem(why: "it does not connect to the servers' port", instead: "set FAILBACK_PORT to \(port)")
         }
         let login = deployment.login
         let passesPassword =
@@ -91,7 +91,7 @@ struct FailbackJobReader {
             || Self.script(of: container).contains("export REDISCLI_AUTH=")
         if login.password != nil || login.client.lacksPassword, !passesPassword {
             throw Problem(
-                why: "the servers ask for a password, and it has none", instead: "set REDISCLI_AUTH from a Secret")
+                why: "the servers require a password, and it has none", instead: "set REDISCLI_AUTH from a Secret")
         }
         let options = value("FAILBACK_CLI_OPTIONS")?.split(separator: " ") ?? []
         if !login.tlsOptions.isEmpty, !options.contains("--tls") {

@@ -58,7 +58,7 @@ extension PodConfigurationReader {
         }
         apply(ImageConventions.overrides(image.variables))
         for name in Self.simulatedVariables where image.isUnknown(name) {
-            conf.markUnread("only the pods know the value of \(image.layout.variable(name))")
+            conf.markUnread("the value of \(image.layout.variable(name)) is known only at run time")
         }
     }
 
@@ -78,7 +78,7 @@ extension PodConfigurationReader {
         } else if image.isUnknown("EXTRA_FLAGS") {
             leaveUnknown("the value of \(name)", "its options override the configuration")
         } else if !image.variables.isComplete {
-            leaveUnknown("all variables of the container", "a ConfigMap or Secret of envFrom may set \(name)")
+            leaveUnknown("all variables of the container", "a ConfigMap or Secret in envFrom may set \(name)")
         }
         read(options: image.arguments, hasFile: true, at: commandPlace, origin: "the container's command")
     }

@@ -17,7 +17,7 @@ extension PodConfigurationReader {
             guard !conf.given.contains(where: { $0.name == place.name }) else { continue }
             conf.takePlace(place.name, place.value, at: place.place, origin: place.origin)
         }
-        assume("\(file.path) is what the pods read, since it is named, whatever the manifests hold")
+        assume("\(file.path) is used instead of the configuration in the manifests, because it is on the command line")
         return true
     }
 }

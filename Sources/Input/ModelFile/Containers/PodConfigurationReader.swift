@@ -91,7 +91,7 @@ struct PodConfigurationReader {
         notes.warn(
             at: place, "cluster-node-timeout is assumed to be the default, \(conf.conf.nodeTimeout) ms",
             "the manifests don't show the servers' configuration",
-            instead: "name the servers' redis.conf or the output of CONFIG GET '*' on the command line, or add "
+            instead: "pass the servers' redis.conf or the output of CONFIG GET '*' on the command line, or add "
                 + "--set cluster-node-timeout=MILLISECONDS")
     }
 
@@ -139,13 +139,15 @@ struct PodConfigurationReader {
     /// True if every line of the file is known.
     mutating func read(_ written: WrittenFile) -> Bool {
         notes.findings += written.findings(start.file ?? "", of: object)
-        if written.isConditional { assume("what the start script writes under a condition is assumed to be written") }
+        if written.isConditional {
+            assume("lines that the start script writes conditionally are assumed to be written")
+        }
         if hasUnfollowedLines(written) { conf.markUnread("the start script changes the configuration at run time") }
         var isTold = start.unseen == nil && written.unfollowed.isEmpty && written.lines.allSatisfy(\.isKnown)
         if let original = written.original {
             isTold = readFile(original.path, in: original.container) && isTold
         } else if let unseen = unknownCommand {
-            admit("what \(unseen) does", "what the start script writes")
+            admit("what \(unseen) does", "the lines that the start script writes")
         }
         let known = written.lines.filter(\.isKnown).map(\.text)
         read(RedisConfText(lines: known, at: commandPlace, origin: Self.scriptOrigin), at: start.file ?? "", from: "")
@@ -178,7 +180,7 @@ struct PodConfigurationReader {
             if let unseen = unknownCommand { conf.markUnread("the manifests don't show what \(unseen) does") }
             let reason =
                 found.map { "\($0.object) is not among the manifests" } ?? "no ConfigMap is mounted for it"
-            assume("\(file.path) is what the pods read (\(reason))")
+            assume("the pods are assumed to read \(file.path) (\(reason))")
             return start.unseen == nil
         }
         if let path = named, unknownCommand == nil, let found {
@@ -188,11 +190,12 @@ struct PodConfigurationReader {
                 at: place, "the configuration \(path) of StatefulSet \(set.name)",
                 "\(found.object) or its key is not among the manifests",
                 instead: choice.directory.isFolder
-                    ? "add it, or put redis.conf into kubernetes/" : "list it too (cm), or name a redis.conf as well")
+                    ? "add it, or put redis.conf into kubernetes/"
+                    : "add cm to kubectl get, or pass a redis.conf as well")
             return false
         }
         if path == nil, start.unseen == nil {
-            assume("none is named: the defaults of \(engine.server), and the container's own options")
+            assume("no file is specified: the defaults of \(engine.server), and the container's own options")
             return false
         }
         readLikeliest(for: path)
@@ -201,7 +204,7 @@ struct PodConfigurationReader {
 
     /// Reads the text that most looks like a redis.conf: from a ConfigMap that the pods mount, else from any.
     private mutating func readLikeliest(for path: String?) {
-        let unknown = unknownCommand.map { "what \($0) does" } ?? "what is in \(path ?? "")"
+        let unknown = unknownCommand.map { "what \($0) does" } ?? "the contents of \(path ?? "")"
         guard let likely = choice.likelyConfiguration(of: set, engine) else {
             isUnseen = true
             admit(unknown, "the defaults of \(engine.server), since no ConfigMap looks like a redis.conf")
@@ -244,7 +247,7 @@ struct PodConfigurationReader {
     /// Reads the options whose values are known.
     private mutating func readOptions() {
         if start.options.last == "-" || start.file == nil && start.options.first == "-" {
-            assume("what the server reads from its standard input is not among the manifests")
+            assume("the configuration that the server reads from standard input is not among the manifests")
             conf.markUnread("the server reads configuration from its standard input")
         }
         let server = release ?? engine.version
@@ -270,7 +273,7 @@ struct PodConfigurationReader {
             leaveOut("--" + words.joined(separator: " "))
             // A variable after an option's value may expand to further options.
             if words.first != "bind", let extra = words.dropFirst(2).first(where: { $0.hasPrefix("$") }) {
-                conf.markUnread("only the pods know the options in \(YAMLNode.shortened(extra))")
+                conf.markUnread("the options in \(YAMLNode.shortened(extra)) are known only at run time")
             }
         }
     }
@@ -296,7 +299,7 @@ struct PodConfigurationReader {
         conf.forget(name)
         if name == "include" || !ShellText.isKnown(name) {
             conf.markUnread(
-                "only the pods know what \(YAMLNode.shortened(name == "include" ? setting : words[0])) sets")
+                "the effect of \(YAMLNode.shortened(name == "include" ? setting : words[0])) is known only at run time")
         }
         guard let directive = RedisDirectives.find(name, engine) else { return }
         if ["dir", "cluster-config-file"].contains(directive.name), words.count > 1 {
@@ -308,6 +311,6 @@ struct PodConfigurationReader {
             return conf.read(text)
         }
         if !directive.isOfPlace { conf.markUnknownValue(of: directive) }
-        assume("\(PrintableText.line(of: setting)) is left out: its value is known in the pods only")
+        assume("\(PrintableText.line(of: setting)) is ignored: its value is known only at run time")
     }
 }

@@ -147,9 +147,9 @@ extension ContainerStop.HookStep {
         switch self {
         case .failover: "CLUSTER FAILOVER to a replica"
         case .failoverOfItself: "CLUSTER FAILOVER to itself"
-        case .awaitTakeover: "waits for the takeover"
+        case .awaitTakeover: "waits for the failover"
         case .sleep(let time, let afterFailover):
-            "sleeps \(DurationText.text(ofNanoseconds: Double(time)))\(afterFailover ? " if it has sent one" : "")"
+            "sleeps \(DurationText.text(ofNanoseconds: Double(time)))\(afterFailover ? " if it sent a failover" : "")"
         }
     }
 }

@@ -36,7 +36,7 @@ struct ProbeReader {
             if probe.demand == .nothing {
                 notes.assume(
                     object,
-                    "its \(name) asks by \(node["grpc"] == nil ? "HTTP" : "gRPC"), which Redis does not speak: it is "
+                    "its \(name) uses \(node["grpc"] == nil ? "HTTP" : "gRPC"), which Redis does not speak: it is "
                         + "assumed to always succeed")
             }
             return probe
@@ -47,7 +47,7 @@ struct ProbeReader {
             notes.assume(
                 object,
                 "its \(name) runs \(PrintableText.line(of: unseen)), which the manifests don't show: it is assumed to "
-                    + "accept any answer from the server")
+                    + "accept any reply from the server")
         }
         return probe
     }
@@ -58,15 +58,15 @@ extension LivenessProbe {
     var spoken: String {
         let asked =
             switch demand {
-            case .nothing: "asks nothing of the server"
-            case .connection: "asks for a connection"
-            case .answer: "asks for any answer"
-            case .dataset: "asks for the answer of a server that has loaded its dataset"
-            case .link: "asks replicas for master_link_status up"
-            case .state: "asks for cluster_state ok"
+            case .nothing: "does not check the server"
+            case .connection: "needs a TCP connection"
+            case .answer: "accepts any reply"
+            case .dataset: "fails while LOADING"
+            case .link: "needs master_link_status up on replicas"
+            case .state: "needs cluster_state ok"
             }
-        let delay = initialDelaySeconds > 0 ? "from \(initialDelaySeconds) s on " : ""
+        let delay = initialDelaySeconds > 0 ? "initialDelay \(initialDelaySeconds) s, " : ""
         let failures = failureThreshold == 1 ? "one failure stops" : "\(failureThreshold) failures in a row stop"
-        return "\(delay)every \(periodSeconds) s it \(asked) within \(timeoutSeconds) s; \(failures) the container"
+        return "\(delay)period \(periodSeconds) s, timeout \(timeoutSeconds) s; \(asked); \(failures) the container"
     }
 }

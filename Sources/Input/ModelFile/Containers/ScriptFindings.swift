@@ -4,7 +4,8 @@ import SavedText
 extension Finding {
     /// Advice for when the manifests don't show the configuration: ask a server.
     static let askingServers =
-        "save CONFIG GET '*' of a server, and name that file or the servers' redis.conf on the command line"
+        "save the output of CONFIG GET '*' from a server, and pass that file or the servers' redis.conf on the "
+        + "command line"
 }
 
 extension WrittenFile {
