@@ -46,11 +46,11 @@ extension ServerFactsReader {
             guard Set(answers.compactMap { $0.config?[directive.name] }).count > 1,
                 !conf.given.contains(where: { $0.name == directive.name && $0.source == .option })
             else { continue }
-            let clause = "the answers to CONFIG GET differ in \(directive.name)"
+            let clause = "the CONFIG GET replies differ in \(directive.name)"
             for server in servers { unread[server, default: []].append(clause) }
             warn(
                 at: answers[0].place, clause, "they don't say which server has which value",
-                instead: "use rehearse import or kubectl rehearse, which ask each server")
+                instead: "use rehearse import or kubectl rehearse, which query each server")
         }
     }
 
@@ -142,14 +142,14 @@ extension ServerFactsReader {
         if let says = report.isMaster, says != isMaster, model.evidence.roles.source != .assumed {
             guard model.servers[server].health.value == .ready else { return }
             return doubt(
-                [server], "\(model.name(ofProcess: server)) says that it is a \(says ? "master" : "replica")",
+                [server], "\(model.name(ofProcess: server)) reports that it is a \(says ? "master" : "replica")",
                 at: report.place, instead: Self.askAgain)
         }
         if isMaster, report.isMaster != false, report.isLoading {
             update(server) { $0.report(.down, from: .server) }
             warn(
                 at: report.place, "\(model.name(ofProcess: server)) is loading its data",
-                "it answers every write with LOADING", instead: "ask again when it has finished")
+                "it answers every write with LOADING", instead: "try again when it has finished")
         } else if let health = report.isMaster == true ? .ready : report.replicaHealth {
             update(server) { $0.report(health, from: .server) }
         }
@@ -204,7 +204,7 @@ extension ServerFactsReader {
         let error = silent.lazy.compactMap { matched[$0]?.first?.error }.first
         let reason = error.map { " (\(YAMLNode.shortened($0)))" } ?? ""
         let clauses = [
-            (silent, "\(model.names(of: silent)) could not be asked\(reason)"),
+            (silent, "\(model.names(of: silent)) could not be queried\(reason)"),
             (refusing, "\(model.names(of: refusing)) did not answer CONFIG GET"),
         ]
         for (unknown, clause) in clauses {
@@ -213,7 +213,7 @@ extension ServerFactsReader {
             warn(
                 at: (matched[first]?.first ?? directory.reports[0]).place, clause,
                 "\(unknown.count == 1 ? "its" : "their") configuration is unknown",
-                instead: "ask again with access to every server, or name the servers' redis.conf on the command line")
+                instead: "try again with access to every server, or pass the servers' redis.conf on the command line")
         }
     }
 }

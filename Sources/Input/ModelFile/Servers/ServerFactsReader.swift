@@ -115,11 +115,11 @@ struct ServerFactsReader {
         guard let listing else { return }
         if let clause = listing.doubt { doubts.append(Doubt(clause: clause)) }
         if let service = listing.addresses.managedService {
-            markUnread("\(service) runs these servers by its own rules")
+            markUnread("\(service) manages these servers with its own failover logic")
             notes.warn(
-                at: listing.place, "these servers seem to be run by \(service)",
-                "the service replaces masters and hosts by its own rules, which are not simulated",
-                instead: "don't rely on these answers; use the service's own failover test")
+                at: listing.place, "these servers seem to be managed by \(service)",
+                "the service replaces masters and hosts with its own logic, which is not simulated",
+                instead: "don't rely on these results; use the service's own failover test")
         }
         model.standing.unownedSlots = listing.standing.unownedSlots
         let coverage = "cluster-require-full-coverage"
@@ -139,7 +139,7 @@ struct ServerFactsReader {
         }
         doubt(
             silent, "CLUSTER NODES shows \(model.names(of: silent)) as disconnected", at: listing.place,
-            instead: "save CLUSTER NODES again, or ask every server")
+            instead: "save CLUSTER NODES again, or query every server")
     }
 
     /// Until a change is rolled out, a pod's command differs from its template's.
@@ -156,7 +156,7 @@ struct ServerFactsReader {
             guard let own = pod?.spec.containers.first(where: { $0.name == template.name }), !own.words.isEmpty,
                 own.words != template.words
             else { continue }
-            unread[server, default: []].append("pod \(name) runs another command than its template")
+            unread[server, default: []].append("pod \(name) runs a different command from its template")
         }
     }
 

@@ -134,7 +134,7 @@ extension ServerReport {
         guard let node = fields.take(key) else { return nil }
         guard let entries = node.entries, entries.allSatisfy({ $0.value.text != nil || $0.value.isNull }) else {
             fields.log.error(
-                at: node.place, "\(node.spoken) as \(key)", "names with one value each are needed",
+                at: node.place, "\(node.spoken) as \(key)", "a mapping of names to single values is needed",
                 instead: "write name: \"value\" lines under it")
             return nil
         }

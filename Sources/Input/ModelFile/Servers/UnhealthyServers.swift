@@ -49,7 +49,7 @@ struct UnhealthyServers {
         let down = model.servers.down.filter { model.servers[$0].health.origin == .server }
         for master in down where master < shape.masters {
             add(
-                .problem, [master], "it owns slots and does not answer", "these slots take no writes now",
+                .problem, [master], "it owns slots and does not respond", "these slots are down now",
                 remedy: "get it running or have a replica take over, then save CLUSTER NODES again",
                 rule: "failedMaster")
         }
@@ -94,7 +94,7 @@ struct UnhealthyServers {
         let consequence =
             model.conf.requireFullCoverage
             ? "with cluster-require-full-coverage yes, all writes get CLUSTERDOWN"
-            : "their keys can't be read or written, and answers are about the other slots"
+            : "their keys can't be read or written, and the results cover only the other slots"
         let remedy = "assign them with redis-cli --cluster fix"
         notes.warn(at: place, what, consequence, instead: remedy)
         notes.findings.append(
@@ -157,10 +157,11 @@ extension Hindrance {
     fileprivate var remedy: String {
         switch self {
         case .outOfSync, .linkDown, .neverSynced:
-            "read its log and INFO replication; once it is in sync, ask again with new files"
+            "read its log and INFO replication; once it is in sync, try again with new files"
         case .chained: "attach it to the master with CLUSTER REPLICATE (rehearse advise has the commands)"
         case .notAdded: "add it as a replica (rehearse advise has the commands), then save CLUSTER NODES again"
-        case .emptyMaster: "give it slots, or a master with CLUSTER REPLICATE (rehearse advise has the commands)"
+        case .emptyMaster:
+            "give it slots, or make it a replica with CLUSTER REPLICATE (rehearse advise has the commands)"
         case .noFailover: "set it to no, unless that replica must never take over"
         }
     }
