@@ -38,14 +38,14 @@ struct ClusterListing {
         do throws(ClusterViewError) { view = try ClusterView(parsing: text.text) } catch {
             log.error(
                 at: text.place(ofLine: error.line, column: error.column), error.what.text,
-                "CLUSTER NODES has a line of its own for each node", instead: "paste all of what it prints, unchanged")
+                "CLUSTER NODES prints one line for each node", instead: "paste its whole output, unchanged")
             return nil
         }
         let roles = ListedRoles(view, isInventory: isInventory)
         guard !roles.owners.isEmpty else {
             log.error(
-                at: place, "no master owns slots", "a rehearsal begins with a cluster that is already created",
-                instead: "paste what CLUSTER NODES prints once redis-cli --cluster create has ended")
+                at: place, "no master owns slots", "a simulation starts from a cluster that has already been created",
+                instead: "paste the output of CLUSTER NODES after redis-cli --cluster create has finished")
             return nil
         }
         shape = ClusterShape(masters: roles.masters.count, attachments: roles.attachments)
@@ -82,9 +82,9 @@ struct ClusterListing {
         if let other = text.otherView {
             log.error(
                 at: text.place(ofLine: other.line, column: 1),
-                other.isOfSameCluster ? "two views of one cluster that differ" : "a second cluster in one text",
+                other.isOfSameCluster ? "two views of one cluster that differ" : "a second cluster in one file",
                 other.isOfSameCluster
-                    ? "from here on nodes are listed again, with other roles or slots"
+                    ? "from here on nodes are listed again, with different roles or slots"
                     : "from here on another node is flagged myself, and both own the same slots",
                 instead: "keep the lines of one of them")
         } else if slots == nil {
@@ -94,7 +94,7 @@ struct ClusterListing {
         } else {
             log.error(
                 at: place, "slots without a master", "a replica follows a master that is not listed",
-                instead: "paste all of what CLUSTER NODES prints")
+                instead: "paste the whole output of CLUSTER NODES")
         }
         return nil
     }
@@ -107,15 +107,15 @@ struct ClusterListing {
             warnings.append(
                 Diagnostic(
                     at: text.place(ofLine: other.line, column: 1), "a second view of the cluster, which differs",
-                    "for each node, the line with the latest epoch counts",
+                    "for each node, the line with the latest epoch is used",
                     instead: "keep the lines of one view if they were taken at different times"))
         }
         if view.isLonely {
             warnings.append(
                 Diagnostic(
                     at: place, "the node that printed this is connected to none of the others",
-                    "it has just started, loads its data or is cut off, and does not know what has happened meanwhile",
-                    instead: "ask another node"))
+                    "it has just started, is loading its data or is partitioned, so its view may be out of date",
+                    instead: "run CLUSTER NODES on another server"))
         }
         if masters == 2 {
             warnings.append(
