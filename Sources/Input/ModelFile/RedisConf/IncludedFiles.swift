@@ -41,7 +41,7 @@ extension RedisConfText {
                     log.error(
                         at: line.place(column: pattern.column), "include \(YAMLNode.shortened(pattern.text))",
                         isCircle
-                            ? "the file includes itself, and redis-server would never have read it"
+                            ? "the file includes itself, so redis-server would never finish reading it"
                             : "more than \(Self.inclusionLimit) files are included",
                         instead: "delete the line")
                     continue

@@ -101,7 +101,7 @@ struct RedisConfReader {
             if content.isEmpty || content.first == "#" { continue }
             guard let words = RedisConfText.words(of: line.text) else {
                 log.error(
-                    at: line.start, "a quote that is not closed, or text attached to one",
+                    at: line.start, "an unclosed quote, or text directly after a quote",
                     "redis-server would not start",
                     instead: "close the quote and leave a space after it")
                 continue
@@ -190,7 +190,7 @@ struct RedisConfReader {
             return log.error(
                 at: valuePlace, "dir \(quoted(value))",
                 "redis-server does not expand variables, and exits if there is no such directory",
-                instead: "give it on the command line: --dir /data/$(POD_NAME)")
+                instead: "pass it on the command line: --dir /data/$(POD_NAME)")
         }
         do throws(ValueRefusal) {
             // A name with a dollar is the same for all pods.
@@ -207,13 +207,13 @@ struct RedisConfReader {
                 if !directive.isOfPlace { markUnknownValue(of: directive) }
                 return remark(
                     at: valuePlace, "\(name) \(quoted(value))",
-                    "its value is known in the pods only, and is left out", instead: "set it with --set \(name)=VALUE")
+                    "its value is known only at run time, so it is ignored", instead: "set it with --set \(name)=VALUE")
             }
             // Several options in one word are parsed as arguments of the first.
             let isJoined = arguments.dropFirst().contains { $0.hasPrefix("--") }
             log.error(
                 at: valuePlace, "\(name) \(quoted(value))", error.why,
-                instead: isJoined ? "make each option an argument of its own" : error.instead)
+                instead: isJoined ? "pass each option as a separate argument" : error.instead)
         }
     }
 
@@ -253,7 +253,7 @@ struct RedisConfReader {
         else { return arguments }
         remark(
             at: place, "save \(quoted(arguments.joined(separator: " ")))",
-            "\(release.server) takes one pair a line, and ignores this one", instead: "write a line for each pair")
+            "\(release.server) takes one pair per line, and ignores this one", instead: "write a line for each pair")
         return given.contains { $0.name == "save" } ? nil : [""]
     }
 
@@ -276,8 +276,8 @@ struct RedisConfReader {
             markUnread("the included file \(quoted(arguments.joined(separator: " "))) is missing")
             return remark(
                 at: valuePlace, "include \(quoted(arguments.joined(separator: " ")))",
-                "the file is not among the model's, and what it sets is not known",
-                instead: "put a copy of it beside this one")
+                "the file is not part of the model, so its settings are unknown",
+                instead: "put a copy of it next to this file")
         }
         if directive.use == .nothing {
             ignored.append(IgnoredField(path: "redis.conf: \(name)", count: 1, first: directivePlace))
@@ -287,7 +287,8 @@ struct RedisConfReader {
         guard !isHidden || directive.use != .sizing || (try? directive.value(of: arguments, for: engine.version)) != nil
         else {
             return remark(
-                at: valuePlace, "\(name) \(quoted(""))", "redis-server would not start with it", instead: "look at it")
+                at: valuePlace, "\(name) \(quoted(""))", "redis-server would not start with it",
+                instead: "check its value")
         }
         unknown.remove(directive.name)
         others.append((name, arguments, valuePlace))
@@ -335,7 +336,7 @@ struct RedisConfReader {
         guard !log.isFull else { return log.omit() }
         let (why, instead) =
             isHidden
-            ? ("\(release.server) would not start with it", "look at the line, whose text is not shown")
+            ? ("\(release.server) would not start with it", "check the line (its text is not shown here)")
             : refusal(of: name, release)
         let what = isHidden ? quoted("") : "\"\(YAMLNode.shortened(written))\""
         log.error(at: place, "unknown directive \(what)", why, instead: instead)
@@ -348,10 +349,12 @@ struct RedisConfReader {
             let known = RedisDirectives.allNames(of: release)
             return (why, Suggestion.sentence(for: name, among: known, noun: "directive"))
         }
-        if let former = directive.names(knownTo: release).first { return (why, "write \(former), its name there") }
+        if let former = directive.names(knownTo: release).first {
+            return (why, "write \(former), its name in that version")
+        }
         return (
             "\(why): \(directive.lifetime.spoken(to: release))",
-            "delete the line, or run a version that knows it, and name it as engine in environment.yaml"
+            "delete the line, or run a version that supports it and set that as engine in environment.yaml"
         )
     }
 
@@ -390,8 +393,7 @@ struct RedisConfReader {
         return remarks + [
             Diagnostic(
                 at: first.place, "unknown directive\(isOne ? "" : "s") \(names.joined(separator: ", "))",
-                "\(server) may know \(isOne ? "it" : "them"); the model does not, and leaves "
-                    + "\(isOne ? "it" : "them") out",
+                "\(server) may support \(isOne ? "it" : "them"), but the simulation ignores \(isOne ? "it" : "them")",
                 instead: meant.map { "did you mean \"\($0)\"?" } ?? "look for a typo if the server does not start")
         ]
     }
