@@ -92,7 +92,7 @@ extension ModelDirectory {
     private func refuseStranger(_ patch: YAMLNode, _ log: DiagnosticLog) {
         log.error(
             at: patch.place, "a patch of \(ObjectKey(patch)?.reference ?? "an object without kind and name")",
-            "the input has no such object", instead: "name the files that the patch was made for")
+            "the input has no such object", instead: "pass the files that the patch was made for")
     }
 
     private mutating func lay(_ patch: YAMLNode, _ log: DiagnosticLog) {

@@ -32,7 +32,7 @@ package struct PatchIndex {
         if isWholeModel { index[at: ["wholeModel"]] = .plain("true") }
         if hasValues { index[at: ["values"]] = .string(Self.valuesName) }
         for (key, items) in lists + outcome.lists where !items.isEmpty { index[at: [key]] = .list(items) }
-        return Fragment.file(of: [index], comments: ["For: rehearse CLUSTER FOLDER. Don't apply this file."])
+        return Fragment.file(of: [index], comments: ["Read by rehearse CLUSTER FOLDER. Don't apply this file."])
     }
 
     // MARK: Reading
@@ -54,8 +54,8 @@ package struct PatchIndex {
         guard others.isEmpty, let patch = patches.first else { return others }
         throw ModelError([
             Diagnostic(
-                at: .start(of: patch), "a patch without its cluster", "it has only the changes",
-                instead: "name the cluster's files first: rehearse CLUSTER \(ShellArgument.quoted(patch))")
+                at: .start(of: patch), "a patch without its cluster", "it contains only the changes",
+                instead: "pass the cluster's files first: rehearse CLUSTER \(ShellArgument.quoted(patch))")
         ])
     }
 
@@ -96,7 +96,8 @@ extension ModelDirectory {
         if patch.areEquivalentsOfValues, !SourceFile.exists("\(folder)/\(PatchIndex.valuesName)") {
             log.error(
                 at: .start(of: path), "a patch without its \(PatchIndex.valuesName)", "the folder lacks that file",
-                instead: "if its values are among your own now, leave the folder out; otherwise make a new patch")
+                instead: "if you have merged its values into your own, leave the folder out; otherwise make a new patch"
+            )
         }
         fields.finish()
         guard log.errors.isEmpty else { return }
@@ -104,7 +105,7 @@ extension ModelDirectory {
         patchFolders.append(folder)
         notes.warn(
             at: .start(of: path), "this is a forecast for the cluster after the patch",
-            "it assumes that commands.sh ran to its end, and that pods landed where they were expected",
-            instead: "afterwards, ask about the cluster itself")
+            "it assumes that commands.sh ran to completion, and that pods landed where they were expected",
+            instead: "after you apply it, check the real cluster")
     }
 }

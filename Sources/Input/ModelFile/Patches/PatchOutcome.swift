@@ -132,7 +132,7 @@ package struct PatchOutcome: Sendable {
             servers.allSatisfy({ $0.worker.map(hosts.contains) ?? true })
         else {
             return log.error(
-                at: place, "a patch for other servers or workers", "the input does not have those that it lists",
+                at: place, "a patch for other servers or workers", "the input lacks some that the patch lists",
                 instead: Self.remedy)
         }
         let byName = Dictionary(servers.map { ($0.name, $0) }) { first, _ in first }
@@ -148,7 +148,7 @@ package struct PatchOutcome: Sendable {
         if model.servers.down.isEmpty { model.evidence.hasStaleAddresses = false }
     }
 
-    private static let remedy = "name the files that the patch was made for, or make a new patch"
+    private static let remedy = "pass the files that the patch was made for, or make a new patch"
 
     /// Nil if the model is the cluster that the patch was made for.
     private func difference(from model: SystemModel, in namespace: String?) -> String? {
