@@ -75,9 +75,10 @@ package struct ChangedFiles: Sendable {
                     resource.table == nil
                     ? "make this change in \(owner.displayName), if it has a field for it"
                     : "\(owner.displayName) has no field for it"
-                        + (resource.node == nil ? ", or is not among the input" : "")
+                        + (resource.node == nil ? ", or is not in the input" : "")
                 throw UnsafeEdit(
-                    "\(reason); its operator would undo a change of the workload", isFinal: resource.table != nil)
+                    "\(reason); its operator would undo a direct change to the StatefulSet or Deployment",
+                    isFinal: resource.table != nil)
             }
             resourceSpec = resourceSpec?.overlaid(with: found) ?? found
             indirect = (try? part.applied(to: indirect)) ?? indirect

@@ -61,7 +61,7 @@ struct ObjectEditor {
         case .object(let object) where !workloads.isEmpty: return add(object)
         default: break
         }
-        guard !workloads.isEmpty else { throw UnsafeEdit("the input has no StatefulSet or Deployment of the servers") }
+        guard !workloads.isEmpty else { throw UnsafeEdit("the input has no StatefulSet or Deployment for the servers") }
         for index in workloads.indices where name == nil || originals.workloads[index].name == name {
             var object = workloads[index].after
             switch edit {
