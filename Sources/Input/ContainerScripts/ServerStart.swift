@@ -127,7 +127,7 @@ package struct ServerStartReader {
         guard let end else {
             let isCircle = run.circle.isFound
             return ServerStart(
-                unseen: isCircle ? "a circle of scripts" : "a script without a command", keeper: run.circle.keeper)
+                unseen: isCircle ? "a cycle of scripts" : "a script without a command", keeper: run.circle.keeper)
         }
         let words = end.words.map(ShellText.plain)
         let bitnamiFile = BitnamiLayout.allCases.first { words.contains($0.runScript) }?.configuration
