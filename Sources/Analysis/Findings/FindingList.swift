@@ -4,7 +4,7 @@ import Survival
 /// The list of all findings. Each is a property of the subject that it checks, in its own file with its condition,
 /// message and advice. To add one, add a file and list it here. Findings of equal severity are reported in this order.
 enum FindingList {
-    // MARK: Wherever the servers run
+    // MARK: All deployments
 
     static func ofStorage(_ cluster: ConfiguredCluster) -> [[Finding]] {
         [
@@ -22,7 +22,7 @@ enum FindingList {
 
     static func ofVerdicts(_ cluster: ClusterState) -> [[Finding]] { [cluster.fatalLoss] }
 
-    // MARK: Processes on hosts
+    // MARK: Servers on hosts
 
     static func ofHosts(_ cluster: ClusterState) -> [[Finding]] {
         [cluster.everythingOnOneHost, cluster.shardOnOneHost, cluster.majorityOnOneHost]

@@ -23,9 +23,10 @@ package enum PodsThatWait {
         return [
             Diagnostic(
                 at: .start(of: path),
-                "\(waiting.count) of \(assignment.count) pods never start, \(deployment.roster.name(of: first)) first",
+                "\(waiting.count) of \(assignment.count) pods never start, beginning with "
+                    + "\(deployment.roster.name(of: first))",
                 reason,
-                instead: "give them nodes and volumes, or write fewer masters or replicas")
+                instead: "add nodes and volumes for them, or use fewer masters or replicas")
         ]
     }
 }

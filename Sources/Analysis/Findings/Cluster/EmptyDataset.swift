@@ -8,7 +8,7 @@ extension ConfiguredCluster {
             Finding(
                 .note, "environment",
                 "the dataset is assumed to be empty: a restarted server is back at once, with no time to load its data",
-                advice: "add a demand.yaml with keys and sizes, or set the loading time under process",
+                advice: "add a demand.yaml with keys and sizes, or set process.loading in environment.yaml",
                 isCommon: true)
         ]
     }

@@ -13,13 +13,14 @@ extension ClusterState {
         let lost = fatal(faults(of: .loseWorker))
         let all = lost.isEmpty ? fatal(domains.map(Fault.loseDomain)) : lost
         guard let first = all.first else { return [] }
-        let names = all.count > 4 ? "any of \(all.count) places" : Phrase.list(all.map(\.placeName), "or")
+        let names = all.count > 4 ? "any of \(all.count) failure domains" : Phrase.list(all.map(\.placeName), "or")
         let result =
             verdict(of: first).harm == .keysLost
             ? "a replica with stale data is promoted"
             : "a master refuses writes, because of min-replicas-to-write, maxmemory or an open slot migration"
         return [
-            Finding(.problem, "cluster", "after the loss of \(names), \(result)", advice: "rehearse advise has the fix")
+            Finding(
+                .problem, "cluster", "after the loss of \(names), \(result)", advice: "run rehearse advise for the fix")
         ]
     }
 }

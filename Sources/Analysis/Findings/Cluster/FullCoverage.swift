@@ -9,7 +9,7 @@ extension ConfiguredCluster {
             Finding(
                 .note, "redis.conf",
                 "cluster-require-full-coverage yes\(origin("cluster-require-full-coverage")): while one shard has no "
-                    + "master, every node refuses commands on keys",
+                    + "master, every server refuses commands on keys",
                 advice: "set it to no if the other shards should keep serving", isCommon: true)
         ]
     }

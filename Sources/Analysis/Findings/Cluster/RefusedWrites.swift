@@ -13,7 +13,7 @@ extension ConfiguredCluster {
                 .problem, "redis.conf",
                 "min-replicas-to-write \(replicasForWrites) with \(shape.replicasPerMaster) replicas per master: every "
                     + "write is refused",
-                advice: "write \(shape.replicasPerMaster) or less")
+                advice: "set it to \(shape.replicasPerMaster) or less")
         ]
     }
 }

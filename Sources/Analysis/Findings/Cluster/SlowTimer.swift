@@ -7,7 +7,7 @@ extension ConfiguredCluster {
         return [
             Finding(
                 .warning, "redis.conf",
-                "hz \(conf.hz) runs the cluster's timer every \(1000 / max(conf.hz, 1)) ms instead of 100",
+                "hz \(conf.hz) runs the cluster's timer every \(1000 / max(conf.hz, 1)) ms instead of every 100 ms",
                 advice: "leave hz at 10")
         ]
     }

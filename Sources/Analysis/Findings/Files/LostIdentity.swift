@@ -12,7 +12,7 @@ extension ServerSet {
         case .memory: when = "in an emptyDir in memory\(place): it is lost with the pod, and when its worker reboots"
         case .pod: when = "on a volume that is deleted with the pod\(place)"
         case .worker, .volume:
-            when = "in a directory of the worker\(place): a pod that moves to another worker does not find it"
+            when = "in a directory on the worker\(place): a pod that moves to another worker does not find it"
         }
         if deployment.clusterOperator?.rejoinsServers == true {
             return [
@@ -26,15 +26,16 @@ extension ServerSet {
         }
         let kept =
             data.files.dataset > data.files.identity
-            ? "; the keys alone, which are on a volume, don't make it a member" : ""
+            ? "; its keys are on a volume, but that does not make it a cluster member" : ""
         return [
             Finding(
                 // Only a warning for a worker's directory: the pod may be pinned to that worker.
                 data.files.identity == .worker ? .warning : .problem, object,
-                "\(data.identityPath), which holds a server's identity, is \(when). Without it a server starts with a "
-                    + "new id and never rejoins by itself: its shard stays one server short, and the next loss there "
-                    + "is a permanent outage\(kept)",
-                advice: "keep it on a separate claim for each pod (rehearse advise has the lines)", isFundamental: true)
+                "\(data.identityPath), which holds a server's identity, is \(when). Without it, a server starts with "
+                    + "a new node ID and never rejoins by itself: its shard stays one server short, and the next "
+                    + "failure in that shard causes permanent downtime\(kept)",
+                advice: "keep it on a separate PersistentVolumeClaim for each pod (rehearse advise prints the YAML)",
+                isFundamental: true)
         ]
     }
 }

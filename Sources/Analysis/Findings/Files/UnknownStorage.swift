@@ -8,9 +8,11 @@ extension ServerSet {
         return [
             Finding(
                 .warning, object,
-                "its files are on \(name), whose delays and locks are not modelled: forecasts treat it as a disk as "
-                    + "fast as environment.yaml says",
-                advice: "measure an fsync there and write it under disk; Redis needs a disk, or at least NFS",
+                "its files are on \(name), whose latency and locking are not modelled: forecasts treat it as a disk "
+                    + "with the latencies in environment.yaml",
+                advice:
+                    "measure its fsync latency and set it in the disk section of environment.yaml; Redis needs a "
+                    + "disk, or at least NFS",
                 isFundamental: true)
         ]
     }

@@ -11,8 +11,8 @@ extension ClusterState {
             }
             return Finding(
                 .problem, object,
-                "it holds \(held) of \(situation.shards.count) masters: when it is lost, less than a majority is "
-                    + "left and nothing is promoted",
+                "it holds \(held) of \(situation.shards.count) masters: if it is lost, there is no quorum and no "
+                    + "replica is promoted",
                 advice: "spread the masters over at least three \(fault.kind == .loseZone ? "zones" : "hosts")")
         }
     }

@@ -10,8 +10,9 @@ extension PlacementOdds {
         return roster.sets.filter { !$0.template.spec.topologySpreadConstraints.isEmpty }.map { set in
             Finding(
                 .warning, set.reference,
-                "topologySpreadConstraints are ignored: the rules of v1.17 apply, where their feature gate is off",
-                advice: "use anti-affinity; --set kubernetes=current applies them")
+                "topologySpreadConstraints are ignored: Kubernetes v1.17 is simulated, which has their feature gate "
+                    + "off",
+                advice: "use anti-affinity, or simulate a newer version with --set kubernetes=current")
         }
     }
 }

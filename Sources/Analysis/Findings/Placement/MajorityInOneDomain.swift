@@ -12,15 +12,15 @@ extension AlikeDomains {
                 Finding(
                     .problem, "cluster",
                     "one of the \(domains.count) \(kind)s always holds at least \((masters + 1) / 2) of the \(masters) "
-                        + "masters: when it is lost, less than a majority is left and nothing is promoted",
+                        + "masters: if it is lost, there is no quorum and no replica is promoted",
                     advice: "add a third \(kind) with a master in it, or practise CLUSTER FAILOVER TAKEOVER")
             ]
         }
         return [
             Finding(
                 .warning, "cluster",
-                "\(odds.likelihood(chance)) one \(kind) holds so many masters that its loss leaves no majority",
-                advice: "spread the pods evenly: topologySpreadConstraints over \(domains[0].key), maxSkew 1")
+                "\(odds.likelihood(chance)) one \(kind) holds so many masters that its loss leaves no quorum",
+                advice: "spread the pods evenly: topologySpreadConstraints on \(domains[0].key), maxSkew 1")
         ]
     }
 }

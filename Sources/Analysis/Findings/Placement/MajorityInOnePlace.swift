@@ -10,7 +10,7 @@ extension PresentPlaces {
             let lost = place.verdict.mastersLost.count
             return Finding(
                 .problem, place.object,
-                "it holds too many masters: when it is lost, nothing is promoted (it has "
+                "it holds too many masters: if it is lost, no replica is promoted (it has "
                     + "\(lost - down) of the \(lost + place.verdict.votersLeft)"
                     + (down > 0 ? ", with \(down) down already)" : ")"),
                 advice: spreadingAdvice(place))
@@ -21,16 +21,19 @@ extension PresentPlaces {
         if let spread, spread.replicas.count <= 6 {
             let names = spread.replicas.map(roster.name).joined(separator: ", ")
             guard spread.newlyFatal.isEmpty else {
-                return "CLUSTER FAILOVER on \(names) ends this, but makes the loss of "
+                return "CLUSTER FAILOVER on \(names) fixes this, but makes the loss of "
                     + "\(spread.newlyFatal.joined(separator: ", ")) fatal instead; to avoid both, spread the pods "
                     + "over more workers or zones"
             }
-            return "let \(names) take over from \(spread.replicas.count == 1 ? "its master" : "their masters") with "
-                + "CLUSTER FAILOVER (rehearse advise has the commands)"
+            return
+                "run CLUSTER FAILOVER on \(names) to take over from "
+                + "\(spread.replicas.count == 1 ? "its master" : "their masters") (rehearse advise prints the commands)"
         }
-        guard model.hinderedReplicas.isEmpty else { return "first get all replicas in sync, then ask again" }
+        guard model.hinderedReplicas.isEmpty else {
+            return "first get all replicas in sync, then run this command again"
+        }
         return place.count < 3
             ? "spread the masters over at least three \(place.kind)s"
-            : "spread the pods evenly: topologySpreadConstraints over \(place.key)"
+            : "spread the pods evenly: topologySpreadConstraints on \(place.key)"
     }
 }

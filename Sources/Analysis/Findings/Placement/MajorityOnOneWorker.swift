@@ -15,7 +15,7 @@ extension PlacementOdds {
             return [
                 Finding(
                     .problem, "cluster",
-                    "\(whole): when it is lost, less than a majority is left and nothing is promoted",
+                    "\(whole): if it is lost, there is no quorum and no replica is promoted",
                     advice: "spread the masters over at least three workers")
             ]
         }
@@ -24,8 +24,8 @@ extension PlacementOdds {
         return [
             Finding(
                 .warning, "cluster",
-                "\(likelihood(chance)) one worker holds so many masters that its loss leaves no majority",
-                advice: "forbid it: topologySpreadConstraints, or required anti-affinity")
+                "\(likelihood(chance)) one worker holds so many masters that its loss leaves no quorum",
+                advice: "prevent this with topologySpreadConstraints or required anti-affinity")
         ]
     }
 }

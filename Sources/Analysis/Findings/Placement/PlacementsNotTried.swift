@@ -9,8 +9,9 @@ extension PlacementOdds {
         return [
             Finding(
                 .warning, "statefulset/\(roster.sets[0].name)",
-                "\(roster.count) pods on \(deployment.objects.nodes.count) nodes are too many to try where new pods "
-                    + "land: it is not checked whether they fit, or whether a shard can share a worker",
+                "\(roster.count) pods on \(deployment.objects.nodes.count) nodes are too many to simulate scheduling: "
+                    + "Rehearse did not check whether the pods fit, or whether a master can share a worker with its "
+                    + "replicas",
                 advice: "try one placement with rehearse place --trials 1; it can take minutes")
         ]
     }

@@ -16,9 +16,10 @@ extension AlikeDomains {
                 "a master can share a \(kind) with \(odds.replicas)\(pair): \(odds.likelihood(chance)) at least one "
                     + "does, and its slots are lost with that \(kind)",
                 advice: sets >= odds.shape.masters && sets > 2
-                    ? "write required anti-affinity over \(domains[0].key) between the pods of each shard"
-                    : "once the pods are placed, let replicas follow masters in other \(kind)s (rehearse advise has "
-                        + "the commands)")
+                    ? "add required anti-affinity on \(domains[0].key) between the pods of each shard"
+                    : "once the pods are placed, assign replicas to masters in other \(kind)s (rehearse advise prints "
+                        + "the commands)"
+            )
         ]
     }
 }

@@ -24,7 +24,7 @@ extension PresentPlaces {
         guard idle.isEmpty, !replicas.isEmpty else {
             return Finding(
                 .problem, place.object,
-                "no server of another \(place.kind) can take over for \(roster.name(of: master)): "
+                "no server outside this \(place.kind) can take over for \(roster.name(of: master)): "
                     + "\(slots(of: master)) lost with it",
                 advice: idle.isEmpty ? "give it a replica" : "first get \(idle) running as a replica, and in sync")
         }
@@ -47,8 +47,8 @@ extension PresentPlaces {
         guard let apart, let after = place.verdictApart, after.shardsWithoutCopy.isEmpty else {
             return place.count < 2
                 ? "add a second \(place.kind)"
-                : "spread the pods evenly first: topologySpreadConstraints over \(place.key)"
+                : "spread the pods evenly first: topologySpreadConstraints on \(place.key)"
         }
-        return "let \(apart.spoken(roster.name)) instead (rehearse advise has the commands)"
+        return "let \(apart.spoken(roster.name)) instead (rehearse advise prints the commands)"
     }
 }

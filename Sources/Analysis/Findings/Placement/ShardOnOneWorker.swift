@@ -23,13 +23,14 @@ extension PlacementOdds {
         if workers < 2 { return "add workers" }
         let isPlain = roster.sets.allSatisfy { $0.template.spec.affinity.podAnti.required.isEmpty }
         if workers >= roster.count, isPlain {
-            return "write required anti-affinity over kubernetes.io/hostname: the \(workers) workers are enough for "
+            return "add required anti-affinity on kubernetes.io/hostname: the \(workers) workers are enough for "
                 + "\(roster.count) pods"
         }
         if roster.sets.count >= shape.masters, roster.sets.count > 2 {
-            return "write required anti-affinity between the pods of each shard"
+            return "add required anti-affinity between the pods of each shard"
         }
-        return "once the pods are placed, let replicas follow masters on other workers (rehearse advise has the "
+        return
+            "once the pods are placed, assign replicas to masters on other workers (rehearse advise prints the "
             + "commands), or give each shard a StatefulSet of its own with required anti-affinity"
     }
 
@@ -45,8 +46,8 @@ extension PlacementOdds {
             }
             let places = Set(labels.compactMap { $0[term.topologyKey] }).count
             guard places > 0, pods > places else { continue }
-            return "preferred anti-affinity over \(term.topologyKey) can't be satisfied: \(pods) pods, \(places) "
-                + (places == 1 ? "place" : "places")
+            return "preferred anti-affinity on \(term.topologyKey) can't be satisfied: \(pods) pods, \(places) "
+                + (places == 1 ? "domain" : "domains")
         }
         return nil
     }

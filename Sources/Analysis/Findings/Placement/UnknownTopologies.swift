@@ -18,10 +18,10 @@ extension PlacementOdds {
         return keys.map { key in
             Finding(
                 .warning, set.reference,
-                "anti-affinity over \(PrintableText.line(of: key)) does not keep any pods apart: no worker has this "
+                "anti-affinity on \(PrintableText.line(of: key)) does not keep any pods apart: no worker has this "
                     + "label",
                 advice: Suggestion.nearest(to: key, among: known).map { "did you mean \($0)?" }
-                    ?? "label the nodes, or name a label that they have")
+                    ?? "add the label to the nodes, or use a label that they have")
         }
     }
 }

@@ -16,7 +16,7 @@ extension ServerSet {
         return [
             Finding(
                 .warning, "poddisruptionbudget/\(budget.name)", "it never allows an eviction: kubectl drain will hang",
-                advice: "write maxUnavailable: 1")
+                advice: "set maxUnavailable: 1")
         ]
     }
 }

@@ -13,8 +13,9 @@ extension ServerSet {
         return [
             Finding(
                 .warning, "service/\(open.name)",
-                "a client from outside reaches one pod, and MOVED then sends it to pod addresses that it can't reach",
-                advice: "keep cluster clients inside, or announce reachable addresses (cluster-announce-ip)")
+                "a client outside Kubernetes reaches one pod, and MOVED then redirects it to pod addresses that it "
+                    + "can't reach",
+                advice: "run cluster clients inside Kubernetes, or announce reachable addresses (cluster-announce-ip)")
         ]
     }
 

@@ -17,9 +17,9 @@ extension ServerSet {
         return [
             Finding(
                 .problem, object,
-                "before a full copy a replica frees its old keys, and does not respond for \(Self.text(seconds)); its "
-                    + "liveness probe restarts it after \(Self.text(probe.patience)), again and again",
-                advice: "write replica-lazy-flush yes in redis.conf")
+                "before a full resync, a replica frees its old keys and does not respond for \(Self.text(seconds)); "
+                    + "its liveness probe restarts it after \(Self.text(probe.patience)), again and again",
+                advice: "set replica-lazy-flush yes in redis.conf")
         ]
     }
 }

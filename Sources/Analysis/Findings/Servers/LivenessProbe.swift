@@ -14,7 +14,10 @@ extension ServerSet {
             return [
                 note(
                     "its liveness probe \(why): a server that hangs is not restarted",
-                    advice: "rely on the cluster's failover alone, or let the probe run redis-cli ping under timeout")
+                    advice:
+                        "rely on the cluster's failover alone, or make the probe run redis-cli ping with the timeout "
+                        + "command"
+                )
             ]
         }
         return [

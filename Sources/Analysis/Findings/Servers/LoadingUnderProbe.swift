@@ -36,12 +36,12 @@ extension ServerSet {
         guard let seconds else {
             return "accept LOADING as an answer, or add a startupProbe that outlasts the longest load"
         }
-        guard deployment.version != .v117 else { return "write initialDelaySeconds: \(Int(seconds.rounded(.up)))" }
+        guard deployment.version != .v117 else { return "set initialDelaySeconds: \(Int(seconds.rounded(.up)))" }
         let isThere = name == "startup"
         let (period, delay) = isThere ? (probe.periodSeconds, probe.initialDelaySeconds) : (10, 0)
         let failures = Int(((seconds - Double(delay)) / Double(period)).rounded(.up)) + 1
         return isThere
-            ? "write failureThreshold: \(failures) there"
+            ? "set failureThreshold: \(failures) in the startupProbe"
             : "add a startupProbe with the same check, with failureThreshold: \(failures)"
     }
 }

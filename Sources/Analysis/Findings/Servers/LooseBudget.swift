@@ -31,9 +31,9 @@ extension ServerSet {
             Finding(
                 .warning, covering.map { "poddisruptionbudget/\($0.budget.name)" }.joined(separator: ", "),
                 "\(isOne ? "it allows" : "together they allow") \(allowed) of \(model.shape.nodes) pods to be evicted "
-                    + "at once: a drain may take \(lost)",
+                    + "at once: a drain may evict \(lost)",
                 advice: isOne
-                    ? "write maxUnavailable: 1, and no minAvailable"
+                    ? "set maxUnavailable: 1, and remove minAvailable"
                     : "replace them with one PodDisruptionBudget for all pods, with maxUnavailable: 1")
         ]
     }

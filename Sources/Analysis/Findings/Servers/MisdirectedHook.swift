@@ -12,7 +12,7 @@ extension ServerSet {
             Finding(
                 .problem, object,
                 "its preStop hook sends CLUSTER FAILOVER to the pod's own server: a master refuses it, and a replica "
-                    + "takes its master's role moments before it is stopped",
+                    + "becomes master just before it is stopped",
                 advice: "send it to a replica of the pod's master: redis-cli -h REPLICA cluster failover")
         ]
     }

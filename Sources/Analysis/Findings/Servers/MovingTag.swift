@@ -16,7 +16,7 @@ extension ServerSet {
     /// The newest rules may be those of a release candidate, which nobody should be told to run.
     private var tagAdvice: String {
         let release = model.engine.release
-        guard !release.contains("-") else { return "write the version that runs as its tag; INFO server shows it" }
-        return "write a tag, such as \(container.taggedImage.prefix { $0 != "@" }.dropLast(":latest".count)):\(release)"
+        guard !release.contains("-") else { return "use the running version as the tag; INFO server shows it" }
+        return "pin a tag, such as \(container.taggedImage.prefix { $0 != "@" }.dropLast(":latest".count)):\(release)"
     }
 }

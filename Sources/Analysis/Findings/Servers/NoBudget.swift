@@ -7,7 +7,8 @@ extension ServerSet {
             Finding(
                 .warning, object,
                 "no PodDisruptionBudget covers its pods: a drain evicts all pods of a worker at once",
-                advice: "add one with maxUnavailable: 1; it waits for pods whose volumes keep them on the worker")
+                advice:
+                    "add one with maxUnavailable: 1; a drain then waits for pods whose volumes tie them to the worker")
         ]
     }
 }

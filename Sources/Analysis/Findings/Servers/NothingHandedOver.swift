@@ -10,9 +10,9 @@ extension ServerSet {
         }
         return [
             note(
-                "no preStop hook: \(model.engine.server) does no handover on SIGTERM, so each master that is stopped "
-                    + "for longer than the node timeout costs a failover",
-                advice: "let preStop send CLUSTER FAILOVER to a replica and wait for it"
+                "no preStop hook: \(model.engine.server) does not hand over to a replica on SIGTERM, so stopping a "
+                    + "master for longer than the node timeout causes a failover",
+                advice: "add a preStop hook that sends CLUSTER FAILOVER to a replica and waits for the promotion"
                     + (model.engine.rules.handsOverAtShutdown ? ", or set shutdown-on-sigterm failover" : ""))
         ]
     }

@@ -8,7 +8,8 @@ extension ServerSet {
             note(
                 "OrderedReady: a pod that is stuck on a dead worker keeps every pod of a higher ordinal from being "
                     + "recreated",
-                advice: "know the runbook (delete the Node object, or force-delete the pod), or use Parallel")
+                advice:
+                    "be ready to delete the Node object or force-delete the pod, or use podManagementPolicy: Parallel")
         ]
     }
 }

@@ -12,8 +12,9 @@ extension ServerSet {
         return [
             Finding(
                 .warning, object,
-                "its image holds \(product.rawValue) \(written), and the forecasts follow \(model.engine.rawValue)",
-                advice: "write engine: \(nearest.rawValue) under spec in environment.yaml"
+                "its image contains \(product.rawValue) \(written), but the forecasts simulate "
+                    + "\(model.engine.rawValue)",
+                advice: "set engine: \(nearest.rawValue) under spec in environment.yaml"
                     + (isExact ? "" : ", the nearest modelled version"))
         ]
     }

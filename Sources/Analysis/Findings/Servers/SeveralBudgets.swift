@@ -7,8 +7,8 @@ extension ServerSet {
         return [
             Finding(
                 .problem, "poddisruptionbudget/\(budgets[0].name)",
-                "\(budgets.count) budgets cover the same pods: the eviction API refuses every eviction",
-                advice: "keep one")
+                "\(budgets.count) PodDisruptionBudgets cover the same pods: the eviction API refuses every eviction",
+                advice: "keep only one")
         ]
     }
 }

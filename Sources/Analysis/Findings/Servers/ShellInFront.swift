@@ -8,9 +8,9 @@ extension ServerSet {
         return [
             Finding(
                 .warning, object,
-                "a shell stays the container's first process while the server runs: SIGTERM never reaches the server, "
+                "a shell remains PID 1 of the container while the server runs: SIGTERM never reaches the server, "
                     + "and each stop takes the whole grace period and ends with SIGKILL",
-                advice: "write exec before the server's command")
+                advice: "put exec before the server's command")
         ]
     }
 }

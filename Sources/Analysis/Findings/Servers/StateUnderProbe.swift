@@ -12,9 +12,9 @@ extension ServerSet {
             Finding(
                 isOfState ? .problem : .warning, object,
                 isOfState
-                    ? "its liveness probe asks for cluster_state: when the cluster is down for \(wait) the kubelet "
+                    ? "its liveness probe checks cluster_state: if the cluster is down for \(wait), the kubelet "
                         + "stops every server, including those that would bring it back"
-                    : "its liveness probe asks for master_link_status: replicas are stopped when their master is down "
+                    : "its liveness probe checks master_link_status: replicas are stopped if their master is down "
                         + "for \(wait), just when they should take over",
                 advice: "check that in the readinessProbe, and use redis-cli ping as the livenessProbe")
         ]

@@ -18,10 +18,10 @@ extension ServerSet {
         return [
             Finding(
                 .warning, object,
-                "NFS may block its servers for \(Self.text(longest)) while it waits for a lost client, but their "
+                "NFS may block its servers for \(Self.text(longest)) while it waits for a lost NFS client, but their "
                     + "liveness probe tolerates only \(Self.text(probe.patience)): the kubelet stops servers that are "
                     + "only waiting",
-                advice: "write failureThreshold: \(failures) for the livenessProbe")
+                advice: "set failureThreshold: \(failures) in the livenessProbe")
         ]
     }
 }

@@ -7,9 +7,9 @@ extension ConfiguredCluster {
         return [
             Finding(
                 .warning, "redis.conf",
-                "appendonly on NFS: if an fsync hangs, the next write freezes the whole server after about two "
-                    + "seconds, and it does not respond until the storage is back",
-                advice: "keep the AOF on a local disk, or rehearse an NFS stall under load")
+                "appendonly on NFS: if an fsync hangs, the next write freezes the whole server after about 2 s, and "
+                    + "it does not respond until the storage is back",
+                advice: "keep the AOF on a local disk, or simulate an NFS stall under load")
         ]
     }
 }

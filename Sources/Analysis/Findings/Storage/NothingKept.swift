@@ -9,7 +9,7 @@ extension ConfiguredCluster {
                 .warning, "redis.conf",
                 "nothing is persisted: a master that restarts before it is failed over comes back empty, and its "
                     + "replicas lose their data too",
-                advice: "write appendonly yes, or keep save points")
+                advice: "set appendonly yes, or configure save points")
         ]
     }
 }

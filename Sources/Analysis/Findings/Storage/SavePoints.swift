@@ -10,7 +10,7 @@ extension ConfiguredCluster {
                 .note, "redis.conf",
                 "save points are on\(also)\(origin("save")): the server forks for snapshots, and SIGTERM writes a "
                     + "whole RDB before it exits",
-                advice: "write save \"\" if the snapshots are not wanted", isCommon: true)
+                advice: "set save \"\" if you don't need the snapshots", isCommon: true)
         ]
     }
 }

@@ -16,14 +16,16 @@ extension ConfiguredCluster {
             return [
                 Finding(
                     .problem, "redis.conf",
-                    "the node timeout is below the storage's tail latency: \(said): healthy nodes will be failed over",
+                    "the node timeout is below the storage's tail latency: \(said): healthy masters will be failed "
+                        + "over",
                     advice: "raise cluster-node-timeout well above it, or use faster storage")
             ]
         }
         return [
             Finding(
                 .warning, "redis.conf",
-                "the storage's tail latency reaches half the node timeout: \(said); links are dropped at half of it",
+                "the storage's tail latency reaches half the node timeout: \(said); cluster bus links are dropped "
+                    + "after half the timeout",
                 advice: "raise cluster-node-timeout, or use faster storage")
         ]
     }

@@ -49,12 +49,12 @@ extension ClusterVolumes {
         } else if reachable.isEmpty {
             reason = "no volume has its access modes (\(claim.accessModes.map(\.rawValue).joined(separator: ", ")))"
         } else if let largest = reachable.map(\.capacityBytes).max(), largest < claim.requestBytes {
-            reason = "it asks for \(claim.requestBytes) bytes and the largest volume has \(largest)"
+            reason = "it requests \(claim.requestBytes) bytes and the largest volume has \(largest)"
         } else {
-            reason = "\(classed.count) volumes are not enough, or are taken"
+            reason = "\(classed.count) volumes are too few, or are already bound"
         }
         return Finding(
-            .problem, "persistentvolumeclaim/\(claim.name)", "it fits no volume: \(reason)",
-            advice: "add a volume that fits (200M and 200Mi differ), or change the claim")
+            .problem, "persistentvolumeclaim/\(claim.name)", "it matches no PersistentVolume: \(reason)",
+            advice: "add a matching volume (200M and 200Mi differ), or change the claim")
     }
 }

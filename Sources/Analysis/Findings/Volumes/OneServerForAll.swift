@@ -12,17 +12,17 @@ extension ClusterVolumes {
                 Finding(
                     .note, "nfs/\(first)",
                     "all volumes are on this one server: when it stalls, all pods stall together",
-                    advice: "rehearse it with an nfs scenario")
+                    advice: "simulate a stall with an nfs scenario")
             ]
         }
         let also =
             node.isControlPlane
-            ? "the control plane's machine: losing it stops repair and storage at once"
+            ? "the control plane node: losing it takes down both the control plane and the storage"
             : "a worker: losing it takes down its pods and the storage of all pods"
         return [
             Finding(
-                .warning, "nfs/\(first)", "the only server for all volumes is node \(host), \(also)",
-                advice: "move the exports to a machine of their own")
+                .warning, "nfs/\(first)", "the only NFS server for all volumes is node \(host), \(also)",
+                advice: "move the NFS exports to a dedicated host")
         ]
     }
 }
