@@ -124,7 +124,7 @@ struct ValueComparison {
             Difference(
                 name: PrintableText.line(of: place.name),
                 first: isSecret ? one.map { _ in "(not shown)" } : from.map(Self.shortened),
-                second: isSecret ? other.map { _ in "(another, not shown)" } : to.map(Self.shortened)))
+                second: isSecret ? other.map { _ in "(different, not shown)" } : to.map(Self.shortened)))
     }
 
     /// These are free-form and may hold a password under any name.
@@ -149,7 +149,7 @@ struct ValueComparison {
         return line.count > longestText ? "\(line.prefix(longestText - 3))..." : line
     }
 
-    // MARK: Values in words
+    // MARK: Values as text
 
     private static func words(_ value: Any, depth: Int = 0) -> String {
         let mirror = Mirror(reflecting: value)

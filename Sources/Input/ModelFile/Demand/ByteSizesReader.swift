@@ -24,7 +24,7 @@ struct ByteSizesReader {
         fields.finish()
         guard let entry else {
             log.error(
-                at: node.place, "\(noun) without a size", "nothing can be sized without it",
+                at: node.place, "\(noun) without a size", "it is required for sizing",
                 instead: "write {value: 100, source: guess} or {quantiles: {p50: 100B, p99: 4KiB}}")
             return nil
         }
@@ -36,8 +36,8 @@ struct ByteSizesReader {
             distribution.quantile(1 - 0x1p-20) <= Self.largest * 2
         else {
             log.error(
-                at: entry.value.place, "\(noun): these arguments of \(entry.key)",
-                "sizes rise with their quantiles and are 512 MiB at most",
+                at: entry.value.place, "\(noun): invalid arguments for \(entry.key)",
+                "sizes must increase with the quantile, up to 512 MiB",
                 instead: "write {quantiles: {p50: 100B, p99: 4KiB}}")
             return nil
         }

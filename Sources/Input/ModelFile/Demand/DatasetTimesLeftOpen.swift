@@ -49,8 +49,9 @@ extension LoadedModel {
         loaded.assumed.insert(
             CheckReport.Line(
                 "dataset",
-                "it is assumed to be empty, so a server is back as soon as it starts; demand.yaml gives its "
-                    + "size, or environment.process.loading its loading time"),
+                "it is assumed to be empty, so a server is back as soon as it starts; set its size in demand.yaml, or "
+                    + "its loading time with environment.process.loading"
+            ),
             // Insert after the reader's other assumptions and before the plain defaults.
             at: max(0, assumed.count - Understanding.defaults(of: model).count))
         return loaded

@@ -37,7 +37,7 @@ package enum DemandReader {
         }
         if documents.count > 1 {
             log.error(
-                at: documents[1].place, "a second document", "a demand is one document",
+                at: documents[1].place, "a second document", "a workload file must have exactly one document",
                 instead: "merge it into the first")
         }
         var root = documents.first ?? YAMLNode(content: .mapping([]), place: .start(of: file.path))
@@ -54,7 +54,7 @@ package enum DemandReader {
             content: .mapping([YAMLNode.Entry(key: "spec", keyPlace: place, value: empty)]), place: place)
         for text in growthLast(overrides) { root = apply(text, to: root, log) }
         var demand = Demand()
-        if let spec = Fields(root, "the demand", log)?.section("spec", "spec") {
+        if let spec = Fields(root, "the workload", log)?.section("spec", "spec") {
             readSpec(spec, &demand, log, needsKeys: false)
         }
         try log.throwIfFailed()
@@ -102,7 +102,7 @@ package enum DemandReader {
         log.error(
             at: .option(text), "the path \(path.joined(separator: "."))",
             "it goes through a value that is not a mapping",
-            instead: "name the value itself")
+            instead: "use the path of the value itself")
         return root
     }
 
@@ -110,14 +110,14 @@ package enum DemandReader {
 
     private static func demand(of root: YAMLNode, _ log: DiagnosticLog) -> Demand {
         var demand = Demand()
-        guard let fields = Fields(root, "the demand", log) else { return demand }
+        guard let fields = Fields(root, "the workload", log) else { return demand }
         FileHeader.check(fields, kind: "Demand")
         _ = FileHeader.name(fields)
         let spec = fields.section("spec", "spec")
         fields.finish()
         guard let spec else {
             log.error(
-                at: root.place, "no \"spec\" in the demand", "nothing can be sized without it",
+                at: root.place, "no \"spec\" in the workload", "it is required for sizing",
                 instead: "add spec: {keys: {value: 100000, source: guess}}")
             return demand
         }
@@ -138,7 +138,7 @@ package enum DemandReader {
         demand.keys = reader.amount("keys", UnitText.count, isRequired: needsKeys)
         demand.keySize = reader.sizes("keySize", standard: demand.keySize)
         demand.expiring = reader.quantity(
-            "expiring", UnitText.share, "a share such as 20%", standard: 0, origin: "default")
+            "expiring", UnitText.share, "a percentage such as 20%", standard: 0, origin: "default")
         demand.lifetime = reader.optional("lifetime", seconds, "a duration such as 1h or 30d")
         demand.reads = reader.amount("reads", UnitText.rate, Self.rates)
         demand.writes = reader.amount("writes", UnitText.rate, Self.rates)
@@ -148,14 +148,14 @@ package enum DemandReader {
         demand.hottestShard = reader.quantity(
             "hottestShard", positive, "a factor of 1 or more, such as 1.3", standard: 1, origin: "default")
         demand.hottestLoad = reader.optional("hottestLoad", positive, "a factor of 1 or more, such as 1.3")
-        demand.replicaReads = reader.optional("replicaReads", UnitText.share, "a share such as 20%") ?? 0
+        demand.replicaReads = reader.optional("replicaReads", UnitText.share, "a percentage such as 20%") ?? 0
         demand.provenance += reader.provenance
         if let day = spec.text("asOf") {
             demand.asOf = CivilDate(day)
             if demand.asOf == nil {
                 log.error(
                     at: spec.take("asOf")?.place ?? spec.node.place, "\"\(YAMLNode.shortened(day))\" as asOf",
-                    "it is the day for which the numbers hold", instead: "write a date such as 2026-11-01")
+                    "it must be the date on which the numbers were valid", instead: "write a date such as 2026-11-01")
             }
         }
         readValues(spec, &demand, log)
@@ -170,18 +170,18 @@ package enum DemandReader {
         }
         guard let elements = node.elements, !elements.isEmpty, elements.count <= 100 else {
             log.error(
-                at: node.place, "\(node.spoken) as values", "a list of 1 to 100 kinds of values is needed",
+                at: node.place, "\(node.spoken) as values", "a list of 1 to 100 value types is needed",
                 instead: "write - {type: string, share: 100%, size: 100} under it")
             return
         }
         demand.values = []
         for (index, element) in elements.enumerated() {
-            guard let fields = Fields(element, "a kind of values", log) else { continue }
+            guard let fields = Fields(element, "an entry of values", log) else { continue }
             var value = Demand.ValueClass()
             value.kind = fields.choice("type", Demand.ValueClass.Kind.self) ?? .string
             var reader = QuantityReader(fields, prefix: "values[\(index)].", log: log)
             value.share = reader.quantity(
-                "share", UnitText.share, "a share such as 20%", standard: elements.count == 1 ? 1 : 0,
+                "share", UnitText.share, "a percentage such as 20%", standard: elements.count == 1 ? 1 : 0,
                 origin: "default")
             value.size = reader.sizes("size", standard: value.size)
             if value.kind != .string {
@@ -195,7 +195,7 @@ package enum DemandReader {
         let sum = demand.values.reduce(0) { $0 + $1.share }
         if (sum - 1).magnitude > 0.001 {
             log.error(
-                at: node.place, "shares that sum to \(Int((sum * 100).rounded()))%", "every key holds something",
+                at: node.place, "shares that sum to \(Int((sum * 100).rounded()))%", "the entries must cover all keys",
                 instead: "write shares that sum to 100%")
         }
     }
@@ -205,13 +205,13 @@ package enum DemandReader {
         var server = demand.server
         server.fragmentation = reader.quantity(
             "fragmentation", positive, "a factor of 1 or more, such as 1.2", standard: server.fragmentation,
-            origin: "public sizers: 1.2 to 1.5")
-        let alone = "redis.io, benchmarks: 72,000 requests a second alone, 450,000 by 16"
+            origin: "public sizing guides: 1.2 to 1.5")
+        let alone = "redis.io, benchmarks: 72,000 requests/s without pipelining, 450,000 with pipelines of 16"
         server.requestTime = reader.quantity(
-            "requestTime", briefly, "a duration such as 12us, of a second at most", standard: server.requestTime,
+            "requestTime", briefly, "a duration such as 12us, up to 1s,", standard: server.requestTime,
             origin: alone, in: .seconds)
         server.commandTime = reader.quantity(
-            "commandTime", briefly, "a duration such as 2us, of a second at most", standard: server.commandTime,
+            "commandTime", briefly, "a duration such as 2us, up to 1s,", standard: server.commandTime,
             origin: alone, in: .seconds)
         server.connectionsAtHalf = reader.quantity(
             "connectionsAtHalf", counted, "a number of connections", standard: server.connectionsAtHalf,
@@ -221,12 +221,12 @@ package enum DemandReader {
             origin: "redis.io, latency: 9 to 13 ms on physical machines and VMware", in: .seconds)
         server.snapshotRate = reader.quantity(
             "snapshotRate", UnitText.bandwidth, "a rate such as 60MB/s", standard: server.snapshotRate,
-            origin: "guess: what a child writes to NFS", in: .bandwidth)
+            origin: "guess: the rate at which a child process writes to NFS", in: .bandwidth)
         server.loadRate = reader.quantity(
             "loadRate", UnitText.bandwidth, "a rate such as 100MB/s", standard: server.loadRate,
-            origin: "guess: what a starting server loads", in: .bandwidth)
+            origin: "guess: the rate at which a starting server loads its data", in: .bandwidth)
         server.compression = reader.quantity(
-            "compression", UnitText.share, "a share such as 60%", standard: server.compression,
+            "compression", UnitText.share, "a percentage such as 60%", standard: server.compression,
             origin: "guess: values that LZF can't compress", in: .share)
         server.bundledAllocator = reader.flag(
             "bundledAllocator", standard: true, origin: "the official image is built with its own jemalloc")
@@ -264,7 +264,8 @@ package enum DemandReader {
                 expected.latency = Double(bound) / 1e9
             } else {
                 log.error(
-                    at: latency.node.place, "a latency without one bounded quantile", "one of p1 to p99.99 is bounded",
+                    at: latency.node.place, "an invalid latency target",
+                    "it must limit exactly one quantile from p1 to p99.99",
                     instead: "write latency: {p99: 5ms}")
             }
             _ = latency.text("source")
@@ -273,7 +274,7 @@ package enum DemandReader {
         var reader = QuantityReader(fields, prefix: "expect.", log: log)
         expected.timeout = reader.optional("timeout", seconds, "a duration such as 1s") ?? expected.timeout
         expected.availability =
-            reader.optional("availability", UnitText.share, "a share such as 99.9%") ?? expected.availability
+            reader.optional("availability", UnitText.share, "a percentage such as 99.9%") ?? expected.availability
         _ = reader.finish()
         demand.expectations = expected
     }

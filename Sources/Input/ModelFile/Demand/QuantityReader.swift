@@ -39,7 +39,7 @@ struct QuantityReader {
         guard let node = fields?.take(key) else {
             if isRequired, let fields {
                 log.error(
-                    at: fields.node.place, "no \"\(key)\" in \(fields.noun)", "nothing can be sized without it",
+                    at: fields.node.place, "no \"\(key)\" in \(fields.noun)", "it is required for sizing",
                     instead: "add \(key): {value: 100000, source: guess}")
             }
             provenance.append(.init(path: prefix + key, value: "0", source: "default"))
@@ -52,7 +52,7 @@ struct QuantityReader {
         guard let rate = growth.text.flatMap(UnitText.growth) else {
             log.error(
                 at: growth.place, "\(growth.spoken) as the growth of \(prefix)\(key)",
-                "it is a share or a number for each day, week, month or year",
+                "it must be a percentage or a number per day, week, month or year",
                 instead: "write 5%/month, 40%/year or 2000/month")
             return Demand.Amount(value)
         }
@@ -109,7 +109,7 @@ struct QuantityReader {
         guard let inner = Fields(node, prefix + key, log) else { return nil }
         let source = inner.text("source")
         let growth = allowed.contains("growth") ? inner.take("growth") : nil
-        let value = inner.require("value", "the setting would have none", instead: "add value: ...")
+        let value = inner.require("value", "a value is required", instead: "add value: ...")
         inner.finish()
         return value.map {
             Parts(value: $0, source: isSet($0) ? "--set" : source ?? Self.sourceless, growth: growth)
@@ -132,12 +132,12 @@ struct QuantityReader {
             {
                 log.error(
                     at: parts.value.place, "\(parts.value.spoken) as \(prefix)\(key)", "a size needs its unit",
-                    instead: "write \(number)GiB, or whichever is meant")
+                    instead: "write \(number)GiB, or use another unit")
                 return nil
             }
             log.error(
                 at: parts.value.place, "\(parts.value.spoken) as \(prefix)\(key)", "\(expected) is needed",
-                instead: "write it like that")
+                instead: "use that format")
             return nil
         }
         let growth = parts.growth?.text.map { ", growing \($0)" } ?? ""

@@ -23,10 +23,10 @@ extension LoadedModel {
         let steps = share < 0.01 ? 100.0 : 10
         let percent = (share * 100 * steps).rounded() / steps
         let text =
-            "beside busy pods a server gets \(percent) % of a core while it works, "
+            "next to busy pods, a server gets \(percent) % of a core when it needs one, "
             + (areListed
-                ? "by the requests of the pods on its worker"
-                : "assuming that pods which the files don't show request the rest of its worker")
+                ? "based on the requests of the pods on its worker"
+                : "assuming that unlisted pods request the rest of its worker's CPU")
         loaded.assumed.append(CheckReport.Line("processors", text))
         return loaded
     }

@@ -98,7 +98,7 @@ struct DistributionReader {
         for argument in given where !known.arguments.contains(argument.name) {
             refuse(
                 argument.value, "\(kind) has no argument \"\(YAMLNode.shortened(argument.name))\"",
-                "write its arguments: \(known.arguments.joined(separator: ", "))")
+                "use these arguments: \(known.arguments.joined(separator: ", "))")
             return nil
         }
         var values: [Double] = []
@@ -157,7 +157,7 @@ struct DistributionReader {
         guard let duration = Scalars.duration(node, noun, log) else { return nil }
         if duration <= Self.longest { return Double(duration) }
         log.error(
-            at: node.place, "\(node.spoken) as \(noun)", "durations of an environment are a day at most",
+            at: node.place, "\(node.spoken) as \(noun)", "a duration in the environment can't exceed 1 day",
             instead: "write 24h or less")
         return nil
     }
@@ -167,13 +167,13 @@ struct DistributionReader {
             let distribution = try Distribution(form)
             if distribution.quantile(0.999999) <= Self.longestDraw { return distribution }
             log.error(
-                at: node.place, "\(noun): \(distribution)", "one in a million would be longer than 30 days",
+                at: node.place, "\(noun): \(distribution)", "1 in a million samples would be longer than 30 days",
                 instead: "write a distribution with a lighter tail")
             return nil
         } catch {
             log.error(
                 at: node.place, "\(noun): \(error.what)", error.why,
-                instead: "write arguments that fit the distribution")
+                instead: "use arguments that are valid for the distribution")
             return nil
         }
     }

@@ -111,7 +111,7 @@ struct EnvironmentFile {
                 }
                 if node.elements?.isEmpty ?? false {
                     log.error(
-                        at: node.place, "an empty list as statefulSet", "it names none",
+                        at: node.place, "an empty list as statefulSet", "at least one name is needed",
                         instead: "write the names of the StatefulSets that run the cluster, or delete the line")
                 }
             }
@@ -136,7 +136,7 @@ struct EnvironmentFile {
 
     private mutating func readPlacement(_ kubernetes: Fields) {
         let pins = kubernetes.texts(
-            "placement", "pods with their nodes are needed",
+            "placement", "a mapping from pods to nodes is needed",
             instead: "write redis-app-0: node1 under it, or delete it to let the scheduler place the pods")
         placement = pins.map { Pin(pod: $0.key, node: $0.text, place: $0.place) }
     }
@@ -196,7 +196,7 @@ struct EnvironmentFile {
 
     private mutating func readDirectives(_ spec: Fields) {
         let given = spec.texts(
-            "redisConf", "directives with their values are needed",
+            "redisConf", "a mapping from directives to values is needed",
             instead: "write cluster-node-timeout: 5000 under it")
         directives = given.map { Directive(name: Self.directive($0.key), value: $0.text, place: $0.place) }
     }
@@ -220,7 +220,7 @@ enum FileHeader {
     }
 
     private static func expect(_ fields: Fields, _ key: String, _ value: String) {
-        guard let node = fields.require(key, "every file of a model says what it is", instead: "add \(key): \(value)"),
+        guard let node = fields.require(key, "every model file must declare its type", instead: "add \(key): \(value)"),
             node.text.map(Spelling.plain) != Spelling.plain(value)
         else { return }
         fields.log.error(
@@ -232,12 +232,12 @@ enum FileHeader {
         guard let metadata = fields.section("metadata", "metadata") else {
             if fields.node[alike: "metadata"] == nil {
                 fields.log.error(
-                    at: fields.node.place, "no \"metadata\" in \(fields.noun)", "reports call the model by its name",
+                    at: fields.node.place, "no \"metadata\" in \(fields.noun)", "reports need the model's name",
                     instead: "add metadata: {name: NAME}")
             }
             return nil
         }
-        let name = metadata.require("name", "reports call it by its name", instead: "add name: NAME")
+        let name = metadata.require("name", "reports need a name", instead: "add name: NAME")
             .flatMap { Scalars.text($0, "name", fields.log) }
         metadata.finish()
         return name

@@ -44,7 +44,7 @@ package struct FoundCluster: Sendable {
         let places =
             StarterEnvironment.cluster(of: model)
             + (knowsHosts ? StarterEnvironment.hosts(of: deployment) : StarterEnvironment.unknownHosts)
-            + ["  # storage: local or nfs. Redis doesn't know; a local disk is assumed."]
+            + ["  # storage: local or nfs. Redis doesn't report this, so a local disk is assumed."]
         let lines =
             StarterEnvironment.header(heading, kind: "Environment", name: name)
             + ["  engine: \(engine.rawValue)"] + (isOfPods ? [] : places) + StarterEnvironment.settings(of: model)

@@ -31,7 +31,7 @@ enum HostPlacement {
                 }
                 guard placement[process] == nil else {
                     log.error(
-                        at: host.place, "process \(process) on host \(host.name)", "another host has it already",
+                        at: host.place, "process \(process) on host \(host.name)", "it is already on another host",
                         instead: "list every process once")
                     return nil
                 }
@@ -42,7 +42,7 @@ enum HostPlacement {
         log.error(
             at: hosts.first?.place ?? .option(""), "process \(missing) is on no host",
             "the hosts' lists must cover all \(shape.nodes) processes",
-            instead: "add it to a host's processes, or leave all lists out to have them spread by rule")
+            instead: "add it to a host's processes, or omit all lists to spread the processes automatically")
         return nil
     }
 }

@@ -5,7 +5,7 @@ import SystemModel
 enum HostPlaces {
     /// Advice on how to specify zones or racks, valid even for a cluster of three servers.
     static func advice(_ kind: String) -> String {
-        "add --set \(kind == "rack" ? "cluster.racks-per-zone=2" : "cluster.zones=3"), or \(kind): to each host"
+        "add --set \(kind == "rack" ? "cluster.racks-per-zone=2" : "cluster.zones=3"), or add \(kind): to each host"
     }
 
     /// The fault domains from the hosts' `zone` and `rack` fields.
@@ -15,7 +15,7 @@ enum HostPlaces {
             else { continue }
             log.error(
                 at: host.place, "rack \(rack) in two zones", "host \(twin.name) has it in another zone",
-                instead: "give each rack a name of its own")
+                instead: "give each rack a unique name")
             break
         }
         return places("zone", hosts, \.zone) + places("rack", hosts, \.rack)
@@ -29,7 +29,7 @@ enum HostPlaces {
         }
     }
 
-    // MARK: In words
+    // MARK: Descriptions
 
     /// For example, "zones: 3 (a, b, c), with 333 or 334 servers each, 166 or 167 of them masters".
     static func lines(of deployment: ProcessDeployment, _ shape: ClusterShape) -> [CheckReport.Line] {
@@ -69,7 +69,8 @@ extension EnvironmentFile {
         guard let count = racksPerZone ?? zones else { return nil }
         if let host = hosts.first, ![zones, racksPerZone].contains(where: { $0?.isOption ?? false }) {
             log.error(
-                at: count.place, "zones or racks beside a list of hosts", "each host names its own zone and rack",
+                at: count.place, "zones or racks together with a list of hosts",
+                "each host names its own zone and rack",
                 instead: "write zone: and rack: for host \(host.name) and the others, or delete the hosts")
             return nil
         }

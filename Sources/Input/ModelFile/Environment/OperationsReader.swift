@@ -72,7 +72,7 @@ struct OperationsReader {
             return perYear(node, path).map { EventRate($0, low: $0, high: $0, .stated, source: origin) }
         }
         guard let fields = Fields(node, path, log) else { return nil }
-        let value = fields.require("value", "the rate would have none", instead: "add value: 1/year")
+        let value = fields.require("value", "a value is required", instead: "add value: 1/year")
             .flatMap { perYear($0, path) }
         let low = fields.take("low").flatMap { perYear($0, "\(path).low") }
         let high = fields.take("high").flatMap { perYear($0, "\(path).high") }

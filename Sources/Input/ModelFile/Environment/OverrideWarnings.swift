@@ -12,7 +12,7 @@ struct OverrideWarnings {
         overrides.enumerated().compactMap { index, override in
             if let later = overrides[(index + 1)...].last(where: { $0.reach == override.reach }) {
                 return Diagnostic(
-                    at: override.place, "set twice", "the last one counts, --set \(later.text)",
+                    at: override.place, "set twice", "the last value is used, --set \(later.text)",
                     instead: "leave one out")
             }
             return whyIneffective(override).map {
@@ -28,12 +28,12 @@ struct OverrideWarnings {
         case .directive(let name):
             if isForSizing, SizingDirectiveReader.follows(name) { return nil }
             guard RedisDirectives.find(name, model.engine) != nil else {
-                return "\(name) is a directive that the model doesn't follow"
+                return "\(name) is a directive that Rehearse doesn't simulate"
             }
             if name == "appendfsync", !model.conf.appendOnly { return "there is no AOF: appendonly is no" }
             // With `always`, a full disk terminates the server even without load.
             if name == "appendfsync", model.conf.appendFsync != .always, model.environment.load == 0, !isForSizing {
-                return "the model writes nothing: environment.load is 0"
+                return "no writes are simulated: environment.load is 0"
             }
             return nil
         case .environment(let path):
@@ -43,9 +43,9 @@ struct OverrideWarnings {
             case "nfs": return "the data is on local disks"
             case "disk": return "the data is on NFS"
             case "disturbances" where name.hasPrefix("disturbances.storage"): return "the data is on local disks"
-            case "disturbances": return "all processes run on one host"
-            case "network" where name != "network.backend": return "all processes run on one host"
-            default: return "the servers are bare processes"
+            case "disturbances": return "all servers run on one host"
+            case "network" where name != "network.backend": return "all servers run on one host"
+            default: return "the servers don't run on Kubernetes"
             }
         }
     }

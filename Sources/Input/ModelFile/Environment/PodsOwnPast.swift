@@ -86,7 +86,7 @@ struct PodsOwnPast {
             again, \.kubernetes.containerRestart, Self.distribution(of: restarts), words, insteadOf: guess)
         guard asksRegistry, let guess = source(check) else { return }
         environment.settle(
-            check, \.kubernetes.registryCheck, .constant(0), "counted with containerRestart", insteadOf: guess)
+            check, \.kubernetes.registryCheck, .constant(0), "included in containerRestart", insteadOf: guess)
     }
 
     /// The measured starts already include any retries.
@@ -94,7 +94,7 @@ struct PodsOwnPast {
         let path = "kubernetesTimings.startRetryProbability"
         guard let guess = environment.provenance.first(where: { $0.path == path && open($0.source) }) else { return }
         environment.kubernetes.startRetryProbability = 0
-        environment.restate(path, "0.0", "counted with podStart", insteadOf: guess.source)
+        environment.restate(path, "0.0", "included in podStart", insteadOf: guess.source)
     }
 
     /// Fits a distribution to the mean if the times hardly differ, else uses the individual times.

@@ -11,7 +11,7 @@ struct SettingsReader {
     static let builtIn = "guess (built in, the file doesn't say)"
 
     /// The source of an omitted dataset time, until a workload gives the dataset's size.
-    static let noDataset = "guess (the dataset is taken to be empty: demand.yaml tells its size)"
+    static let noDataset = "guess (the dataset is assumed to be empty: set its size in demand.yaml)"
 
     init(log: DiagnosticLog) { self.log = log }
 
@@ -22,7 +22,7 @@ struct SettingsReader {
         readNFS(spec)
         readKubernetes(spec)
         readDisturbances(spec)
-        number(spec, "load", "load", in: 0...1_000_000, "a number of writes per second and master", \.load)
+        number(spec, "load", "load", in: 0...1_000_000, "a number of writes per second per master", \.load)
         refuseImperceptibleLoad(spec)
     }
 
@@ -63,7 +63,7 @@ struct SettingsReader {
             ],
             byDefault: SettingsReader.noDataset)
         number(
-            fields, "busyNeighbours", LoadedModel.neighbours, in: 0...1, "a share of a worker's processors",
+            fields, "busyNeighbours", LoadedModel.neighbours, in: 0...1, "a fraction of a worker's CPUs",
             \.process.busyNeighbours)
         // If it is omitted, it is reported only if it matters (`besideNeighbours`).
         environment.provenance.removeAll {
@@ -219,7 +219,7 @@ struct SettingsReader {
             log.error(
                 at: value.place, "\(value.spoken) as \(path)",
                 "\(noun) from \(Int(range.lowerBound)) to \(Int(range.upperBound)) is needed\(unit)",
-                instead: "write such a number")
+                instead: "write a number in that range")
             return
         }
         environment[keyPath: setting] = number
@@ -237,7 +237,7 @@ struct SettingsReader {
         guard node.entries != nil else { return (node, nil) }
         guard let fields = Fields(node, path, log) else { return nil }
         let source = fields.text("source")
-        let value = fields.require("value", "the setting would have none", instead: "add value: ...")
+        let value = fields.require("value", "a value is required", instead: "add value: ...")
         fields.finish()
         return value.map { ($0, source) }
     }

@@ -67,7 +67,7 @@ struct StandingClusterReader {
             if currentEpoch.value < largest {
                 log.error(
                     at: currentEpoch.place, "a currentEpoch of \(currentEpoch.value)",
-                    "a config epoch is \(largest), and no epoch is ahead of the current one",
+                    "a config epoch is \(largest), and no config epoch can exceed currentEpoch",
                     instead: "write \(largest) or more")
             }
             standing.currentEpoch = currentEpoch.value
@@ -79,7 +79,7 @@ struct StandingClusterReader {
         guard let nodes else {
             if let place = lastAddresses.first?.keyPlace {
                 log.error(
-                    at: place, "pod addresses in a model of bare processes", "only pods get new ones",
+                    at: place, "pod addresses in a model without Kubernetes", "only pods get new addresses",
                     instead: "leave them out")
             }
             return
@@ -122,7 +122,7 @@ struct StandingClusterReader {
             guard let value = read(element) else { continue }
             if areUnique, value != repeatable, values.contains(value) {
                 log.error(
-                    at: element.place, "\(element.spoken) twice in \(key)", "each of the \(noun) has its own",
+                    at: element.place, "\(element.spoken) twice in \(key)", "each of the \(noun) needs a unique one",
                     instead: "change one of them")
             }
             values.append(value)
@@ -185,15 +185,16 @@ struct StandingClusterReader {
             guard range.lowerBound == next else {
                 log.error(
                     at: place, "slot \(min(range.lowerBound, next)) \(range.lowerBound < next ? "twice" : "missing")",
-                    "each of the 16384 slots has one master", instead: "let each range begin where another ends")
+                    "each of the 16384 slots must have exactly one master",
+                    instead: "start each range right after the previous one")
                 return
             }
             next = range.upperBound + 1
         }
         if next < SlotLayout.slotCount {
             log.error(
-                at: place, "slots \(next) to 16383 missing", "each of the 16384 slots has one master",
-                instead: "let the last range end at 16383")
+                at: place, "slots \(next) to 16383 missing", "each of the 16384 slots must have exactly one master",
+                instead: "end the last range at 16383")
         }
     }
 }

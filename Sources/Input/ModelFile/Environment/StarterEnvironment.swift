@@ -11,10 +11,10 @@ package enum StarterEnvironment {
 
     static func text(of model: SystemModel) -> String {
         let remarks = [
-            "How long things take, which manifests can't say. Replace the guesses by what you measure, and name your",
-            "sources.",
+            "Latencies and timings that manifests don't contain. Replace the estimates (source: guess) with your own",
+            "measurements, and name their sources.",
         ]
-        let engine = ["  # engine: INFO server tells its version.", "  engine: \(model.engine.rawValue)"]
+        let engine = ["  # engine: INFO server shows the version.", "  engine: \(model.engine.rawValue)"]
         let lines = header(remarks, kind: "Environment", name: model.name) + engine + system(of: model)
         return (lines + settings(of: model)).joined(separator: "\n") + "\n"
     }
@@ -34,8 +34,8 @@ package enum StarterEnvironment {
             guard let value = value(of: setting) else {
                 if setting.path == "process.loading" {
                     lines.append(
-                        "    # loading, fullCopy: what the dataset adds to a start and to a full copy; open, it")
-                    lines.append("    # is what demand.yaml says.")
+                        "    # loading, fullCopy: the time that the dataset adds to a start and to a full resync.")
+                    lines.append("    # If they are not set, they are derived from demand.yaml.")
                 }
                 continue
             }

@@ -41,7 +41,7 @@ extension StarterEnvironment {
         if shape.nodes == shape.masters * (1 + shape.replicasPerMaster) {
             lines.append("    replicasPerMaster: \(shape.replicasPerMaster)")
         }
-        lines.append("    # follows: the master of each replica, by number. CLUSTER NODES tells it.")
+        lines.append("    # follows: the master of each replica, by number. See CLUSTER NODES.")
         lines.append("    follows: \(shape.pairing)")
         var created: [String] = []
         if let names = standing.nodeIDs { created.append("nodeIds: \(list(names.map { quoted($0.text) }))") }
@@ -88,7 +88,8 @@ extension StarterEnvironment {
         let others = zip(model.conf.texts, defaults.texts).filter { $0.value != $1.value }.map(\.0)
         if others.isEmpty { return [] }
         return [
-            "  # redisConf: overrides a redis.conf in this directory, but not one that is named.", "  redisConf:",
+            "  # redisConf: overrides a redis.conf in this directory, but not one given on the command line.",
+            "  redisConf:",
         ]
             + others.map { "    \($0.name): \(directive($0.value))" }
     }

@@ -45,7 +45,8 @@ package struct ExperimentFile: Sendable {
             if log.errors.isEmpty {
                 log.error(
                     at: documents.dropFirst().first?.place ?? .start(of: file.path),
-                    documents.isEmpty ? "an empty file" : "a second document", "an experiment is one document",
+                    documents.isEmpty ? "an empty file" : "a second document",
+                    "an experiment file must have exactly one document",
                     instead: "write apiVersion, kind, metadata and spec")
             }
             throw ModelError(log.errors)
@@ -54,7 +55,7 @@ package struct ExperimentFile: Sendable {
         var experiment = ExperimentFile()
         experiment.name = FileHeader.name(fields) ?? ""
         let advice = "add spec: with model, scenario and vary"
-        let spec = fields.require("spec", "it says what is compared", instead: advice)
+        let spec = fields.require("spec", "it defines the comparison", instead: advice)
             .flatMap { Fields($0, "spec", log) }
         fields.finish()
         if let spec { experiment.read(spec, beside: file.path, log) }
@@ -63,18 +64,18 @@ package struct ExperimentFile: Sendable {
     }
 
     private mutating func read(_ spec: Fields, beside path: String, _ log: DiagnosticLog) {
-        let why = "an experiment runs without options"
-        if let node = spec.require("model", why, instead: "add model: and the directory, from where this file is"),
+        let why = "an experiment must run without command-line options"
+        if let node = spec.require("model", why, instead: "add model: with the directory, relative to this file"),
             let text = Scalars.text(node, "model", log)
         {
             model = ExperimentFile.path(text, beside: path)
             writtenModel = text
         }
         scenario =
-            spec.require("scenario", why, instead: "add scenario: and its name")
+            spec.require("scenario", why, instead: "add scenario: with the scenario's name")
             .flatMap { Scalars.text($0, "scenario", log) } ?? ""
         overrides = spec.texts(
-            "set", "keys with their values are needed", instead: "write environment.load: 60 under it"
+            "set", "a mapping from keys to values is needed", instead: "write environment.load: 60 under it"
         ).map { "\($0.key)=\($0.text)" }
         readFactors(spec, log)
         baseline = spec.text("baseline")
@@ -93,7 +94,8 @@ package struct ExperimentFile: Sendable {
         let why = "without it there is nothing to compare"
         guard let node = spec.require("vary", why, instead: "add vary: and \(instead)") else { return }
         guard let entries = node.entries, !entries.isEmpty else {
-            log.error(at: node.place, "\(node.spoken) as vary", "keys with their values are needed", instead: instead)
+            log.error(
+                at: node.place, "\(node.spoken) as vary", "a mapping from keys to values is needed", instead: instead)
             return
         }
         var places: [Place] = []

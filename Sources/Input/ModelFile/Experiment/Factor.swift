@@ -38,7 +38,7 @@ package struct Factor: Sendable, Equatable {
         do throws(Refusal) {
             let values = text.contains("..") ? try range(text) : list(text)
             guard !values.isEmpty, !values.contains("") else {
-                throw Refusal("an empty value", "every alternative needs one", "write them with a comma between two")
+                throw Refusal("an empty value", "every alternative needs one", "separate the values with single commas")
             }
             return try checked(key, values)
         } catch {
@@ -49,7 +49,7 @@ package struct Factor: Sendable, Equatable {
 
     static func checked(_ key: String, _ values: [String]) throws(Refusal) -> Factor {
         guard values.count <= mostValues else {
-            throw Refusal("\(values.count) values", "at most \(mostValues) are run", "take larger steps")
+            throw Refusal("\(values.count) values", "the limit is \(mostValues)", "use a larger step")
         }
         for (index, value) in values.enumerated() where values[..<index].contains(value) {
             throw Refusal(
@@ -64,7 +64,7 @@ package struct Factor: Sendable, Equatable {
         for (index, factor) in factors.enumerated() where factors[..<index].contains(where: { $0.key == factor.key }) {
             log.error(
                 at: place(index), "\"\(YAMLNode.shortened(factor.key))\" varied twice",
-                "it can have one value at a time", instead: "write all its values at one place")
+                "it can have one value at a time", instead: "list all its values in one place")
         }
         // Each factor has at least one value, and none has more than a thousand: this can't overflow.
         let product = factors.reduce(1) { min($0 * $1.values.count, mostAlternatives + 1) }
@@ -72,7 +72,7 @@ package struct Factor: Sendable, Equatable {
             log.error(
                 at: place(last), "more than \(mostAlternatives) alternatives",
                 "every value of each factor is combined with every value of the others",
-                instead: "take fewer values, or vary fewer keys")
+                instead: "use fewer values, or vary fewer keys")
         }
     }
 
@@ -131,7 +131,8 @@ package struct Factor: Sendable, Equatable {
     ) throws(Refusal) -> [String] {
         guard from <= to else {
             throw Refusal(
-                "a range from \(spoken(from)) down to \(spoken(to))", "ranges go up", "write the lower end first")
+                "a range from \(spoken(from)) down to \(spoken(to))", "a range must be ascending",
+                "write the lower end first")
         }
         guard isMultiple ? by > 1 && from > 0 : by > 0 else {
             throw Refusal("a step that does not advance", "the range would never end", example)
@@ -142,7 +143,8 @@ package struct Factor: Sendable, Equatable {
         var value = from
         while value <= end {
             guard values.count < mostValues else {
-                throw Refusal("more than \(mostValues) values", "each is a run of its own", "take a larger step")
+                throw Refusal(
+                    "more than \(mostValues) values", "each value is simulated separately", "use a larger step")
             }
             values.append(spoken(value))
             value = isMultiple ? value * by : from + Double(values.count) * by

@@ -68,11 +68,11 @@ struct ExpressionParser {
     mutating func precision() throws(Diagnostic) -> PrecisionGoal {
         let statistic = try self.statistic()
         guard let word = take() else {
-            throw missing("a width", "a precision says how wide the interval may be to either side", "within 5%")
+            throw missing("a width", "a precision needs the maximum half-width of the interval", "within 5%")
         }
         guard word.text.lowercased() == "within" else {
             throw error(
-                at: word, "\"\(shown(word))\"", "a statistic is followed by within and a width",
+                at: word, "\"\(shown(word))\"", "the statistic must be followed by within and a width",
                 instead: "write \(statistic) within 5%")
         }
         let isRelative = isPercent(at: next) && statistic.kind != .event
@@ -80,7 +80,7 @@ struct ExpressionParser {
         let width = try isRelative ? share(of: "a width") : limit(of: statistic.kind)
         guard width.value > 0 else {
             throw error(
-                at: tokens[position], "a width of \(width.text)", "no number of replications makes an interval a point",
+                at: tokens[position], "a width of \(width.text)", "no number of runs can shrink an interval to 0",
                 instead: "write more than 0")
         }
         try finish()
@@ -110,7 +110,7 @@ struct ExpressionParser {
     private func finish() throws(Diagnostic) {
         guard tokens.indices.contains(next) else { return }
         throw error(
-            at: tokens[next], "\"\(shown(tokens[next]))\" at the end", "the expression is complete before it",
+            at: tokens[next], "\"\(shown(tokens[next]))\" at the end", "the expression is already complete",
             instead: "leave it out, or write two expressions")
     }
 
@@ -118,13 +118,13 @@ struct ExpressionParser {
 
     private mutating func statistic() throws(Diagnostic) -> Statistic {
         guard let word = take() else {
-            throw missing("a statistic", "something must be measured", "outage.anySlot p99")
+            throw missing("a statistic", "the expression needs a quantity to measure", "outage.anySlot p99")
         }
         if word.text == "P" || word.text == "p", peek() == "(" {
             next += 1
             let event = try self.event()
             guard take()?.text == ")" else {
-                throw missing(")", "the event after P( ends with it", "P(\(event))", at: next - 1)
+                throw missing(")", "P( must be closed after the event", "P(\(event))", at: next - 1)
             }
             return .probability(event)
         }
@@ -141,7 +141,7 @@ struct ExpressionParser {
             let wrong = tokens.indices.contains(next) ? tokens[next] : Token(text: "", column: end)
             throw error(
                 at: wrong, "no mean or quantile after \(quantity.rawValue)",
-                "it differs from replication to replication",
+                "its value differs from run to run",
                 instead: "write \(quantity.rawValue) p99, with any pNN, or \(quantity.rawValue) mean")
         }
         next += 1
@@ -150,7 +150,7 @@ struct ExpressionParser {
 
     private mutating func event() throws(Diagnostic) -> ReplicationEvent {
         guard var word = take() else {
-            throw missing("an event", "something must happen or not", "outage.anySlot > 10s")
+            throw missing("an event", "a probability needs a condition", "outage.anySlot > 10s")
         }
         let negated = word.text.lowercased() == "not"
         if negated {
@@ -163,7 +163,7 @@ struct ExpressionParser {
         if quantity.kind == .event { return ReplicationEvent(quantity, .holds(!negated)) }
         guard !negated, suffix == nil else {
             throw error(
-                at: word, "\"\(shown(word))\" as an event", "a replication has one value of \(quantity.rawValue)",
+                at: word, "\"\(shown(word))\" as an event", "\(quantity.rawValue) is a value, not a condition",
                 instead: "write \(quantity.rawValue) > \(ExpressionParser.example(of: quantity.kind))")
         }
         let comparison = try self.comparison(after: quantity.rawValue, for: quantity.kind)
@@ -207,7 +207,7 @@ struct ExpressionParser {
         let names = Quantity.allCases.map(\.rawValue)
         let known = Quantity.allCases.first { $0.shortName == word.text }.map(\.rawValue)
         throw error(
-            at: word, "no quantity \"\(shown(word))\"", "a replication has none of that name",
+            at: word, "no quantity \"\(shown(word))\"", "runs don't measure a quantity with that name",
             instead: known.map { "did you mean \"\($0)\"?" }
                 ?? Suggestion.sentence(
                     for: word.text, among: names + Quantity.aliases.map(\.name), noun: "quantity",
@@ -232,7 +232,9 @@ struct ExpressionParser {
 
     private mutating func comparison(after what: String, for kind: Quantity.Kind) throws(Diagnostic) -> Comparison {
         let example = "\(what) < \(ExpressionParser.example(of: kind))"
-        guard let token = take() else { throw missing("a comparison", "it is compared with a limit", example) }
+        guard let token = take() else {
+            throw missing("a comparison", "the value must be compared with a limit", example)
+        }
         let written = ["≤": "<=", "≥": ">="][token.text] ?? token.text
         if let comparison = Comparison(rawValue: written) { return comparison }
         throw error(
@@ -254,7 +256,7 @@ struct ExpressionParser {
         switch kind {
         case .event: return try share(of: "a limit")
         case .duration:
-            guard let token = take() else { throw missing("a limit", "it is a duration", "12s") }
+            guard let token = take() else { throw missing("a limit", "it must be a duration", "12s") }
             var text = token.text
             if text.last?.isNumber == true, let unit = peek(), unit.first?.isLetter == true {
                 text += unit
@@ -266,11 +268,11 @@ struct ExpressionParser {
                 throw self.error(at: token, "\"\(shown(token))\" as a limit", error.why, instead: error.instead)
             }
         case .amount:
-            guard let token = take() else { throw missing("a limit", "it is a number", "2") }
+            guard let token = take() else { throw missing("a limit", "it must be a number", "2") }
             guard let value = ExpressionParser.number(token.text) else {
                 throw error(
                     at: token, "\"\(shown(token))\" as a limit",
-                    "this is counted, so a number without a unit is needed", instead: "write a number such as 2")
+                    "this is a count, so a number without a unit is needed", instead: "write a number such as 2")
             }
             return Limit(value: value, text: token.text)
         }
@@ -279,13 +281,13 @@ struct ExpressionParser {
     /// `99%` or `0.99`.
     private mutating func share(of what: String) throws(Diagnostic) -> Limit {
         let isPercent = isPercent(at: next)
-        guard let token = take() else { throw missing(what, "it is a share", "99%") }
+        guard let token = take() else { throw missing(what, "it must be a percentage", "99%") }
         let isAlone = isPercent && !token.text.hasSuffix("%")
         if isAlone { next += 1 }
         let number = ExpressionParser.number(isPercent && !isAlone ? String(token.text.dropLast()) : token.text)
         guard let number, number <= (isPercent ? 100 : 1) else {
             throw error(
-                at: token, "\"\(shown(token))\" as \(what)", "a share is from 0% to 100%, or from 0 to 1",
+                at: token, "\"\(shown(token))\" as \(what)", "it must be from 0% to 100%, or from 0 to 1",
                 instead: "write 99% or 0.99")
         }
         return Limit(value: isPercent ? number / 100 : number, text: token.text + (isAlone ? "%" : ""))

@@ -90,13 +90,13 @@ final class Fields {
             let key = YAMLNode.shortened(entry.key)
             if let twin = found[Spelling.plain(entry.key)] {
                 log.error(
-                    at: entry.keyPlace, "the key \"\(key)\" beside \"\(YAMLNode.shortened(twin))\" in \(noun)",
-                    "both mean the same, and only one could count", instead: "delete one")
+                    at: entry.keyPlace, "the key \"\(key)\" together with \"\(YAMLNode.shortened(twin))\" in \(noun)",
+                    "both are spellings of the same key", instead: "delete one")
                 continue
             }
             log.error(
                 at: entry.keyPlace, "unknown key \"\(key)\" in \(noun)",
-                "a misspelt key would silently change nothing",
+                "it may be misspelt, and would have no effect",
                 instead: Suggestion.sentence(for: entry.key, among: asked, noun: "key"))
         }
     }

@@ -14,7 +14,7 @@ enum Scalars {
         case "false", "no", "off": return false
         default:
             log.error(
-                at: node.place, "\(node.spoken) as \(noun)", "it is either true or false",
+                at: node.place, "\(node.spoken) as \(noun)", "it must be true or false",
                 instead: "write true or false")
             return nil
         }

@@ -53,7 +53,7 @@ package struct PlannedInputs {
         }
         var document = Fragment(root)
         document[at: ["spec", "asOf"]] = nil
-        return Fragment.file(of: [document], comments: ["The workload at the time that --in named."])
+        return Fragment.file(of: [document], comments: ["The workload, projected to the time given with --in."])
     }
 
     /// environment.yaml, with the options laid over `spec`.

@@ -13,10 +13,10 @@ struct ObservedReader {
     func read(_ node: YAMLNode?) -> ObservedCase? {
         guard let node, let fields = Fields(node, "observed", log) else { return nil }
         let source = fields.require(
-            "source", "a reader must be able to look it up", instead: "add source: with an address or a name"
+            "source", "readers must be able to verify the observations", instead: "add source: with a URL or a name"
         ).flatMap { Scalars.text($0, "source", log) }
         let values = fields.require(
-            "values", "nothing would be compared", instead: "add values: with a list of what was seen")
+            "values", "nothing would be compared", instead: "add values: with a list of observations")
         fields.finish()
         guard let values, let source else { return nil }
         guard let elements = values.elements, !elements.isEmpty, elements.count <= Self.observationLimit else {
@@ -32,13 +32,16 @@ struct ObservedReader {
 
     private func fact(_ node: YAMLNode) -> ObservedFact? {
         guard let fields = Fields(node, "an observation", log) else { return nil }
-        let subject = fields.require("quantity", "it says what was measured", instead: "add quantity: outage.anySlot")
-            .flatMap(subject)
-        let seen = fields.require("seen", "it is what is compared", instead: "add seen: with the value, yes or no")
+        let subject = fields.require(
+            "quantity", "it names the measured quantity", instead: "add quantity: outage.anySlot"
+        )
+        .flatMap(subject)
+        let seen = fields.require(
+            "seen", "it is the value to compare with the forecast", instead: "add seen: with the value, yes or no")
         let range = fields.take("range")
         let trials = fields.take("trials")
         let note = fields.require(
-            "note", "a range is as good as its reason", instead: "add note: with what makes the value uncertain"
+            "note", "a range needs an explanation", instead: "add note: with the reason for the uncertainty"
         ).flatMap { Scalars.text($0, "note", log) }
         fields.finish()
         guard let subject, let seen, let note else { return nil }
@@ -66,7 +69,7 @@ struct ObservedReader {
     ) -> ObservedFact.Value? {
         guard let range else {
             log.error(
-                at: node.place, "no \"range\" in an observation", "a clock, a log and a poll leave a value uncertain",
+                at: node.place, "no \"range\" in an observation", "every measured value has some uncertainty",
                 instead: "add range: \(quantity.kind == .duration ? "7s..7.2s" : "2..3"), and say why in note")
             return nil
         }
@@ -76,8 +79,8 @@ struct ObservedReader {
         }
         guard ends.low <= value, value <= ends.high else {
             log.error(
-                at: range.place, "\(range.spoken) as range", "\(seen.text ?? "what was seen") is not in it",
-                instead: "write a range that holds what was seen")
+                at: range.place, "\(range.spoken) as range", "\(seen.text ?? "the observed value") is not in it",
+                instead: "write a range that contains the observed value")
             return nil
         }
         return .measured(quantity, seen: value, low: ends.low, high: ends.high, trials: count)
@@ -87,7 +90,7 @@ struct ObservedReader {
         let parts = (node.text ?? "").split(separator: "..", omittingEmptySubsequences: false)
         guard parts.count == 2 else {
             log.error(
-                at: node.place, "\(node.spoken) as range", "its two ends are needed",
+                at: node.place, "\(node.spoken) as range", "a low and a high end are needed",
                 instead: quantity.kind == .duration ? "write 7s..7.2s" : "write 2..3")
             return nil
         }
@@ -104,7 +107,7 @@ struct ObservedReader {
         if quantity.kind == .duration { return Scalars.duration(node, noun, log).map(Double.init) }
         if let text = node.text, text.first?.isNumber == true, let value = try? NumberText.value(text) { return value }
         log.error(
-            at: node.place, "\(node.spoken) as \(noun)", "\(quantity.rawValue) is counted, without a unit",
+            at: node.place, "\(node.spoken) as \(noun)", "\(quantity.rawValue) is a count, without a unit",
             instead: "write a number such as 2")
         return nil
     }
@@ -116,14 +119,14 @@ struct ObservedReader {
     ) -> ObservedFact.Value? {
         if let range {
             log.error(
-                at: range.place, "a range of a yes or no", "it happened or it did not",
-                instead: "leave it out; write seen: 2 of 9 where it happened in some trials")
+                at: range.place, "a range for a yes/no observation", "an event either happened or did not",
+                instead: "leave it out; write seen: 2 of 9 if it happened in some trials")
             return nil
         }
         if let (times, count) = Self.share(seen.text ?? "") {
             guard trials == nil, count > 0, times <= count, count <= Self.trialLimit else {
                 log.error(
-                    at: trials?.place ?? seen.place, "\((trials ?? seen).spoken) beside \(seen.spoken)",
+                    at: trials?.place ?? seen.place, "\((trials ?? seen).spoken) together with \(seen.spoken)",
                     "give the number of trials once, and no more occurrences than trials",
                     instead: "write seen: 2 of 9, without trials")
                 return nil
@@ -134,7 +137,7 @@ struct ObservedReader {
         guard let count else { return nil }
         guard let isSeen = Self.yesOrNo(seen.text) else {
             log.error(
-                at: seen.place, "\(seen.spoken) as seen", "\(event) happened or did not",
+                at: seen.place, "\(seen.spoken) as seen", "\(event) either happened or did not",
                 instead: "write yes, no, or 2 of 9")
             return nil
         }

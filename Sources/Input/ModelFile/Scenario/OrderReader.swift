@@ -12,15 +12,15 @@ struct OrderReader {
 
     /// `replicate: {process: 5, of: process/0}`
     func replicate(_ fields: Fields) -> Action? {
-        let master = fields.require("of", "a replica follows a master", instead: "add of: \(example)")
+        let master = fields.require("of", "replicate needs the new master", instead: "add of: \(example)")
         guard let target = targets.read(fields), let master, let other = partner(master, "of") else { return nil }
         guard !isOfMasters(target) else {
             log.error(
-                at: fields.node.place, "replicate sent to a master", "it refuses as long as it has slots",
-                instead: "write role: replica, or let moveSlots take its slots first")
+                at: fields.node.place, "replicate sent to a master", "a master refuses this while it has slots",
+                instead: "write role: replica, or move its slots away first with moveSlots")
             return nil
         }
-        guard isMaster(other, master, "only a master can be followed"), areApart(target, other, master) else {
+        guard isMaster(other, master, "only a master can have replicas"), areApart(target, other, master) else {
             return nil
         }
         return .replicate(target, of: other)
@@ -34,7 +34,7 @@ struct OrderReader {
         guard let others = targets.alone(node) else { return nil }
         if let gone = extent.processes(of: target), let told = extent.processes(of: others), told.isSubset(of: gone) {
             log.error(
-                at: node.place, "forget by itself", "no server can forget itself",
+                at: node.place, "forget sent to the server itself", "no server can forget itself",
                 instead: "write by: all, or leave it out")
             return nil
         }
@@ -47,8 +47,8 @@ struct OrderReader {
         guard let target = targets.read(fields) else { return nil }
         guard !isOfMasters(target) else {
             log.error(
-                at: fields.node.place, "reset of a master", "it refuses as long as it has keys",
-                instead: "write role: replica, or let moveSlots take its slots first")
+                at: fields.node.place, "reset of a master", "a master refuses this while it has keys",
+                instead: "write role: replica, or move its slots away first with moveSlots")
             return nil
         }
         return .reset(target, isHard: isHard)
@@ -65,8 +65,8 @@ struct OrderReader {
 
     /// `moveSlots: {from: process/0, to: process/1, slots: 1000, over: 20s}`
     func moveSlots(_ fields: Fields) -> Action? {
-        let from = fields.require("from", "a master gives them away", instead: "add from: \(example)")
-        let to = fields.require("to", "a master gets them", instead: "add to: \(example)")
+        let from = fields.require("from", "moveSlots needs a source master", instead: "add from: \(example)")
+        let to = fields.require("to", "moveSlots needs a destination master", instead: "add to: \(example)")
         let slots = fields.take("slots")
         let duration = fields.take("over").map { Scalars.duration($0, "over", log) } ?? 0
         var count: Int?
@@ -94,7 +94,7 @@ struct OrderReader {
         case .process, .pod, .masters(count: 1), .replicas(count: 1), .sameAs, .successorOf: return target
         case .masters, .replicas, .shard, .replicasOf, .node, .workerOf, .all, .union:
             log.error(
-                at: node.place, "\(node.spoken) as \(key)", "one server is needed, and this may be several",
+                at: node.place, "\(node.spoken) as \(key)", "one server is needed, but this may match several",
                 instead: "write \(key): \(example), or \(key): master")
             return nil
         }

@@ -32,7 +32,7 @@ struct PlaceReader {
     func part(of target: Target, _ share: YAMLNode) -> Target? {
         guard let value = share.text.flatMap(UnitText.share), value > 0 else {
             log.error(
-                at: share.place, "\(share.spoken) as share", "a part of the place's machines is needed",
+                at: share.place, "\(share.spoken) as share", "a percentage of the failure domain is needed",
                 instead: "write 50%")
             return nil
         }
@@ -49,15 +49,15 @@ struct PlaceReader {
         if node.entries != nil {
             guard let fields = Fields(node, "topology", log) else { return nil }
             let label = fields.require(
-                "key", "a topology is a label of the nodes", instead: "add key: topology.kubernetes.io/zone")
-            let value = fields.require("value", "one place is hit", instead: "add value: NAME")
+                "key", "a topology needs a node label", instead: "add key: topology.kubernetes.io/zone")
+            let value = fields.require("value", "it selects the failure domain", instead: "add value: NAME")
             fields.finish()
             return label.flatMap { label in value.map { (label, $0) } }
         }
         let parts = (node.text ?? "").split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
         guard parts.count == 2 else {
             log.error(
-                at: node.place, "\(node.spoken) as topology", "a label of the nodes and its value are needed",
+                at: node.place, "\(node.spoken) as topology", "a node label and its value are needed",
                 instead: "write topology.kubernetes.io/rack=NAME")
             return nil
         }

@@ -43,7 +43,7 @@ struct ScenarioParameters {
     private mutating func declare(_ node: YAMLNode) {
         guard let entries = node.entries else {
             log.error(
-                at: node.place, "\(node.spoken) as parameters", "names with their declarations are needed",
+                at: node.place, "\(node.spoken) as parameters", "a mapping from names to declarations is needed",
                 instead: "write for: {type: duration, default: 10s, description: ...}")
             return
         }
@@ -52,9 +52,10 @@ struct ScenarioParameters {
                 misdeclared.append(entry.key)
                 continue
             }
-            let kind = fields.require("type", "its values are checked by it", instead: "add type: duration")
+            let kind = fields.require("type", "it is needed to validate the values", instead: "add type: duration")
                 .flatMap { Scalars.choice($0, "type", Kind.self, log) }
-            let value = fields.require("default", "a scenario runs without --set", instead: "add default: ...")
+            let value = fields.require(
+                "default", "a scenario must be able to run without --set", instead: "add default: ...")
             let description = fields.text("description") ?? ""
             let choices = fields.take("choices")
             fields.finish()
@@ -66,7 +67,7 @@ struct ScenarioParameters {
             if !entry.key.allSatisfy({ $0.isLetter || $0.isNumber || $0 == "-" }) || entry.key.isEmpty {
                 log.error(
                     at: entry.keyPlace, "the parameter name \"\(YAMLNode.shortened(entry.key))\"",
-                    "--set scenario.NAME must be able to write it", instead: "use letters, digits and dashes")
+                    "it must be usable in --set scenario.NAME", instead: "use letters, digits and dashes")
             }
             parameters.append(
                 Parameter(name: entry.key, kind: kind, description: description, value: value, place: entry.keyPlace))

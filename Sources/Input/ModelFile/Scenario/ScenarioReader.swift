@@ -22,10 +22,10 @@ struct ScenarioReader {
         if let name = FileHeader.name(fields), name != file.name {
             log.error(
                 at: root.place, "the name \(YAMLNode.shortened(name))",
-                "a scenario is run by the name of its file, \(file.name)",
+                "it must match the name of the file, \(file.name)",
                 instead: "write name: \(file.name), or rename the file")
         }
-        let spec = fields.require("spec", "it says what happens", instead: "add spec: with question and timeline")
+        let spec = fields.require("spec", "it defines the scenario", instead: "add spec: with question and timeline")
             .flatMap { Fields($0, "spec", log) }
         fields.finish()
         guard let spec else { return nil }
@@ -38,7 +38,8 @@ struct ScenarioReader {
             if documents.count == 1 { return documents[0] }
             log.error(
                 at: documents.dropFirst().first?.place ?? .start(of: file.path),
-                documents.isEmpty ? "an empty file" : "a second document", "a scenario is one document",
+                documents.isEmpty ? "an empty file" : "a second document",
+                "a scenario file must have exactly one document",
                 instead: documents.isEmpty
                     ? "write apiVersion, kind, metadata and spec" : "give each scenario its own file")
         } catch {
@@ -51,7 +52,7 @@ struct ScenarioReader {
         let names = SystemNames(model)
         let question = spec.take("question").flatMap { Scalars.text($0, "question", log) } ?? "What does \(name) do?"
         var parameters = ScenarioParameters(spec.take("parameters"), overrides, names: names, log: log)
-        let timeline = spec.require("timeline", "nothing would happen", instead: "add timeline: with one step at least")
+        let timeline = spec.require("timeline", "nothing would happen", instead: "add timeline: with at least one step")
             .map { parameters.substitute(in: $0) }
         let until = spec.take("until").map { parameters.substitute(in: $0) }
         let expectations = ExpressionList.expectations(spec.take("expect"), log)
@@ -99,7 +100,7 @@ struct ScenarioReader {
             if let label = element["as"], let text = label.text, earlier.labels.contains(text) {
                 log.error(
                     at: label.place, "a second step called \(YAMLNode.shortened(text))",
-                    "sameAs could mean either", instead: "give each step a label of its own")
+                    "sameAs could mean either", instead: "give each step a unique label")
             }
             guard let (step, label) = StepReader(model: model, targets: targets, log: log).read(element) else {
                 earlier.add(nil, label: nil)
@@ -107,12 +108,13 @@ struct ScenarioReader {
             }
             if let last = steps.last, step.at < last.at {
                 log.error(
-                    at: element.place, "a step before the one above it", "steps are read in the order of time",
+                    at: element.place, "a step that is earlier than the one above it",
+                    "steps must be in chronological order",
                     instead: "sort them by at")
             }
             if step.action == .create, !steps.isEmpty {
                 log.error(
-                    at: element.place, "create after another step", "before it there is no cluster to do anything to",
+                    at: element.place, "create after another step", "the cluster doesn't exist before create",
                     instead: "make it the first step")
             }
             steps.append(step)
@@ -136,13 +138,13 @@ struct ScenarioReader {
         let span = (steps.last?.at ?? 0) - (steps.first?.at ?? 0)
         if let until {
             guard let fields = Fields(until, "until", log) else { return nil }
-            let node = fields.require("atMost", "observation must end", instead: "add atMost: 60s")
+            let node = fields.require("atMost", "a run needs a time limit", instead: "add atMost: 60s")
             fields.finish()
             guard let node, let limit = Scalars.duration(node, "atMost", log) else { return nil }
             guard limit > span else {
                 log.error(
                     at: node.place, "\(node.spoken) as atMost",
-                    "observation would end before the last step has happened",
+                    "the run would end before the last step has happened",
                     instead: "write more than \(DurationText.text(ofNanoseconds: Double(span)))")
                 return nil
             }
@@ -150,7 +152,7 @@ struct ScenarioReader {
                 log.error(
                     at: node.place, "\(node.spoken) as atMost",
                     "the last step is at \(DurationText.text(ofNanoseconds: Double(late)))",
-                    instead: "write a longer time, or let the first step be at 0s")
+                    instead: "write a longer time, or put the first step at 0s")
                 return nil
             }
             horizon = limit

@@ -24,7 +24,7 @@ struct StepReader {
     /// The step and its label; nil, with errors logged, if it is invalid.
     func read(_ node: YAMLNode) -> (step: Scenario.Step, label: String?)? {
         guard let fields = Fields(node, "a step", log) else { return nil }
-        let at = fields.require("at", "a step happens at a time", instead: "add at: 0s")
+        let at = fields.require("at", "every step needs a time", instead: "add at: 0s")
             .flatMap { Scalars.duration($0, "at", log) }
         let label = fields.text("as")
         let present = fields.keys.filter { Self.verbs.contains($0) }
@@ -36,7 +36,7 @@ struct StepReader {
             if present.isEmpty, log.errors.count > errors { return nil }
             let count = present.isEmpty ? "no verb" : present.joined(separator: " and ")
             log.error(
-                at: node.place, "a step with \(count)", "each step does one thing",
+                at: node.place, "a step with \(count)", "a step must have exactly one verb",
                 instead: present.isEmpty
                     ? "add one of \(Self.verbs.joined(separator: ", "))" : "write a step for each, with the same at:")
             return nil
@@ -87,7 +87,7 @@ struct StepReader {
         case .uncordon: return mapping(entry) { targets.machines($0).flatMap { uncordon($0, place) } }
         case .outOfService:
             return mapping(entry) { fields in
-                requireKubernetes(place, "outOfService", "only a worker of Kubernetes can be tainted")
+                requireKubernetes(place, "outOfService", "only a Kubernetes worker can be tainted")
                 return targets.machines(fields).map { .outOfService($0) }
             }
         case .preStop: return preStop(entry)
@@ -128,19 +128,19 @@ struct StepReader {
         let after = restartAfter(fields)
         if need == .now, let lasting {
             log.error(
-                at: lasting.place, "a duration (for) on a single OOM kill", "it is killed, and that is all",
+                at: lasting.place, "a duration (for) on a single OOM kill", "a single kill has no duration",
                 instead: "add when: loaded, or copying, to have it killed again, or leave it out")
         }
         return targets.read(fields).map { .outOfMemory($0, need, duration: duration, restartAfter: after) }
     }
 
     private func drain(_ fields: Fields, _ place: Place) -> Action? {
-        requireKubernetes(place, "drain", "only a worker of Kubernetes can be drained")
+        requireKubernetes(place, "drain", "only a Kubernetes worker can be drained")
         return targets.machines(fields).map { .drain($0) }
     }
 
     private func upgrade(_ fields: Fields, _ place: Place) -> Action? {
-        requireKubernetes(place, "upgrade", "only workers of Kubernetes can be drained")
+        requireKubernetes(place, "upgrade", "only Kubernetes workers can be drained")
         let strategy = fields.choice("strategy", UpgradeStrategy.self)
         return targets.machines(fields).map { .upgradeWorkers($0, strategy) }
     }
@@ -148,7 +148,7 @@ struct StepReader {
     private func uncordon(_ target: Target, _ place: Place) -> Action? {
         guard names.isKubernetes else {
             log.error(
-                at: place, "uncordon in a model of bare processes", "only a worker of Kubernetes is ever cordoned",
+                at: place, "uncordon in a model without Kubernetes", "only a Kubernetes worker can be cordoned",
                 instead: "leave the step out")
             return nil
         }
@@ -163,7 +163,7 @@ struct StepReader {
     private func delete(_ fields: Fields, _ place: Place) -> Action? {
         guard names.isKubernetes else {
             log.error(
-                at: place, "delete in a model of bare processes", "only Kubernetes has pods to delete",
+                at: place, "delete in a model without Kubernetes", "only Kubernetes has pods to delete",
                 instead: "write kill (SIGKILL) or terminate (SIGTERM)")
             return nil
         }
@@ -186,7 +186,7 @@ struct StepReader {
     private func restartServers(_ fields: Fields, _ place: Place) -> Action? {
         guard !names.isKubernetes else {
             log.error(
-                at: place, "rollingRestart in a model with manifests", "their controller replaces the pods",
+                at: place, "rollingRestart in a model with manifests", "the StatefulSet controller replaces the pods",
                 instead: "write rollout: restart")
             return nil
         }
@@ -207,7 +207,7 @@ struct StepReader {
     private func rollout(_ verb: YAMLNode.Entry) -> Action? {
         guard names.isKubernetes else {
             log.error(
-                at: verb.keyPlace, "rollout in a model of bare processes", "only a StatefulSet can be rolled out",
+                at: verb.keyPlace, "rollout in a model without Kubernetes", "only a StatefulSet can be rolled out",
                 instead: "write rollingRestart: {atOnce: 1, restartAfter: 3s}")
             return nil
         }
@@ -231,7 +231,7 @@ struct StepReader {
     private func requireKubernetes(_ place: Place, _ verb: String, _ why: String) {
         guard !names.isKubernetes else { return }
         log.error(
-            at: place, "\(verb) in a model of bare processes", why,
+            at: place, "\(verb) in a model without Kubernetes", why,
             instead: "write terminate steps with restartAfter")
     }
 
@@ -253,7 +253,7 @@ struct StepReader {
                 "a container that is started again keeps its pod's address", instead: "leave it out, or delete the pod")
         } else if isNew, fields.take("restartAfter") == nil {
             log.error(
-                at: node.place, "newAddress without restartAfter", "a process that stays away has no address",
+                at: node.place, "newAddress without restartAfter", "a server that is not restarted has no address",
                 instead: "add restartAfter: 3s")
         }
         return (after, isNew)
@@ -263,7 +263,7 @@ struct StepReader {
         guard let node = fields.take("restartAfter") else { return nil }
         if names.isKubernetes {
             log.error(
-                at: node.place, "restartAfter in a model with manifests", "the kubelet restarts what dies",
+                at: node.place, "restartAfter in a model with manifests", "the kubelet restarts containers that exit",
                 instead: "leave it out")
         }
         return Scalars.duration(node, "restartAfter", log)
@@ -282,14 +282,16 @@ struct StepReader {
 
     private func partition(_ fields: Fields) -> Action? {
         let duration = duration(fields)
-        return fields.require("groups", "packets vanish between groups", instead: "add groups: [node/a, node/b]")
-            .flatMap { partition($0, duration: duration) }
+        return fields.require(
+            "groups", "a partition needs the groups to separate", instead: "add groups: [node/a, node/b]"
+        )
+        .flatMap { partition($0, duration: duration) }
     }
 
     private func partition(_ node: YAMLNode, duration: Int64?) -> Action? {
         guard let elements = node.elements, elements.count >= 2 else {
             log.error(
-                at: node.place, "\(node.spoken) as groups", "a partition has two sides at least",
+                at: node.place, "\(node.spoken) as groups", "a partition needs at least two groups",
                 instead: "write groups: [node/a, [process/3, process/4]]")
             return nil
         }
@@ -331,7 +333,7 @@ struct StepReader {
                 instead: "write storage: nfs in environment.yaml, or use volumes with nfs")
             return nil
         }
-        let kind = fields.require("kind", "storage fails in different ways", instead: "add kind: stall")
+        let kind = fields.require("kind", "it selects the type of storage failure", instead: "add kind: stall")
             .flatMap { Scalars.choice($0, "kind", NFSKind.self, log) }
         let delay = fields.take("by")
         let duration = duration(fields)
@@ -349,7 +351,7 @@ struct StepReader {
         case .slow:
             guard let delay else {
                 log.error(
-                    at: fields.node.place, "slow without by", "each request takes longer by some time",
+                    at: fields.node.place, "slow without by", "slow needs the delay to add to each request",
                     instead: "add by: 200ms")
                 return nil
             }
@@ -380,7 +382,7 @@ struct StepReader {
         if let shared = extent.overlap(first, second) {
             log.error(
                 at: ends[1].place, "\(shared) at both ends of a link", "there is no link from something to itself",
-                instead: "name two that are apart")
+                instead: "name two ends that don't overlap")
             return nil
         }
         return .link(first, second, delay: delay, duration: duration)

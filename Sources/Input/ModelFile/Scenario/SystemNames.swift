@@ -50,7 +50,7 @@ struct SystemNames {
             at: node.place, "no pod \(YAMLNode.shortened(name))",
             isKubernetes
                 ? "the model has \(pods.first ?? "none") to \(pods.last ?? "none")"
-                : "the model has bare processes",
+                : "the model doesn't use Kubernetes",
             instead: isKubernetes
                 ? Suggestion.sentence(for: name, among: pods, noun: "pod") : "write process: 0, or role: master")
         return nil

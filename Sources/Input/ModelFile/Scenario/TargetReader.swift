@@ -90,7 +90,7 @@ struct TargetReader {
             return .union(names.nodes.map { .node($0) })
         }
         return fields.require(
-            "node", "machines fail by name", instead: "add node: \(names.nodes.first ?? "NAME")"
+            "node", "this step needs the name of a worker or host", instead: "add node: \(names.nodes.first ?? "NAME")"
         ).flatMap { names.checkNode($0, log) }.map { .node($0) }
     }
 
@@ -163,7 +163,8 @@ struct TargetReader {
         guard count <= present else {
             log.error(
                 at: node.place, "\(count) replicas", "the cluster has \(present == 0 ? "none" : "\(present)")",
-                instead: present == 0 ? "set cluster.replicas-per-master, or hit a master" : "write \(present) or less")
+                instead: present == 0
+                    ? "set cluster.replicas-per-master, or target a master" : "write \(present) or less")
             return nil
         }
         return .replicas(count: count)
@@ -172,14 +173,14 @@ struct TargetReader {
     private func replicasOf(_ node: YAMLNode) -> Target? {
         guard shape.isReplicated else {
             log.error(
-                at: node.place, "replicasOf in a cluster without replicas", "the step would hit no server",
-                instead: "set cluster.replicas-per-master, or hit a master")
+                at: node.place, "replicasOf in a cluster without replicas", "the step would affect no server",
+                instead: "set cluster.replicas-per-master, or target a master")
             return nil
         }
         guard let target = alone(node) else { return nil }
         guard !isOfReplicas(target, isFirst: earlier.isEmpty) else {
             log.error(
-                at: node.place, "replicasOf a replica", "it has none itself, and the step would hit no server",
+                at: node.place, "replicasOf a replica", "a replica has no replicas, so the step would affect no server",
                 instead: "name a master")
             return nil
         }
@@ -199,7 +200,7 @@ struct TargetReader {
     private func shard(_ node: YAMLNode) -> Target? {
         if node.text == "any" { return .shard }
         log.error(
-            at: node.place, "\(node.spoken) as shard", "a shard is drawn at random",
+            at: node.place, "\(node.spoken) as shard", "the shard is always chosen at random",
             instead: "write shard: any, or name a process and replicasOf it")
         return nil
     }
@@ -220,8 +221,8 @@ struct TargetReader {
         if case .replicasOf = victims { isOfReplicas = true }
         guard victims == nil || isOfReplicas else { return .successorOf(step: step) }
         log.error(
-            at: node.place, "successorOf a step that hits \(victims == nil ? "no server" : "replicas")",
-            "only masters have slots to take over", instead: "name a step that hits a master")
+            at: node.place, "successorOf a step that targets \(victims == nil ? "no server" : "replicas")",
+            "only masters have slots to take over", instead: "name a step that targets a master")
         return nil
     }
 
@@ -231,7 +232,7 @@ struct TargetReader {
         log.error(
             at: node.place, "no earlier step is called \(YAMLNode.shortened(label))",
             "\(key) refers to a step's \"as\"",
-            instead: "write as: \(YAMLNode.shortened(label)) in the step that hit them first")
+            instead: "write as: \(YAMLNode.shortened(label)) in the earlier step that targets these servers")
         return nil
     }
 }
