@@ -92,7 +92,7 @@ package enum DecodedText {
                         at: .file(path, line: number, column: column),
                         "bytes that are not UTF-8 (the first is \(line[line.startIndex + offset]))",
                         "the file is saved in an older code page, and the characters can't be identified",
-                        instead: "save the file as UTF-8, or write these letters in comments only")
+                        instead: "save the file as UTF-8, or use these characters only in comments")
                 }
                 text += String(decoding: line, as: UTF8.self)
             }
@@ -163,8 +163,8 @@ enum WideText {
         var column = 1
         func refusal() -> Diagnostic {
             Diagnostic(
-                at: .file(path, line: line, column: column), "UTF-\(form.width * 8) text with a broken letter",
-                "the file is cut off, or parts of it are saved in another way", instead: "save the file as UTF-8")
+                at: .file(path, line: line, column: column), "UTF-\(form.width * 8) text with an invalid character",
+                "the file is truncated, or mixes encodings", instead: "save the file as UTF-8")
         }
         guard (bytes.count - form.mark) % form.width == 0 else {
             throw refusal()

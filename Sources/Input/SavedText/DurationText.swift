@@ -32,7 +32,7 @@ package enum DurationText {
             // Zero needs no unit.
             if value == 0 { return 0 }
             throw Refusal(
-                why: "a time needs its unit", instead: "write \(trimmed)ms or \(trimmed)s, whichever is meant")
+                why: "a time needs its unit", instead: "write \(trimmed)ms or \(trimmed)s, whichever you mean")
         }
         if let nanoseconds = compound(trimmed) { return try checked(nanoseconds) }
         let number = trimmed[..<split].trimmed

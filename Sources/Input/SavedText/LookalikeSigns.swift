@@ -11,7 +11,8 @@ package struct LookalikeSigns {
         package var column: Int
 
         package static let why =
-            "it is read as what it looks like, but redis-server and shells treat it as a letter, and reject the line"
+            "Rehearse reads it as the ASCII character that it resembles, but redis-server and shells don't, and "
+            + "reject the line"
     }
 
     /// The first of each kind.
@@ -48,12 +49,12 @@ package struct LookalikeSigns {
         if let index = Self.spaces(&edited), holdsText {
             find("a special space or invisible character from a web page", "write a plain space", at: index)
         }
-        if let index = Self.hyphens(&edited) { find("which looks like a hyphen", "write a plain one", at: index) }
+        if let index = Self.hyphens(&edited) { find("which looks like a hyphen", "write a plain hyphen", at: index) }
         if let index = Self.dashes(&edited, isText) {
-            find("a long dash for two hyphens", "write --", at: index)
+            find("a long dash instead of two hyphens", "write --", at: index)
         }
         if isText {
-            if let index = Self.quotesOfText(&edited) { find("a curly quote", "write plain ones", at: index) }
+            if let index = Self.quotesOfText(&edited) { find("a curly quote", "write straight quotes", at: index) }
         } else {
             Self.widths(&edited)
             let before = edited.signs
@@ -61,7 +62,7 @@ package struct LookalikeSigns {
             // Curly quotes around an option are passed on to redis-server.
             let index = before.indices.first { before[$0] != edited.signs[$0] }
             if let index, index < written.count, line.contains("--") {
-                find("a curly quote", "write plain ones", at: index)
+                find("a curly quote", "write straight quotes", at: index)
             }
         }
         return edited

@@ -106,8 +106,8 @@ package struct SourceFile: Sendable {
         guard fstat(descriptor, &status) == 0 else { throw unreadable(path, errno) }
         guard status.st_mode & S_IFMT == S_IFREG else {
             throw Diagnostic(
-                at: .start(of: path), "not a regular file", "only files of text can be read",
-                instead: "replace it by a file")
+                at: .start(of: path), "not a regular file", "only text files can be read",
+                instead: "replace it with a file")
         }
         guard status.st_size <= sizeLimit else { throw tooLarge(path) }
         return try contents(of: descriptor, path)
@@ -128,7 +128,8 @@ package struct SourceFile: Sendable {
 
     private static func tooLarge(_ path: String) -> Diagnostic {
         Diagnostic(
-            at: .start(of: path), "a file of more than \(sizeLimit >> 20) MiB", "a model's files are small texts",
+            at: .start(of: path), "a file of more than \(sizeLimit >> 20) MiB",
+            "that exceeds the size limit for model files",
             instead: "keep only the objects that Redis needs")
     }
 
@@ -142,7 +143,7 @@ package struct SourceFile: Sendable {
         let reason = String(cString: strerror(code))
         return Diagnostic(
             at: .start(of: path), "can't be read", reason.lowercased(),
-            instead: "name a file that exists and may be read")
+            instead: "check the path and the file's permissions")
     }
 
     /// The offset of the first byte that is not valid UTF-8.

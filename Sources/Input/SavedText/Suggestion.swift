@@ -44,7 +44,7 @@ package enum Suggestion {
         for written: String, among known: [String], noun: String, plural: String? = nil
     ) -> String {
         if let name = nearest(to: written, among: known) { return "did you mean \"\(name)\"?" }
-        if known.isEmpty { return "there is no \(noun) to name" }
+        if known.isEmpty { return "there is no \(noun) to choose from" }
         let shown = known.prefix(30).joined(separator: ", ")
         return "write one of the known \(plural ?? noun + "s"): \(shown)\(known.count > 30 ? ", ..." : "")"
     }

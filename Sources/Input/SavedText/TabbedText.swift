@@ -27,8 +27,8 @@ enum TabbedText {
             guard let place = difference(first.documents, other.documents) else { continue }
             throw Diagnostic(
                 at: place, "tabs mixed with spaces",
-                "how deep the line is indented, and so what it belongs to, differs from editor to editor",
-                instead: "indent all lines by spaces")
+                "the line's indentation depends on the tab width, so its nesting is ambiguous",
+                instead: "indent all lines with spaces")
         }
         nodes = first.nodes
         return first.documents

@@ -8,7 +8,7 @@ enum YAMLFault {
             Diagnostic(at: place, what, why, instead: instead)
         }
         func tooLarge(_ what: String) -> Diagnostic {
-            fault(what, "no system needs that much", "keep only the objects that Redis needs")
+            fault(what, "that exceeds the limit for input files", "keep only the objects that Redis needs")
         }
         switch problem.what {
         case .syntax(let words): return syntax(words, at: problem.place, in: file)
@@ -25,22 +25,22 @@ enum YAMLFault {
         case .duplicate(let key):
             let isOfObjects = ["apiVersion", "kind", "metadata"].contains(key)
             return fault(
-                "the key \"\(YAMLNode.shortened(key))\" appears twice in one mapping", "only one of them could count",
+                "the key \"\(YAMLNode.shortened(key))\" appears twice in one mapping", "keys must be unique",
                 isOfObjects ? "write --- above it where another object begins, or delete one" : "delete or rename one")
         case .key:
             return fault(
-                "a key that is a list or a mapping", "keys are names",
-                "write a name as the key; for a template ({{ ... }}), use what helm template prints")
+                "a key that is a list or a mapping", "keys must be plain names",
+                "write a name as the key; for a template ({{ ... }}), use the output of helm template")
         case .merge:
             return fault(
                 "something other than a mapping under <<", "only mappings can be merged",
                 "write <<: *name, where &name marks a mapping")
         case .tag(let tag):
             return fault(
-                "the tag \(YAMLNode.shortened(tag))", "it asks for a conversion that is not made here",
+                "the tag \(YAMLNode.shortened(tag))", "this tag is not supported",
                 "write the value without a tag")
         case .depth: return tooLarge("nesting deeper than \(YAMLReader.depthLimit) levels")
-        case .values: return tooLarge("more than \(YAMLReader.nodeLimit) values, counting what aliases repeat")
+        case .values: return tooLarge("more than \(YAMLReader.nodeLimit) values after expanding aliases")
         case .documents: return tooLarge("more than \(YAMLReader.documentLimit) documents")
         }
     }
@@ -50,7 +50,7 @@ enum YAMLFault {
         if let column = tabColumn(at: mark, in: file) {
             return Diagnostic(
                 at: file.place(line: max(1, mark.line), column: column), "a tab in the indentation",
-                "YAML is indented by spaces only", instead: "replace the tab by spaces")
+                "YAML must be indented with spaces", instead: "replace the tab with spaces")
         }
         let words = words(for: problem)
         if missing.contains(where: problem.contains), let end = end(of: file), mark.line >= end {
@@ -84,7 +84,7 @@ enum YAMLFault {
     private static func words(for problem: String) -> (why: String, instead: String) {
         let known = table.first { problem.contains($0.sign) }
         return known.map { ($0.why, $0.instead) }
-            ?? ("the text can't go on like this", "close the bracket or quote, fix the indentation, or quote the text")
+            ?? ("the syntax is invalid here", "close the bracket or quote, fix the indentation, or quote the text")
     }
 
     private static let table: [(sign: String, why: String, instead: String)] = [
@@ -94,20 +94,20 @@ enum YAMLFault {
         ),
         ("nesting level", "the nesting is too deep", "write a document with less nesting"),
         (
-            "<block end>", "the line belongs to nothing above it",
-            "indent the line as its neighbours are, or close the quote or bracket above it"
+            "<block end>", "the line doesn't continue any block above it",
+            "indent the line like its neighbours, or close the quote or bracket above it"
         ),
         (
             "block collections are not allowed", "a list or a mapping can't begin here",
-            "begin it on a line of its own, indented by spaces"
+            "begin it on a line of its own, indented with spaces"
         ),
         (
-            "block sequence entries are not allowed", "a list's item can't begin here",
-            "begin the list on a line of its own, indented by spaces"
+            "block sequence entries are not allowed", "a list item can't begin here",
+            "begin the list on a line of its own, indented with spaces"
         ),
         ("mapping keys are not allowed", "a key is not allowed here", "put the key on a line of its own"),
-        ("',' or '}'", "a mapping in braces goes on without a comma, or is not closed", "add the comma or the }"),
-        ("',' or ']'", "a list in brackets goes on without a comma, or is not closed", "add the comma or the ]"),
+        ("',' or '}'", "a mapping in braces is missing a comma, or is not closed", "add the comma or the }"),
+        ("',' or ']'", "a list in brackets is missing a comma, or is not closed", "add the comma or the ]"),
         (
             "unknown escape character", "a backslash in double quotes begins an escape that YAML doesn't have",
             "double the backslash, or use single quotes"
@@ -121,8 +121,8 @@ enum YAMLFault {
         ("document indicator", "a quote is not closed before the next document", "close it"),
         ("document start", "a second document begins without a line of three dashes", "write --- above it"),
         ("could not find expected ':'", "a key has no colon after it", "write key: value"),
-        ("tag", "a tag is not complete, or nothing says what it means", "write the value without a tag"),
-        ("YAML document", "the document asks for another version of YAML", "leave out the %YAML line"),
+        ("tag", "a tag is incomplete or undefined", "write the value without a tag"),
+        ("YAML document", "the document requires an unsupported YAML version", "leave out the %YAML line"),
         ("directive", "a line that begins with % is not a YAML directive", "quote the text"),
         (
             "anchor", "an anchor or alias has no name, or a value has two",
@@ -132,6 +132,6 @@ enum YAMLFault {
             "expected comment or line break", "there is text after the indicator of a block scalar",
             "begin the text on the next line"
         ),
-        ("indentation indicator", "a block of text asks for an impossible indentation", "leave the number out"),
+        ("indentation indicator", "a block scalar has an invalid indentation indicator", "leave the number out"),
     ]
 }

@@ -89,7 +89,7 @@ package enum YAMLReader {
     ) {
         let remark = Diagnostic(
             at: .file(text.path, line: replacement.line, column: replacement.column), replacement.what,
-            LookalikeSigns.Replacement.why, instead: "\(replacement.instead) in what is applied to the cluster")
+            LookalikeSigns.Replacement.why, instead: "\(replacement.instead) in the file that you apply to the cluster")
         attach(remark, to: &documents)
     }
 
