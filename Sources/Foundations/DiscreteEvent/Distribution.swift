@@ -80,7 +80,7 @@ public struct Distribution: @unchecked Sendable, Equatable, CustomStringConverti
     public static func == (one: Distribution, other: Distribution) -> Bool { one.quantiles == other.quantiles }
 }
 
-// MARK: Distributions written in code, whose arguments are known to be right; they trap where they are not.
+// MARK: Distributions written in code; invalid arguments trap
 
 extension Distribution {
     public static func constant(_ value: Double) -> Distribution { known(.constant(value)) }
@@ -111,7 +111,7 @@ extension Distribution {
     /// A copy with every duration multiplied by `factor`.
     public func scaled(by factor: Double) throws(DistributionError) -> Distribution {
         guard factor >= 0, factor.isFinite else {
-            throw DistributionError(what: "a factor of \(factor)", why: "durations are scaled by numbers from 0 up")
+            throw DistributionError(what: "a factor of \(factor)", why: "a scale factor must be 0 or more")
         }
         return try Distribution(form.scaled(by: factor), offset: offset * factor)
     }

@@ -22,21 +22,21 @@ extension Distribution.Form: CustomStringConvertible {
         case .uniform(let low, let high):
             try Self.checkDuration(low, "the low end")
             try Self.checkDuration(high, "the high end")
-            try Self.check(low <= high, "the low end \(duration(low))", "lies above the high end \(duration(high))")
+            try Self.check(low <= high, "the low end \(duration(low))", "is above the high end \(duration(high))")
         case .exponential(let mean):
             try Self.checkDuration(mean, "the mean")
         case .lognormal(let p50, let p99):
             try Self.checkDuration(p50, "p50")
             try Self.checkDuration(p99, "p99")
-            try Self.check(p50 > 0, "p50 \(duration(p50))", "a lognormal's median is longer than nothing")
-            try Self.check(p50 <= p99, "p50 \(duration(p50))", "lies above p99 \(duration(p99))")
+            try Self.check(p50 > 0, "p50 \(duration(p50))", "a lognormal's median must be more than 0")
+            try Self.check(p50 <= p99, "p50 \(duration(p50))", "is above p99 \(duration(p99))")
         case .gamma(let mean, let cv):
             try Self.checkDuration(mean, "the mean")
-            try Self.check(mean > 0, "the mean \(duration(mean))", "a gamma's mean is longer than nothing")
+            try Self.check(mean > 0, "the mean \(duration(mean))", "a gamma's mean must be more than 0")
             try Self.check(cv == 0 || cv >= 0.01 && cv <= 5, "cv \(plain(cv))", "must be 0, or from 0.01 to 5")
         case .weibull(let shape, let mean):
             try Self.checkDuration(mean, "the mean")
-            try Self.check(mean > 0, "the mean \(duration(mean))", "a Weibull's mean is longer than nothing")
+            try Self.check(mean > 0, "the mean \(duration(mean))", "a Weibull's mean must be more than 0")
             try Self.check(shape >= 0.2 && shape <= 100, "shape \(plain(shape))", "must be from 0.2 to 100")
         case .quantiles(let points):
             try Self.validate(points)
@@ -52,16 +52,17 @@ extension Distribution.Form: CustomStringConvertible {
         }
         for (low, high) in zip(points, points.dropFirst()) {
             let (one, other) = ("p\(plain(low.p * 100))", "p\(plain(high.p * 100))")
-            try check(low.p < high.p, "\(other) after \(one)", "quantiles are given in rising order, each once")
             try check(
-                low.value <= high.value, "\(other) \(duration(high.value))", "lies below \(one) \(duration(low.value))")
+                low.p < high.p, "\(other) after \(one)", "quantiles must be in ascending order, without duplicates")
+            try check(
+                low.value <= high.value, "\(other) \(duration(high.value))", "is below \(one) \(duration(low.value))")
         }
     }
 
     static func checkDuration(_ value: Double, _ name: String) throws(DistributionError) {
         try check(
             value >= 0 && value <= Distribution.longest, "\(name) of \(duration(value))",
-            "durations are from 0 to \(duration(Distribution.longest))")
+            "durations must be from 0 to \(duration(Distribution.longest))")
     }
 
     private static func check(_ holds: Bool, _ what: String, _ why: String) throws(DistributionError) {

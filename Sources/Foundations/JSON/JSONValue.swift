@@ -53,7 +53,7 @@ private struct JSONParser {
     mutating func document() throws(JSONFault) -> JSONValue {
         let value = try value(depth: 0)
         skipBlanks()
-        guard next == nil else { throw fault("something follows the JSON value") }
+        guard next == nil else { throw fault("unexpected text after the JSON value") }
         return value
     }
 

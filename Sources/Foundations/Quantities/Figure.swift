@@ -51,27 +51,30 @@ package enum Figure: Int, CaseIterable, CodingKey {
         case .falseFailovers: (.amount, "Healthy servers declared failed", "No healthy server is declared failed")
         case .serversAway: (.amount, "Servers that are not back at the end", "Every server is back at the end")
         case .fatalMachines:
-            (.amount, "Machines whose loss would be fatal at the end", "No machine's loss would be fatal at the end")
+            (
+                .amount, "Workers or hosts whose loss would be fatal at the end",
+                "No loss of a worker or host would be fatal at the end"
+            )
         case .stalledServers:
-            (.amount, "Servers that stand still for storage", "No server stands still for storage")
+            (.amount, "Servers blocked on storage", "No server is blocked on storage")
         case .longestStall:
-            (.duration, "The longest that a server stands still for storage", "No server stands still for storage")
+            (.duration, "Longest time that a server is blocked on storage", "No server is blocked on storage")
         case .readOutage:
-            (.duration, "Some slot can't be read from its master", "Every slot can be read from its master")
+            (.duration, "Read downtime on masters", "Every slot can be read from its master")
         case .readOutageWithReplicas:
-            (.duration, "Some slot can't be read, from replicas either", "Every slot can be read from some server")
-        case .busAtRest: (.amount, "Bytes a second that a server sends on the bus at rest", "The bus is silent at rest")
+            (.duration, "Read downtime with replica reads", "Every slot can be read from some server")
+        case .busAtRest: (.amount, "Cluster bus bytes/s sent per server when idle", "No cluster bus traffic when idle")
         case .busHighestAtRest:
-            (.amount, "The most bytes that a server sends on the bus in a second at rest", "The bus is silent at rest")
+            (.amount, "Peak cluster bus bytes/s sent by any server when idle", "No cluster bus traffic when idle")
         case .busBusiest:
             (
-                .amount, "Bytes that a server sends on the bus in the busiest second after the fault",
-                "The bus is silent after the fault"
+                .amount, "Cluster bus bytes sent per server in the busiest second after the fault",
+                "No cluster bus traffic after the fault"
             )
         case .busHighest:
             (
-                .amount, "The most bytes that a server sends on the bus in a second after the fault",
-                "The bus is silent after the fault"
+                .amount, "Peak cluster bus bytes/s sent by any server after the fault",
+                "No cluster bus traffic after the fault"
             )
         }
     }

@@ -22,8 +22,8 @@ package enum Milestone: Int, CaseIterable, Sendable {
     /// The label in tables, after "After the fault".
     package var words: String {
         switch self {
-        case .firstSuspected: "first server suspects it (PFAIL)"
-        case .lastSuspected: "last server suspects it"
+        case .firstSuspected: "first server flags it PFAIL"
+        case .lastSuspected: "last server flags it PFAIL"
         case .failed: "a majority marks it as FAIL"
         case .stateDown: "first cluster_state:fail"
         case .electionScheduled: "a replica schedules its election"

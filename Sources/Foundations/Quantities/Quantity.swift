@@ -94,10 +94,10 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
         switch self {
         case .promoted: "A replica is promoted"
         case .recovered: "The cluster has recovered at the end"
-        case .withoutReplica: "Some master has no replica at the end"
-        case .withoutPod: "Some pod is missing at the end"
-        case .anySlotUnserved: "Some slot takes no writes"
-        case .worstSlotUnserved: "The worst shard takes no writes"
+        case .withoutReplica: "A master has no replica at the end"
+        case .withoutPod: "A pod is missing at the end"
+        case .anySlotUnserved: "Write downtime"
+        case .worstSlotUnserved: "Write downtime of the worst shard"
         case .milestone(let milestone): "Time until \(milestone.words)"
         case .figure(let figure): figure.words
         }
@@ -106,9 +106,10 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
     /// A sentence for a nonzero value. `cases` says which runs it describes: "on average".
     package func sentence(_ value: String, _ cases: String) -> String {
         switch self {
-        case .promoted, .withoutReplica, .withoutPod: "\(title) in \(value) of the cases"
-        case .recovered: "The cluster has recovered by the end in \(value) of the cases"
-        case .anySlotUnserved, .worstSlotUnserved: "\(title) for \(value) \(cases)"
+        case .promoted, .withoutReplica, .withoutPod: "\(title) in \(value) of runs"
+        case .recovered: "The cluster has recovered by the end in \(value) of runs"
+        case .anySlotUnserved: "At least one slot refuses writes for \(value) \(cases)"
+        case .worstSlotUnserved: "The worst shard refuses writes for \(value) \(cases)"
         case .milestone, .figure: "\(title) \(cases): \(value)"
         }
     }
@@ -120,9 +121,9 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
         case .recovered: "The cluster never recovers by the end"
         case .withoutReplica: "No master is without a replica at the end"
         case .withoutPod: "No pod is missing at the end"
-        case .anySlotUnserved: "Every slot takes writes all the time"
-        case .worstSlotUnserved: "Every slot takes writes"
-        case .milestone(let milestone): "At once \(milestone.words)"
+        case .anySlotUnserved: "There is no downtime"
+        case .worstSlotUnserved: "No shard has downtime"
+        case .milestone(let milestone): "No delay until \(milestone.words)"
         case .figure(let figure): figure.wordsForNone
         }
     }

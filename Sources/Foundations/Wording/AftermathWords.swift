@@ -1,20 +1,21 @@
 /// Words for the problems that may remain after all slots are served again.
 package enum AftermathWords {
-    package static let withoutReplica = "some master has no replica"
-    package static let withoutPod = "some pod is not back"
-    package static let withoutKeys = "all keys of some shard are gone"
+    package static let withoutReplica = "a master has no replica"
+    package static let withoutPod = "a pod is not back"
+    package static let withoutKeys = "a shard has lost all its keys"
 
     /// Names the workers whose loss would be fatal at the end; nil if there are none.
     package static func nextLoss(_ machines: [String]) -> String? {
         guard !machines.isEmpty else { return nil }
-        let names = machines.count > 4 ? "any of \(machines.count) machines" : machines.joined(separator: " or ")
+        let names =
+            machines.count > 4 ? "any of \(machines.count) workers or hosts" : machines.joined(separator: " or ")
         return "After that, losing \(names) too would leave slots without a server."
     }
 
     /// The wording if the fatal worker differs between runs; nil if that is rare.
     package static func someLoss(_ share: Double) -> String? {
         guard share >= 0.05 else { return nil }
-        return "After that, in \(Phrase.percent(share)) of the cases, losing one more machine can leave "
+        return "After that, in \(Phrase.percent(share)) of runs, losing one more worker or host can leave "
             + "slots without a server."
     }
 }

@@ -6,12 +6,12 @@ package enum MeasureWords {
         ("nothing is missing at the end", "all pods and replicas are back"),
         ("some slot takes no writes", "write downtime"),
         ("recovers from the loss of ", "recovery rate after the loss of "),
-        ("outage of a lost machine", "downtime when a machine is lost"),
+        ("outage of a lost machine", "downtime when a worker or host is lost"),
         ("outage of a deleted master", "downtime when a master's pod is deleted"),
         ("outage of a master that hangs", "downtime when a master hangs"),
         ("outage of a dead master", "downtime when a master dies"), ("outage of ", "downtime during "),
         ("every pod has a node", "all pods are scheduled"), ("some pod has no node", "a pod stays Pending"),
-        ("times today's demand that fit", "capacity, as a multiple of today's demand"),
+        ("times today's demand that fit", "capacity, as a multiple of today's workload"),
     ]
 
     package static func of(_ name: String) -> String {

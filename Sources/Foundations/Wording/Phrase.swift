@@ -68,7 +68,7 @@ package enum Phrase {
         }
     }
 
-    // MARK: Shares
+    // MARK: Percentages
 
     /// A fraction as a percentage, with as many digits as its sample supports.
     package static func percent(_ share: Double) -> String { "\(percentDigits(share)) %" }
@@ -93,7 +93,7 @@ package enum Phrase {
         return Digits.shortest(factor, factor < 10 ? 2 : factor < 100 ? 1 : 0)
     }
 
-    // MARK: Things
+    // MARK: Counts and sizes
 
     /// A count, or a mean of counts.
     package static func amount(_ value: Double) -> String {
