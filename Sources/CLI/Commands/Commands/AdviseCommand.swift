@@ -10,16 +10,20 @@ import Survival
 struct AdviseCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "advise",
-        abstract: "Name the dangerous machine, now and after the next failover, and what to change.",
+        abstract: "Find single points of failure and recommend fixes.",
         discussion: """
-            Every single failure (each machine, each zone or rack, each server, the storage) is checked against the
-            protocol's rules, and simulated. Then each possible change is simulated with the same faults: volume claims
-            for files that are not persistent, where replicas and masters run, the placement rule, an extra worker, an
-            extra replica, the node timeout, a disruption budget, more CPU for servers that load slowly. What
-            helps comes first, with its figures before and after, and the commands or the YAML that do it.
-
+            EXAMPLES
               rehearse advise models/two-nodes-six-pods
               rehearse advise models/two-nodes-six-pods -o markdown > advice.md
+
+            Finds the workers whose loss would be fatal, now or after the next failover. Every single failure (each
+            worker, zone, rack and server, and the storage) is checked against the rules of Redis Cluster, and
+            simulated.
+
+            Each possible fix is then simulated with the same faults: volume claims for files that are not persistent,
+            the placement of masters and replicas, the placement rule, an extra worker, an extra replica, the node
+            timeout, a PodDisruptionBudget, and more CPU for servers that load slowly. Fixes that help are listed first,
+            with the results before and after, and the commands or YAML to apply them.
             """.flowing)
 
     @OptionGroup var options: StudyOptions

@@ -46,7 +46,7 @@ struct AskedWords {
     /// The scenario named by a positional argument or by `--scenario`.
     func scenario(or option: String?) throws -> String? {
         if let option, let scenario, option != scenario {
-            throw ValidationError("both --scenario \(option) and \(scenario) are given: name only one")
+            throw ValidationError("both --scenario \(option) and \(scenario) are given: specify only one")
         }
         return option ?? scenario
     }
@@ -56,7 +56,7 @@ struct AskedWords {
         if let name = try scenario(or: option) { return name }
         if loaded.isScenarioGiven { return loaded.firstScenario }
         let others = ResultEnvelope.next("scenarios", paths, overrides)
-        Console.error("no scenario is named: using \(loaded.firstScenario); \(others) lists others")
+        Console.error("no scenario given: using \(loaded.firstScenario); to list the others, run \(others)")
         return loaded.firstScenario
     }
 }

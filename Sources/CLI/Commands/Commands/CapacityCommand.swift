@@ -14,8 +14,9 @@ import Wording
 struct CapacityCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "capacity",
-        abstract: "Size memory, CPU, volumes, shards and workers, and say when each is full.",
+        abstract: "Size a cluster for its workload and find its limits.",
         discussion: """
+            EXAMPLES
               rehearse capacity cluster.yaml --set demand.keys=40M
               rehearse capacity --set demand.keys=40M --goal lose-zone:15s --patch new
               rehearse capacity models/two-nodes-six-pods
@@ -25,25 +26,25 @@ struct CapacityCommand: ParsableCommand {
               rehearse capacity models/two-nodes-six-pods --from 10.0.0.7:6379
               rehearse capacity models/two-nodes-six-pods --in 12months --set demand.growth=5%/month
 
-            The demand (keys, sizes, reads and writes, growth) is MODEL/demand.yaml, or what --demand names;
-            --set demand.PATH changes it. `rehearse man models` has its schema.
+            Sizes memory, CPU, volumes, shards and workers, and shows when each reaches its limit. The workload (keys,
+            sizes, reads, writes and growth) comes from MODEL/demand.yaml or --demand. Use --set demand.PATH to change
+            it. For the schema, see `rehearse man models`.
 
-            --from queries the nodes of a live cluster instead of guessing: INFO twice, CONFIG GET, CLUSTER NODES,
-            MEMORY MALLOC-STATS, and for a sample of random keys TYPE, MEMORY USAGE, STRLEN, HLEN, LLEN, SCARD, ZCARD
-            and DUMP. It only reads. This ACL user is enough:
+            --from measures the workload on a live cluster. It sends only read-only commands: INFO twice, CONFIG GET,
+            CLUSTER NODES, MEMORY MALLOC-STATS, and for a sample of random keys TYPE, MEMORY USAGE, STRLEN, HLEN, LLEN,
+            SCARD, ZCARD and DUMP. The minimal ACL is:
 
               ACL SETUSER rehearse on >PASSWORD ~* +cluster|nodes +info +config|get \\
                 +randomkey +select +type +memory|usage +memory|malloc-stats +strlen \\
                 +hlen +llen +scard +zcard +dump +ping +hello +auth
 
-            DUMP shows how well a snapshot compresses values. It reads values of up to 16 KiB, at most 1 MB per master;
-            their bytes are counted, and nothing is kept. Without +dump snapshots are sized as if nothing could be
-            compressed.
+            DUMP measures how well values compress in a snapshot. It reads values of up to 16 KiB, at most 1 MB per
+            master, and only their length is kept. Without +dump, snapshots are sized with no compression.
 
             To keep the user across restarts, run ACL SAVE, or CONFIG REWRITE if no aclfile is configured.
 
-            The exit status is 2 if the demand does not fit today, 3 if that is unknown because the machines' resources
-            are not given, and 0 otherwise. With --fail-on full the same holds for the whole time of --in.
+            The exit status is 2 if today's workload does not fit, 3 if that is unknown because the workers' resources
+            are missing, and 0 otherwise. With --fail-on full, the check covers the whole period of --in.
             """.flowing)
 
     /// A hard limit is exceeded today.
@@ -58,13 +59,14 @@ struct CapacityCommand: ParsableCommand {
     var goal: String?
 
     @Option(
-        help: ArgumentHelp("The demand; - is standard input. By default demand.yaml of the model.", valueName: "file"))
+        help: ArgumentHelp(
+            "The workload file, or - for standard input. (default: MODEL/demand.yaml)", valueName: "file"))
     var demand: String?
 
-    @Option(help: ArgumentHelp("Read the demand from a live cluster instead.", valueName: "host:port"))
+    @Option(help: ArgumentHelp("Measure the workload on a live cluster.", valueName: "host:port"))
     var from: [ServerAddress] = []
 
-    @Option(help: ArgumentHelp("With --from: time between its two readings, 1s to 1h.", valueName: "duration"))
+    @Option(help: ArgumentHelp("With --from: time between the two readings, 1s to 1h.", valueName: "duration"))
     var watch = DurationArgument(nanoseconds: 5_000_000_000)
 
     @Option(help: ArgumentHelp("With --from: random keys to sample per master, 0 to 10000.", valueName: "keys"))
@@ -79,10 +81,10 @@ struct CapacityCommand: ParsableCommand {
 
     @Option(
         name: .customLong("fail-on"),
-        help: ArgumentHelp("Exit with 2 if anything fills within --in.", valueName: "condition"))
+        help: ArgumentHelp("Exit with status 2 if any limit is reached within --in.", valueName: "condition"))
     var failOn: Condition?
 
-    @Option(help: "Independent simulations of load, 2 to 1000.")
+    @Option(help: "Number of runs under load, 2 to 1000.")
     var replications = 8
 
     @OptionGroup var random: RandomOptions
@@ -95,20 +97,23 @@ struct CapacityCommand: ParsableCommand {
 
     func validate() throws {
         if goal == nil { try system.validate() }
-        if goal != nil, failOn != nil { throw ValidationError("--goal is a gate itself: leave out --fail-on") }
+        if goal != nil, failOn != nil { throw ValidationError("--goal is already a gate: remove --fail-on") }
         if goal != nil, !from.isEmpty {
             throw ValidationError(
-                "--goal does not take --from: run rehearse import, and name its folder or demand.yaml")
+                "--goal can't be used with --from: run rehearse import, then pass its folder or demand.yaml")
         }
         guard (2...CapacityCommand.mostReplications).contains(replications) else {
-            throw ValidationError("--replications \(replications) is not in 2...\(CapacityCommand.mostReplications)")
+            throw ValidationError(
+                "--runs \(replications) is out of range: use 2 to \(CapacityCommand.mostReplications)")
         }
         if let later, MonthsArgument(later) == nil {
-            throw ValidationError("--in \(later) is not a time span: write a number and d, w, months or y, up to 50y")
+            throw ValidationError("--in \(later) is not a valid period: use a number with d, w, months or y, up to 50y")
         }
-        guard (0...10_000).contains(sample) else { throw ValidationError("--sample \(sample) is not in 0...10000") }
+        guard (0...10_000).contains(sample) else {
+            throw ValidationError("--sample \(sample) is out of range: use 0 to 10000")
+        }
         guard (1_000_000_000...3_600_000_000_000).contains(watch.nanoseconds) else {
-            throw ValidationError("--watch is not from 1s to 1h")
+            throw ValidationError("--watch is out of range: use 1s to 1h")
         }
     }
 
@@ -129,7 +134,7 @@ struct CapacityCommand: ParsableCommand {
             model, seed: UInt64(random.seed), replications: replications, shouldStop: { Interruption.isRequested })
         let months = later.flatMap(MonthsArgument.init)?.months ?? 0
         let sizing = Sizing(model, limits: plan.limitsByDate, months: months)
-        if sizing == nil { Console.error("warning: no sizes: there is no workload, or 1,000 shards are not enough") }
+        if sizing == nil { Console.error("warning: no sizes: the workload is empty or needs more than 1,000 shards") }
         let report = CapacityReport(
             plan: plan, months: months, sizing: sizing, modelPath: system.paths, overrides: system.overrides,
             arguments: arguments, inputs: files, loaded: loaded)
@@ -186,8 +191,8 @@ struct CapacityCommand: ParsableCommand {
         }
         throw ModelError([
             Diagnostic(
-                at: loaded.demandPlace, "no demand", "nothing says how many keys, reads and writes there are",
-                instead: "write --set demand.keys=2M, name a file with --demand, or ask a live cluster with "
+                at: loaded.demandPlace, "no workload", "the number of keys, reads and writes is not set",
+                instead: "add --set demand.keys=2M, pass a file with --demand, or measure a live cluster with "
                     + "--from HOST:PORT")
         ])
     }

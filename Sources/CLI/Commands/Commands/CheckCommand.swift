@@ -12,13 +12,14 @@ import SystemModel
 struct CheckCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "check",
-        abstract: "Say what was understood, assumed, guessed and ignored of a model, and what looks wrong.",
+        abstract: "Check a model for problems and show how it was read.",
         discussion: """
             EXAMPLES
+              rehearse check cluster.yaml nodes.txt
               rehearse check models/two-nodes-six-pods
-              rehearse check models/mine --verbose                                 # every guess and assumption
-              rehearse check models/mine -o sarif > findings.sarif                 # beside the lines that cause them
-              rehearse check models/mine --fail-on problem                         # exit status 2 if there is one
+              rehearse check my-cluster --verbose                  # list every estimate and assumption
+              rehearse check my-cluster -o sarif > findings.sarif  # findings with their source lines
+              rehearse check my-cluster --fail-on problem          # exit with status 2 on any problem
             """.flowing)
 
     @OptionGroup var system: ModelOptions
@@ -28,14 +29,14 @@ struct CheckCommand: ParsableCommand {
     @Option(
         name: .customLong("fail-on"),
         help: ArgumentHelp(
-            "Exit with 2 if a finding has this severity or a higher one, and with 3 if the input may hide one.",
+            "Exit with status 2 on a finding of this severity or higher, or 3 if missing input may hide one.",
             valueName: "severity"))
     var failOn: FindingGate?
 
-    @Flag(help: "List every assumption, guess and ignored field, and explain every finding, as -o wide does.")
+    @Flag(help: "List every assumption, estimate and ignored field, and explain every finding, as -o wide does.")
     var verbose = false
 
-    @Flag(help: "Instead, print an environment.yaml with every known setting that matters to the model.")
+    @Flag(help: "Skip the check, and print a starter environment.yaml with every relevant setting.")
     var starter = false
 
     /// For `kubectl rehearse`, which queries each of these servers.
@@ -43,7 +44,7 @@ struct CheckCommand: ParsableCommand {
     var serversToAsk = false
 
     func validate() throws {
-        if starter, failOn != nil { throw ValidationError("--starter checks nothing: leave out --fail-on") }
+        if starter, failOn != nil { throw ValidationError("--starter runs no checks: remove --fail-on") }
     }
 
     func run() throws {

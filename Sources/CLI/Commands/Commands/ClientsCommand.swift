@@ -8,17 +8,19 @@ import SavedText
 struct ClientsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "clients",
-        abstract: "Say when applications write to every slot again after a fault, by client library.",
+        abstract: "Compare how fast client libraries recover from a fault.",
         discussion: """
-            Clients of different behaviour (when they refresh the topology, how they retry, what they wait for) run
-            against the same replications. Each writes a key in every slot range ten times a second; it has recovered
-            when writes to every range succeed again. With manifests each is simulated twice: with the servers'
-            addresses as seeds, and with the Service's port, behind which a Ready pod answers at random. MOVED replies
-            and the topology still name pod addresses. A client that can't reach pod addresses at all works for the
-            slots of one pod only, with or without a fault.
-
+            EXAMPLES
               rehearse clients models/two-nodes-six-pods
               rehearse clients models/two-nodes-six-pods --scenario lose-node1 --client jedis --client lettuce-both
+
+            Clients differ in their topology refresh, retries and timeouts. All of them are simulated against the same
+            runs. Each client writes a key in every slot range 10 times per second, and has recovered when writes to
+            every range succeed again.
+
+            With manifests, each client is simulated twice: once with the servers' addresses as seeds, and once with the
+            Service, which routes to a random Ready pod. MOVED replies and the topology still contain pod addresses, so
+            a client that can't reach them can use the slots of only one pod, even without a fault.
             """.flowing + "\n\nPRESETS\n"
                 + ClientBehaviour.presets.map { "  \($0.name): \($0.summary) (\($0.source))" }.joined(separator: "\n"))
 
@@ -26,22 +28,22 @@ struct ClientsCommand: ParsableCommand {
 
     @Option(
         help: """
-            Which of the scenarios; by default a master that hangs or dies, a dead machine, and a dead zone where \
-            there are any.
+            The scenario to run. (default: a master that hangs or dies, a lost worker, and a lost zone if \
+            there are zones)
             """,
         completion: ModelCompletion.scenarios)
     var scenario: String?
 
     @Option(
         name: .customLong("client"),
-        help: ArgumentHelp("A preset; repeatable. All by default.", valueName: "preset"))
+        help: ArgumentHelp("A client preset. Repeatable. (default: all)", valueName: "preset"))
     var clients: [String] = []
 
     func validate() throws {
         for name in clients where ClientBehaviour.preset(named: name) == nil {
             let names = ClientBehaviour.presets.map(\.name)
             let hint = Suggestion.nearest(to: name, among: names).map { "did you mean \"\($0)\"? " } ?? ""
-            throw ValidationError("no client \"\(name)\": \(hint)there are \(names.joined(separator: ", "))")
+            throw ValidationError("unknown client \"\(name)\": \(hint)the presets are \(names.joined(separator: ", "))")
         }
     }
 

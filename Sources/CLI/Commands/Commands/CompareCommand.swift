@@ -12,36 +12,36 @@ import Wording
 struct CompareCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "compare",
-        abstract: "Record a live cluster while you inject a fault, and see each stage beside its forecast.",
+        abstract: "Compare a fault on a live cluster with its forecast.",
         discussion: """
-            Shows the command that injects the scenario's first fault. You decide whether to run it: rehearse sends only
-            read-only commands to the cluster. Stops at the scenario's horizon, counted from the fault, or on Ctrl-C,
-            and then prints the result of `rehearse replay` for the recording.
+            Prints the command that injects the scenario's first fault, and records the cluster. You decide whether to
+            run that command: Rehearse sends only read-only commands. Recording stops at the scenario's horizon, counted
+            from the fault, or on Ctrl-C. Each stage is then shown next to its forecast, as in `rehearse replay`.
 
             EXIT STATUS
-              0    recording and simulation agree
-              2    they disagree
-              3    there is too little data to say
-              69   no node answers
+              0    the recording matches the simulation
+              2    it does not match
+              3    there is too little data to decide
+              69   no server responds
             """.flowing)
 
-    @Argument(help: ArgumentHelp("One of the cluster's nodes; the default port is 6379.", valueName: "host:port"))
+    @Argument(help: ArgumentHelp("Any server of the cluster. (default port: 6379)", valueName: "host:port"))
     var node: ServerAddress
 
     @OptionGroup var system: ModelOptions
 
-    @Option(help: "Which of the model's scenarios you are going to inject.", completion: ModelCompletion.scenarios)
+    @Option(help: "The scenario that you will inject.", completion: ModelCompletion.scenarios)
     var scenario: String?
 
-    @Option(name: .shortAndLong, help: ArgumentHelp("The recording.", valueName: "file"))
+    @Option(name: .shortAndLong, help: ArgumentHelp("The file to record to.", valueName: "file"))
     var output = "compare.jsonl"
 
-    @Flag(help: "Replace a file that exists.")
+    @Flag(help: "Overwrite an existing file.")
     var force = false
 
     @OptionGroup var polling: PollingOptions
 
-    @Option(help: "How many times to simulate the scenario, 1000 to 1000000.")
+    @Option(help: "Number of runs, 1000 to 1000000.")
     var replications = 1000
 
     @OptionGroup var random: RandomOptions
@@ -54,7 +54,7 @@ struct CompareCommand: ParsableCommand {
 
     func validate() throws {
         guard (1000...1_000_000).contains(replications) else {
-            throw ValidationError("--replications \(replications) is not in 1000...1000000")
+            throw ValidationError("--runs \(replications) is out of range: use 1000 to 1000000")
         }
     }
 

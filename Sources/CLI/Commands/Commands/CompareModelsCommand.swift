@@ -10,13 +10,14 @@ import Wording
 struct CompareModelsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "compare-models",
-        abstract: "Show how two models differ, and what effect that has.",
+        abstract: "Compare two models and their simulated results.",
         discussion: """
-            rehearse compare-models models/six-processes models/mine --scenario kill-master
-            rehearse compare-models models/six-processes models/mine --scenario kill-master -o json
+            EXAMPLES
+              rehearse compare-models models/six-processes my-cluster --scenario kill-master
+              rehearse compare-models models/six-processes my-cluster --scenario kill-master -o json
 
-            Without --scenario every scenario that both have is run. Both models use the same random numbers, so the
-            second minus the first is a paired difference with its own 95 % interval.
+            Both models use the same random numbers, so each difference (second minus first) is paired and has its own
+            95 % confidence interval.
             """.flowing)
 
     @Argument(help: "The first model's directory.")
@@ -25,15 +26,17 @@ struct CompareModelsCommand: ParsableCommand {
     @Argument(help: "The second model's directory.")
     var second: String
 
-    @Option(help: "Which scenario to run; both models must have it.", completion: ModelCompletion.scenarios)
+    @Option(
+        help: "The scenario to run. (default: every scenario that both models have)",
+        completion: ModelCompletion.scenarios)
     var scenario: String?
 
     @Option(
         name: .customLong("set"),
-        help: ArgumentHelp("Change both models, as in run. Repeatable.", valueName: "key=value"))
+        help: ArgumentHelp("Override a setting in both models, as in `run`. Repeatable.", valueName: "key=value"))
     var overrides: [String] = []
 
-    @Option(help: "What to compare, as in 'outage.anySlot p99'. Repeatable.")
+    @Option(help: "A statistic to compare, such as 'outage.anySlot p99'. Repeatable.")
     var statistic: [String] = []
 
     @OptionGroup var replication: ReplicationOptions

@@ -4,7 +4,7 @@ import ArgumentParser
 struct CompletionCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "completion",
-        abstract: "Print a shell completion script for rehearse's commands and options.",
+        abstract: "Print a shell completion script.",
         discussion: """
             EXAMPLES
               source <(rehearse completion bash)                                   # this shell
@@ -25,7 +25,7 @@ struct CompletionCommand: ParsableCommand {
         }
     }
 
-    @Argument(help: "Which shell.")
+    @Argument(help: "The shell.")
     var shell: Shell
 
     func run() {

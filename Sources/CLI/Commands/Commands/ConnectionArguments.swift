@@ -6,13 +6,13 @@ import Wording
 
 /// The options of every command that connects to a live cluster.
 struct ConnectionArguments: ParsableArguments {
-    @Option(help: ArgumentHelp("The user to log in as; by default the user named default.", valueName: "name"))
+    @Option(help: ArgumentHelp("The ACL user to log in as. (default: the user named default)", valueName: "name"))
     var user: String?
 
     @Option(help: ArgumentHelp("A file whose first line is the password.", valueName: "file"))
     var passwordFile: String?
 
-    @Flag(help: "Ask for the password on the terminal. Without these two: REDIS_PASSWORD or REDISCLI_AUTH, if set.")
+    @Flag(help: "Prompt for the password. (default: use REDIS_PASSWORD or REDISCLI_AUTH, if set)")
     var askPassword = false
 
     @Flag(help: "Connect with TLS.")
@@ -21,7 +21,7 @@ struct ConnectionArguments: ParsableArguments {
     @Option(help: ArgumentHelp("Trust these certificate authorities instead of the system's.", valueName: "file"))
     var cacert: String?
 
-    @Option(help: ArgumentHelp("The client certificate, for servers that require one; with --key.", valueName: "file"))
+    @Option(help: ArgumentHelp("The client certificate, if the servers require one. Needs --key.", valueName: "file"))
     var cert: String?
 
     @Option(help: ArgumentHelp("The certificate's private key.", valueName: "file"))
@@ -29,16 +29,16 @@ struct ConnectionArguments: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "The server name to request (SNI). Certificates may have this name or the one a server announces.",
+            "The server name to request (SNI). Certificates must match it or the server's announced hostname.",
             valueName: "name"))
     var sni: String?
 
-    @Flag(help: "Trust any certificate.")
+    @Flag(help: "Skip certificate verification.")
     var insecure = false
 
     func validate() throws {
         if askPassword, passwordFile != nil {
-            throw ValidationError("--password-file and --ask-password exclude each other")
+            throw ValidationError("--password-file and --ask-password can't be used together")
         }
     }
 

@@ -13,35 +13,36 @@ import Wording
 struct ImportCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
-        abstract: "Make a model of a live cluster: its roles, its configuration, and what can be measured.",
+        abstract: "Create a model from a live cluster.",
         discussion: """
             EXAMPLES
-              rehearse import 10.0.0.7:6379 -o models/mine
-              rehearse import 10.0.0.7:6379 -o models/mine --kubernetes app=redis --namespace prod
+              rehearse import 10.0.0.7:6379 -o my-cluster
+              rehearse import 10.0.0.7:6379 -o my-cluster --kubernetes app=redis --namespace prod
 
-            Finds all nodes through the ones given and asks each of them. It writes environment.yaml, redis.conf and
-            demand.yaml, each number with its source, CLUSTER NODES as nodes.txt, and each server's health and own
-            settings as servers.yaml. Values that can't be measured from here use the built-in guesses. It only reads:
-            CLUSTER NODES and INFO, CONFIG GET, LATENCY LATEST, MEMORY MALLOC-STATS, and for a sample of random keys
-            TYPE, MEMORY USAGE, STRLEN, HLEN, LLEN, SCARD, ZCARD and DUMP (values of up to 16 KiB, of which only the
-            length is kept). Passwords are neither asked for nor written. This ACL user is enough:
+            Discovers all servers from the given addresses and queries each one. Writes environment.yaml, redis.conf and
+            demand.yaml (with the source of each number), nodes.txt (CLUSTER NODES) and servers.yaml (each server's
+            health and own settings). Values that can't be measured use built-in estimates. Round trips are measured
+            from this host, so run the command on one of the cluster's hosts if you can.
+
+            It sends only read-only commands: CLUSTER NODES, CLUSTER INFO, INFO, CONFIG GET, LATENCY LATEST, MEMORY
+            MALLOC-STATS, and for a sample of random keys TYPE, MEMORY USAGE, STRLEN, HLEN, LLEN, SCARD, ZCARD and DUMP
+            (on values of up to 16 KiB; only the length is kept). It never reads passwords from the servers or saves
+            them. The minimal ACL is:
 
               ACL SETUSER rehearse on >PASSWORD ~* +cluster|nodes +cluster|info +info \\
                 +config|get +latency|latest +randomkey +select +type +memory|usage \\
                 +memory|malloc-stats +strlen +hlen +llen +scard +zcard +dump +hello +auth
 
             To keep the user across restarts, run ACL SAVE, or CONFIG REWRITE if no aclfile is configured.
-
-            Round trips are measured from this machine, so it is best to run it on one of the cluster's machines.
             """.flowing)
 
-    @Argument(help: ArgumentHelp("One or more of the nodes; the default port is 6379.", valueName: "host:port"))
+    @Argument(help: ArgumentHelp("One or more servers of the cluster. (default port: 6379)", valueName: "host:port"))
     var nodes: [ServerAddress]
 
-    @Option(name: .shortAndLong, help: ArgumentHelp("The model's directory.", valueName: "directory"))
+    @Option(name: .shortAndLong, help: ArgumentHelp("The directory to write the model to.", valueName: "directory"))
     var output: String
 
-    @Flag(help: "Replace the files of an earlier import; others in the directory stay.")
+    @Flag(help: "Overwrite the files of an earlier import. Other files are kept.")
     var force = false
 
     @Option(help: ArgumentHelp("Time between the two readings of each server, 1s to 1h.", valueName: "duration"))
@@ -49,7 +50,7 @@ struct ImportCommand: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Connections per node for measuring the round trip by handshakes, 0 to 1000; 0 keeps the guess.",
+            "TCP handshakes per server to measure the round trip, 0 to 1000. With 0, the estimate is used.",
             valueName: "number"))
     var probes = ImportOptions().probes
 
@@ -58,23 +59,27 @@ struct ImportCommand: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "The label selector of the nodes' pods; adds their objects from kubectl to the model.",
+            "The label selector of the servers' pods. Adds their Kubernetes objects to the model, using kubectl.",
             valueName: "selector"))
     var kubernetes: String?
 
-    @Option(help: ArgumentHelp("The pods' namespace; by default the current one.", valueName: "name"))
+    @Option(help: ArgumentHelp("The pods' namespace. (default: the current namespace)", valueName: "name"))
     var namespace: String?
 
     @OptionGroup var connection: ConnectionArguments
 
     func validate() throws {
-        guard !nodes.isEmpty else { throw ValidationError("name a node to begin with") }
-        guard !output.isEmpty else { throw ValidationError("name a directory for the model") }
+        guard !nodes.isEmpty else { throw ValidationError("specify at least one server, as HOST:PORT") }
+        guard !output.isEmpty else { throw ValidationError("specify a directory for the model") }
         guard (1_000_000_000...3_600_000_000_000).contains(watch.nanoseconds) else {
-            throw ValidationError("--watch is not from 1s to 1h")
+            throw ValidationError("--watch is out of range: use 1s to 1h")
         }
-        guard (0...1000).contains(probes) else { throw ValidationError("--probes \(probes) is not in 0...1000") }
-        guard (0...10_000).contains(sample) else { throw ValidationError("--sample \(sample) is not in 0...10000") }
+        guard (0...1000).contains(probes) else {
+            throw ValidationError("--probes \(probes) is out of range: use 0 to 1000")
+        }
+        guard (0...10_000).contains(sample) else {
+            throw ValidationError("--sample \(sample) is out of range: use 0 to 10000")
+        }
         if namespace != nil, kubernetes == nil { throw ValidationError("--namespace needs --kubernetes") }
     }
 
@@ -121,7 +126,7 @@ struct ImportCommand: ParsableCommand {
         paragraph("Written", [files])
         paragraph("Measured", model.measured.map { "\($0.path): \($0.value) (\($0.source))" })
         let guesses = loaded.guessed.map(\.subject).joined(separator: ", ")
-        paragraph("Still guessed", ["\(guesses). Put what you know into \(output)/environment.yaml."])
+        paragraph("Still estimated", ["\(guesses). Add your own values to \(output)/environment.yaml."])
         paragraph("Next", ["rehearse run \(Phrase.shellQuoted(output))"])
         stream.flush()
     }

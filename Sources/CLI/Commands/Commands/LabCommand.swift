@@ -11,23 +11,23 @@ import Wording
 struct LabCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "lab",
-        abstract: "Run a scenario's trials on real clusters on this machine, and record them.",
+        abstract: "Run a scenario on real local clusters and record it.",
         discussion: """
             EXAMPLES
               nice -n -10 rehearse lab kill-master --trials 3 --jobs 2 -o lab
               rehearse lab kill-master --settle 10s -- ./my-app
 
-            Each trial starts a cluster of its own on loopback addresses, creates it as redis-cli does, lets it settle,
-            injects the scenario's steps with real signals and records what every node sees. DIR then holds a
-            recording for each trial and trials.jsonl, with the event times from the servers' own logs, in ms after the
-            fault. No process and no other file is left behind.
+            Each trial starts its own cluster on loopback addresses, creates it as redis-cli does, and lets it settle.
+            It then injects the scenario's steps with real signals and records every server's view. The output directory
+            gets one recording per trial, and trials.jsonl with the event times from the servers' logs, in ms after the
+            fault. All processes and other files are cleaned up.
 
-            After -- you can name your own program. It runs against the cluster during the fault, and the lab observes
-            its requests on its connections, so it needs no change. It gets the cluster's address in REDIS_URL,
-            REDIS_HOST, REDIS_PORT and REDIS_NODES, and in place of {url}, {host}, {port} or {nodes} in its arguments.
-            Its output is saved beside the recording.
+            To test your own program, add it after --. It runs against the cluster during the fault and needs no
+            changes, because the lab observes the requests on its connections. It gets the cluster's address in
+            REDIS_URL, REDIS_HOST, REDIS_PORT and REDIS_NODES, and in place of {url}, {host}, {port} or {nodes} in its
+            arguments. Its output is saved next to the recording.
 
-            Servers run at the lab's own priority: on a machine with other work, start it with nice.
+            Servers inherit the lab's priority. On a busy host, raise it with nice.
             """.flowing)
 
     static let standardModel = "models/six-processes"
@@ -36,11 +36,11 @@ struct LabCommand: ParsableCommand {
     /// EX_UNAVAILABLE of sysexits.h: a cluster could not be started.
     static let unavailable: Int32 = 69
 
-    @Argument(help: "A model of bare processes.", completion: ModelCompletion.words)
+    @Argument(help: "A model without Kubernetes.", completion: ModelCompletion.words)
     var model = LabCommand.standardModel
 
     @Argument(
-        help: ArgumentHelp("Which of its scenarios to run.", valueName: "scenario"),
+        help: ArgumentHelp("The scenario to run.", valueName: "scenario"),
         completion: ModelCompletion.words)
     var named: String?
 
@@ -56,17 +56,17 @@ struct LabCommand: ParsableCommand {
 
     @Option(
         name: .customLong("set"),
-        help: ArgumentHelp("Change the model, as in run. Repeatable.", valueName: "key=value"),
+        help: ArgumentHelp("Override a setting, as in `run`. Repeatable.", valueName: "key=value"),
         completion: ModelCompletion.settings)
     var overrides: [String] = []
 
-    @Option(help: "Which of the model's scenarios to run.", completion: ModelCompletion.scenarios)
+    @Option(help: "The scenario to run.", completion: ModelCompletion.scenarios)
     var scenario: String?
 
-    @Option(help: "How many trials, 1 to 100000.")
+    @Option(help: "Number of trials, 1 to 100000.")
     var trials = 1
 
-    @Option(help: "The server: a path, or a name in PATH; \(Engine.spokenRange) are known to work.")
+    @Option(help: "The server binary: a path, or a name in PATH. \(Engine.spokenRange) are known to work.")
     var server = "redis-server"
 
     @Option(help: "Clusters to run in parallel, 1 to 64.")
@@ -74,37 +74,38 @@ struct LabCommand: ParsableCommand {
 
     @OptionGroup var random: RandomOptions
 
-    @Option(name: .shortAndLong, help: ArgumentHelp("Where recordings and trials.jsonl go.", valueName: "dir"))
+    @Option(name: .shortAndLong, help: ArgumentHelp("The directory for recordings and trials.jsonl.", valueName: "dir"))
     var output = "lab"
 
     @Option(
         help: """
-            Wait from a healthy cluster to the fault, plus a random time of up to one node timeout. Pings that \
-            began together, when the cluster was made, take several node timeouts to spread.
+            Time to wait before the fault once the cluster is healthy, plus a random time of up to one node timeout. \
+            In a new cluster, pings take several node timeouts to spread out.
             """)
     var settle = DurationArgument(nanoseconds: 60_000_000_000)
 
-    @Option(help: "Time between the recorder's polls of a node, 5ms to 10s.")
+    @Option(help: "Polling interval for each server, 5ms to 10s.")
     var interval = DurationArgument(nanoseconds: 50_000_000)
 
-    @Option(help: "1, or 2: network namespaces joined by a link that can be cut. Needs root and a model of two hosts.")
+    @Option(
+        help: "1 or 2. With 2, hosts are network namespaces whose link can be cut. Needs root and a two-host model.")
     var hosts = 1
 
-    @Flag(help: "Delay the servers' file access like the environment's storage.")
+    @Flag(help: "Add the model's storage latency to the servers' file access.")
     var slowStorage = false
 
     func validate() throws {
         guard (1...LabCommand.mostTrials).contains(trials) else {
-            throw ValidationError("--trials \(trials) is not in 1...\(LabCommand.mostTrials)")
+            throw ValidationError("--trials \(trials) is out of range: use 1 to \(LabCommand.mostTrials)")
         }
         guard (1...LabCommand.mostJobs).contains(jobs) else {
-            throw ValidationError("--jobs \(jobs) is not in 1...\(LabCommand.mostJobs)")
+            throw ValidationError("--jobs \(jobs) is out of range: use 1 to \(LabCommand.mostJobs)")
         }
-        guard (1...2).contains(hosts) else { throw ValidationError("--hosts \(hosts) is neither 1 nor 2") }
+        guard (1...2).contains(hosts) else { throw ValidationError("--hosts \(hosts) is out of range: use 1 or 2") }
         guard (5_000_000...10_000_000_000).contains(interval.nanoseconds) else {
             throw ValidationError("--interval must be 5ms to 10s")
         }
-        guard settle.nanoseconds <= 3_600_000_000_000 else { throw ValidationError("--settle is more than 1h") }
+        guard settle.nanoseconds <= 3_600_000_000_000 else { throw ValidationError("--settle must be at most 1h") }
     }
 
     func run() throws {
@@ -118,7 +119,7 @@ struct LabCommand: ParsableCommand {
         guard let name = try words.scenario(or: scenario) ?? (loaded.isScenarioGiven ? loaded.firstScenario : nil)
         else {
             let names = loaded.scenarioNames.joined(separator: ", ")
-            throw ValidationError("no scenario is named: rehearse lab MODEL NAME; there are \(names)")
+            throw ValidationError("no scenario given: run rehearse lab MODEL NAME with one of \(names)")
         }
         let scenario = try loaded.scenario(named: name, overrides: overrides)
         var options = LabOptions(output: output)
@@ -182,7 +183,7 @@ private final class LabReport: Sendable {
                 lines.stream.flush()
             }
         case .failed(let trial, let why, let isTriedAgain):
-            Console.error("trial \(trial) \(isTriedAgain ? "is retried" : "is abandoned"): \(why)")
+            Console.error("trial \(trial) \(isTriedAgain ? "will be retried" : "was abandoned"): \(why)")
         }
     }
 
@@ -197,7 +198,7 @@ private final class LabReport: Sendable {
             return "\(actions); no failover within \(Phrase.duration(Double(outcome.end) * 1000))"
                 + (told.isEmpty ? "" : "; \(told)")
         }
-        let healed = milestones[.healed].map { ", ok on all \(after($0))" } ?? ""
+        let healed = milestones[.healed].map { ", all servers ok \(after($0))" } ?? ""
         return "\(actions); promoted \(after(promoted))\(healed)"
     }
 }

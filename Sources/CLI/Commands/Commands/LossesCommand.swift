@@ -7,24 +7,25 @@ import SystemModel
 struct LossesCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "losses",
-        abstract: "Count the acknowledged writes that each fault costs, and what min-replicas and WAIT save.",
+        abstract: "Count the acknowledged writes that each fault loses.",
         discussion: """
-            For each fault that can cause a master to be replaced: the writes that it had acknowledged and that its
-            successor never got; the same with min-replicas-to-write 1; and with clients that send WAIT 1 after each
-            write, for whom only a confirmed write counts as done. The cost is shown beside each: how long writes are
-            refused, or go unconfirmed.
-
+            EXAMPLES
               rehearse losses models/two-hosts --load 200
+
+            For each fault that can cause a failover, counts the writes that the old master acknowledged and the new
+            master never received. The count is repeated with min-replicas-to-write 1, and with clients that send WAIT 1
+            after each write and count only confirmed writes as done. Each option is shown with its trade-off: how long
+            writes are refused or stay unconfirmed.
             """.flowing)
 
     @OptionGroup var options: StudyOptions
 
-    @Option(help: "Writes per second per master; by default the model's load, or 60 if it has none.")
+    @Option(help: "Writes per second per master. (default: the model's load, or 60 if it has none)")
     var load: Double?
 
     func validate() throws {
         if let load, !(load >= 0.001 && load <= 1_000_000) {
-            throw ValidationError("--load \(load) is not in 0.001...1000000")
+            throw ValidationError("--load \(load) is out of range: use 0.001 to 1000000")
         }
     }
 

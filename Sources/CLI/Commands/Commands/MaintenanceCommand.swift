@@ -8,14 +8,17 @@ import SystemModel
 struct MaintenanceCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "maintenance",
-        abstract: "Say what a rolling restart and the drain of each worker cost, and how to make them cost less.",
+        abstract: "Forecast the downtime of rolling restarts and drains.",
         discussion: """
-            How long slots are without a master that takes writes: in all, in the worst shard, and by pod. With and
-            without a preStop hook that sends CLUSTER FAILOVER to a replica and waits for it; drains with the model's
-            own PodDisruptionBudget, or with and without one of maxUnavailable 1 if it has none. A drain evicts a
-            worker's pods as kubectl does: all at once, retrying every 5 s those that the budget blocks.
-
+            EXAMPLES
               rehearse maintenance models/two-nodes-six-pods
+
+            Shows the downtime in total, for the worst shard and per pod, with and without a preStop hook that sends
+            CLUSTER FAILOVER to a replica and waits for it.
+
+            Drains use the model's PodDisruptionBudget (PDB). If it has none, they run with and without a PDB with
+            maxUnavailable 1. Like kubectl, a drain evicts all pods of a worker at once, and retries blocked evictions
+            every 5 s.
             """.flowing)
 
     @OptionGroup var options: StudyOptions
@@ -27,9 +30,9 @@ struct MaintenanceCommand: ParsableCommand {
         guard case .kubernetes = loaded.model.deployment else {
             throw ModelError([
                 Diagnostic(
-                    at: .start(of: options.system.model), "no maintenance of bare processes",
-                    "only pods are rolled out and drained",
-                    instead: "name a model with manifests in kubernetes/, or ask: rehearse run MODEL rolling-restart")
+                    at: .start(of: options.system.model), "maintenance needs a Kubernetes model",
+                    "rollouts and drains apply only to pods",
+                    instead: "use a model with manifests in kubernetes/, or run: rehearse run MODEL rolling-restart")
             ])
         }
         let options = options.suited(to: loaded.model)

@@ -6,15 +6,15 @@ import SavedText
 struct ManCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "man",
-        abstract: "Show the manual: all commands, one of them, or a guide to models, scenarios or results.",
+        abstract: "Show the manual for a command, or a guide.",
         discussion: """
-            On a terminal man shows the page; otherwise its roff source is printed.
+            In a terminal, the page opens in man. Otherwise, its roff source is printed.
 
             EXAMPLES
               rehearse man                            # all commands
-              rehearse man run                        # one of them
-              rehearse man models                     # what is read of your files
-              rehearse man --into ~/.local/share/man  # for man rehearse, man rehearse-models and so on
+              rehearse man run                        # one command
+              rehearse man models                     # the guide to input files
+              rehearse man --into ~/.local/share/man  # install the pages for man
             """.flowing)
 
     @Argument(
@@ -22,7 +22,7 @@ struct ManCommand: ParsableCommand {
         completion: .custom { _, _, _ in Manual.topics })
     var topic: String?
 
-    @Option(help: ArgumentHelp("Write all pages below this folder, in man's layout.", valueName: "folder"))
+    @Option(help: ArgumentHelp("Write all pages to this folder, in the layout that man expects.", valueName: "folder"))
     var into: String?
 
     func run() throws {
@@ -44,6 +44,6 @@ struct ManCommand: ParsableCommand {
         guard let topic else { return manual.overview }
         if let page = try manual.page(on: topic) { return page }
         let hint = Suggestion.nearest(to: topic, among: Manual.topics).map { "did you mean \"\($0)\"?" }
-        throw ValidationError("there is no page on \"\(topic)\"; \(hint ?? "rehearse man --help says which there are")")
+        throw ValidationError("no manual page for \"\(topic)\"; \(hint ?? "rehearse man --help lists the pages")")
     }
 }

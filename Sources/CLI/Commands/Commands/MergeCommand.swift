@@ -8,21 +8,21 @@ import SavedText
 struct MergeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "merge",
-        abstract: "Join the parts of a sweep, or of a rare event, that ran on several machines.",
+        abstract: "Merge the parts of a distributed sweep or rare command.",
         discussion: """
             EXAMPLES
-              rehearse sweep experiment.yaml --part 1/2        # here
-              rehearse sweep experiment.yaml --part 2/2        # and there
+              rehearse sweep experiment.yaml --part 1/2        # on one host
+              rehearse sweep experiment.yaml --part 2/2        # on another
               rehearse merge part-*-of-2.jsonl --report sweep.html
 
-            The output is byte for byte what one machine would have printed. Merge where you started the command, with
-            the model at the same path. Parts that are missing or not finished are named.
+            The output is identical to that of a single host. Run merge in the directory where you started the command,
+            with the model at the same path. Missing or unfinished parts are reported.
             """.flowing)
 
-    @Argument(help: "The parts' files, in any order.", completion: .file(extensions: ["jsonl"]))
+    @Argument(help: "The part files, in any order.", completion: .file(extensions: ["jsonl"]))
     var parts: [String]
 
-    @Option(help: ArgumentHelp("Keep all replications in this file, as sweep --resume does.", valueName: "file"))
+    @Option(help: ArgumentHelp("Save all runs in this file, as sweep --resume does.", valueName: "file"))
     var journal: String?
 
     @OptionGroup var output: AnswerOptions<EveryFormat>
@@ -41,7 +41,7 @@ struct MergeCommand: ParsableCommand {
         defer { if journal == nil { try? FileManager.default.removeItem(atPath: path) } }
         try merger.write(to: path)
         guard let sweep = try Rehearse.parseAsRoot(merger.command + ["--quiet", "--resume", path]) as? SweepCommand
-        else { throw ValidationError("\(parts[0]): its command is not a sweep") }
+        else { throw ValidationError("\(parts[0]): not written by `rehearse sweep`") }
         do { try sweep.answer(output) } catch let error as JournalError where !error.isOutput {
             if journal != nil { try? FileManager.default.removeItem(atPath: path) }
             throw othersModel
@@ -50,11 +50,11 @@ struct MergeCommand: ParsableCommand {
 
     private func joinRareEvent(_ pile: PartPile) throws {
         guard !output.output.format.isSpecial, journal == nil else {
-            throw ValidationError("rows and --journal apply only to sweeps: these are parts of a rare event")
+            throw ValidationError("rows and --journal apply only to sweeps: these parts come from `rehearse rare`")
         }
         let joined = try RareParts(pile)
         guard let rare = try Rehearse.parseAsRoot(joined.command + ["--quiet"]) as? RareCommand else {
-            throw ValidationError("\(parts[0]): its command is not about a rare event")
+            throw ValidationError("\(parts[0]): not written by `rehearse rare`")
         }
         guard try rare.answer(from: joined, give: { try output.give($0) }) else { throw othersModel }
     }
@@ -62,8 +62,8 @@ struct MergeCommand: ParsableCommand {
     private var othersModel: ModelError {
         ModelError([
             Diagnostic(
-                at: .start(of: parts[0]), "parts of another model",
-                "the model, the scenario or rehearse itself has changed since they were made",
+                at: .start(of: parts[0]), "the parts are from a different model",
+                "the model, the scenario or rehearse itself has changed since they were written",
                 instead: "merge with the same model, scenario and version, or run the parts again")
         ])
     }

@@ -8,11 +8,11 @@ import SystemModel
 /// The options of every command that reads a model.
 struct ModelOptions: ParsableArguments {
     static let wordsHelp = ArgumentHelp(
-        "What kubectl get -o yaml or CLUSTER NODES printed, as files or piped in (-), or a model's directory; "
-            + "then a scenario's name, if the command takes one.",
+        "The cluster: files with the output of kubectl get -o yaml or CLUSTER NODES, - for standard input, or a "
+            + "model directory. Add a scenario name if the command takes one.",
         valueName: "model")
     static let overridesHelp = ArgumentHelp(
-        "Change the model: a directive of redis.conf, cluster.masters, cluster.replicas-per-master, "
+        "Override a setting: a redis.conf directive, cluster.masters, cluster.replicas-per-master, "
             + "cluster.zones, cluster.racks-per-zone, engine, kubernetes, environment.PATH or scenario.NAME. "
             + "Repeatable.",
         valueName: "key=value")

@@ -24,7 +24,7 @@ struct PartJob {
         #SBATCH --array=1-\(parts)
         #SBATCH --cpus-per-task=\(jobs)
         #SBATCH --output=part-%a.log
-        # When all are done: rehearse merge part-*-of-\(parts).jsonl
+        # When all parts are done: rehearse merge part-*-of-\(parts).jsonl
         exec \(line)
 
         """
@@ -42,12 +42,12 @@ struct PartJob {
               completionMode: Indexed
               completions: \(parts)
               parallelism: \(parts)
-              # A part that is started again goes on where it stopped.
+              # A restarted part resumes where it stopped.
               backoffLimit: \(parts * 3)
               template:
                 spec:
                   restartPolicy: Never
-                  # Lets the user of the shipped image recipe write to the claim.
+                  # Lets the image's default user write to the volume.
                   securityContext: {fsGroup: 65534}
                   containers:
                     - name: rehearse
@@ -60,7 +60,7 @@ struct PartJob {
                       volumeMounts:
                         - {name: work, mountPath: /work}
                   volumes:
-                    # Holds the model; ReadWriteMany. When all are done: rehearse merge part-*-of-\(parts).jsonl
+                    # Holds the model; ReadWriteMany. When all parts are done: rehearse merge part-*-of-\(parts).jsonl
                     - name: work
                       persistentVolumeClaim: {claimName: rehearse}
 

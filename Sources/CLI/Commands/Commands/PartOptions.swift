@@ -9,18 +9,18 @@ import Wording
 struct PartOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Run one of several equal parts, and save it for `merge`: 3/40; /40 takes the number from "
+            "Run one of several equal parts, such as 3/40, and save it for `merge`. With /40, the number comes from "
                 + "SLURM_ARRAY_TASK_ID or JOB_COMPLETION_INDEX.",
             valueName: "number/count"))
     var part: String?
 
-    @Option(help: ArgumentHelp("Print a job file for Slurm that runs this many parts.", valueName: "count"))
+    @Option(help: ArgumentHelp("Print a Slurm job file that runs this many parts.", valueName: "count"))
     var slurm: Int?
 
     @Option(help: ArgumentHelp("Print a Kubernetes Job that runs this many parts.", valueName: "count"))
     var kubernetes: Int?
 
-    @Option(help: ArgumentHelp("With --kubernetes: the image that has rehearse in it.", valueName: "image"))
+    @Option(help: ArgumentHelp("With --kubernetes: a container image with rehearse.", valueName: "image"))
     var image: String?
 
     /// The limit on parts, each of which is a file. With more, the parts would be too small.
@@ -30,13 +30,13 @@ struct PartOptions: ParsableArguments {
 
     func validate() throws {
         guard [part != nil, slurm != nil, kubernetes != nil].count(where: { $0 }) <= 1 else {
-            throw ValidationError("--part, --slurm and --kubernetes exclude each other")
+            throw ValidationError("--part, --slurm and --kubernetes can't be used together")
         }
         for count in [slurm, kubernetes].compactMap(\.self) where !(1...PartOptions.most).contains(count) {
-            throw ValidationError("\(count) parts are not in 1...\(PartOptions.most)")
+            throw ValidationError("\(count) parts is out of range: use 1 to \(PartOptions.most)")
         }
         guard (image == nil) == (kubernetes == nil) else {
-            throw ValidationError("--kubernetes COUNT and --image IMAGE go together")
+            throw ValidationError("--kubernetes COUNT and --image IMAGE must be used together")
         }
         if let part { _ = try PartOptions.read(part, ProcessInfo.processInfo.environment) }
     }
@@ -45,7 +45,8 @@ struct PartOptions: ParsableArguments {
     static func read(_ text: String, _ environment: [String: String]) throws -> SweepPart {
         let pieces = text.split(separator: "/", omittingEmptySubsequences: false)
         guard pieces.count == 2, let count = Int(pieces[1]), (1...most).contains(count) else {
-            throw ValidationError("--part \(text) is not NUMBER/COUNT, as in 3/40, of at most \(most)")
+            throw ValidationError(
+                "--part \(text) is invalid: use NUMBER/COUNT, such as 3/40, with at most \(most) parts")
         }
         let number: Int?
         if !pieces[0].isEmpty {
@@ -57,8 +58,8 @@ struct PartOptions: ParsableArguments {
             number = index + 1
         } else {
             throw ValidationError(
-                "--part \(text) takes its number from a queue, and neither SLURM_ARRAY_TASK_ID nor "
-                    + "JOB_COMPLETION_INDEX is set: write --part 1\(text)")
+                "--part \(text) takes its number from the job scheduler, but neither SLURM_ARRAY_TASK_ID nor "
+                    + "JOB_COMPLETION_INDEX is set: use --part 1\(text)")
         }
         guard let number, let part = SweepPart(number: number, of: count) else {
             throw ValidationError(
@@ -101,15 +102,15 @@ struct PartOptions: ParsableArguments {
             Console.error("interrupted; repeat the command to continue from \(path)")
             throw ExitCode(Interruption.exitStatus)
         }
-        Console.error("part \(part) is in \(path); `rehearse merge` joins all \(part.count)")
+        Console.error("part \(part) is in \(path); run `rehearse merge` to join all \(part.count) parts")
     }
 
     static func refusePiped(_ words: [String]) throws {
         if words.contains(where: { GeneratedText.named($0) != nil }) {
-            throw ValidationError("parts run later on other machines: save the output of helm template first")
+            throw ValidationError("parts run later on other hosts: save the output of helm template first")
         }
         guard words.contains("-") else { return }
-        throw ValidationError("parts run later on other machines and can't read piped input: save the model first")
+        throw ValidationError("parts run later on other hosts and can't read piped input: save the model first")
     }
 }
 
@@ -120,7 +121,7 @@ extension SweepRequest {
         try PartOptions.refusePiped([model])
         guard sweep.plan.goal == nil else {
             throw ValidationError(
-                "with --precision the number of replications is not known in advance: parts need --replications")
+                "with --precision, the number of runs is not known in advance: use --runs with parts")
         }
         if sharing.printJob(scenario, command, replication.threads) { return true }
         guard let part = try sharing.chosen else { return false }

@@ -9,27 +9,27 @@ import SystemModel
 struct PlaceCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "place",
-        abstract: "Say where pods land, and how likely.",
+        abstract: "Predict which workers the pods are scheduled on.",
         discussion: """
             EXAMPLES
-              rehearse place models/two-nodes-six-pods
               rehearse place cluster.yaml nodes.txt
-              kubectl get nodes,ns,pods,svc,sts,rs,rc,pv,pvc,sc -A -o yaml | rehearse place -f - --explain
+              rehearse place models/two-nodes-six-pods
+              rehearse place -f objects.yaml --explain
 
-            With a model: the probability of each placement of its pods, of a master beside its own replica, and of
-            each split of the masters. Exact if all of the scheduler's random choices can be enumerated, otherwise
-            estimated from trials.
+            With a model, shows the probability of each pod placement, of a master sharing a worker with its replica,
+            and of each distribution of the masters. The result is exact if all of the scheduler's random choices can be
+            enumerated, and sampled otherwise.
 
-            With -f: objects as kubectl get -o yaml prints them; the one pod that is bound to no node is placed, and
-            every filter's verdict and every score on every node is printed. The scheduler is that of v1.17 or of the
-            current release, whichever is nearer to what the nodes report as their kubelet's version (v1.17 if none
-            does).
+            With -f, schedules the one pod that has no worker yet. Add --explain to see every filter result and score
+            for each worker. The file is kubectl's YAML for nodes,ns,pods,svc,sts,rs,rc,pv,pvc,sc in all namespaces
+            (-A). The scheduler is that of v1.17 or of the current release, whichever is closer to the workers' kubelet
+            version (default: v1.17).
             """.flowing)
 
     static let mostTrials = 1_000_000
 
     @Argument(
-        help: "What kubectl get -o yaml and CLUSTER NODES printed, as files or piped in (-), or a model's directory.")
+        help: "Files with the output of kubectl get -o yaml and CLUSTER NODES (- for stdin), or a model directory.")
     var model: [String] = []
 
     @Option(
@@ -43,10 +43,10 @@ struct PlaceCommand: ParsableCommand {
     @Option(help: ChartOptions.valuesHelp, completion: .file())
     var values: [String] = []
 
-    @Flag(help: "Print every filter's verdict and every score, not only the choice.")
+    @Flag(help: "With -f: print every filter result and score, not only the chosen worker.")
     var explain = false
 
-    @Option(parsing: .unconditional, help: "Draw this many placements instead of enumerating them all, 1 to 1000000.")
+    @Option(parsing: .unconditional, help: "Sample this many placements instead of enumerating them all, 1 to 1000000.")
     var trials: Int?
 
     @OptionGroup var random: RandomOptions
@@ -54,7 +54,7 @@ struct PlaceCommand: ParsableCommand {
     @Option(
         name: .customLong("set"),
         help: ArgumentHelp(
-            "Change the model; with -f only kubernetes=1.17|current. Repeatable.", valueName: "key=value"))
+            "Override a setting. With -f, only kubernetes=1.17|current. Repeatable.", valueName: "key=value"))
     var overrides: [String] = []
 
     @OptionGroup var output: AnswerOptions<ListingFormats>
@@ -62,13 +62,14 @@ struct PlaceCommand: ParsableCommand {
     func validate() throws {
         try chart.validate(values: values)
         guard (model.isEmpty && chart.chart == nil) != (file == nil) else {
-            throw ValidationError("name the cluster's files or its model's directory; or, to place one pod, -f OBJECTS")
+            throw ValidationError(
+                "specify the cluster's files or a model directory, or use -f OBJECTS to place one pod")
         }
         if let trials, !(1...PlaceCommand.mostTrials).contains(trials) {
-            throw ValidationError("--trials \(trials) is not in 1...\(PlaceCommand.mostTrials)")
+            throw ValidationError("--trials \(trials) is out of range: use 1 to \(PlaceCommand.mostTrials)")
         }
         if explain, file == nil { throw ValidationError("--explain needs -f OBJECTS, with the one pod to place") }
-        if trials != nil, file != nil { throw ValidationError("--trials needs a model: one pod is placed once") }
+        if trials != nil, file != nil { throw ValidationError("--trials needs a model: -f places a single pod once") }
     }
 
     func run() throws {
@@ -89,8 +90,9 @@ struct PlaceCommand: ParsableCommand {
         guard case .kubernetes(let deployment) = loaded.model.deployment else {
             throw ModelError([
                 Diagnostic(
-                    at: .start(of: paths[0]), "nothing to place", "this model's servers are bare processes on hosts",
-                    instead: "name a model with manifests in kubernetes/")
+                    at: .start(of: paths[0]), "nothing to place",
+                    "this model's servers are processes on hosts, not pods",
+                    instead: "use a model with manifests in kubernetes/")
             ])
         }
         let study = deployment.placementStudy
@@ -115,7 +117,7 @@ struct PlaceCommand: ParsableCommand {
         let (objects, warnings) = try ObjectsFile.read(path)
         for warning in warnings { Console.error("warning: \(warning)") }
         let rules =
-            requested.map { SchedulerRules(version: $0, reason: "as --set asks") } ?? .nearest(to: objects.nodes)
+            requested.map { SchedulerRules(version: $0, reason: "chosen with --set") } ?? .nearest(to: objects.nodes)
         let version = rules.version
         let pod = try PlaceCommand.unboundPod(of: objects, path)
         PlaceCommand.warn(of: pod, in: objects, path, version)
@@ -131,21 +133,21 @@ struct PlaceCommand: ParsableCommand {
     private static func warn(of pod: Pod, in objects: ClusterObjects, _ path: String, _ version: KubernetesVersion) {
         if version == .v117, !pod.spec.topologySpreadConstraints.isEmpty {
             Console.error(
-                "warning: \(pod.name): its topologySpreadConstraints are ignored, as v1.17 ignores them (its feature "
-                    + "gate EvenPodsSpread is on since v1.18); --set kubernetes=current follows them")
+                "warning: \(pod.name): its topologySpreadConstraints are ignored, as in v1.17 (the feature gate "
+                    + "EvenPodsSpread is enabled from v1.18); use --set kubernetes=current to apply them")
         }
         if version == .current, objects.namespaces.isEmpty,
             (objects.pods + [pod]).contains(where: \.spec.needsNamespaces)
         {
             Console.error(
                 "warning: an affinity selects namespaces by labels, and \(ObjectsFile.spoken(path)) has no Namespace: "
-                    + "it is taken to select none; add what kubectl get ns -o yaml prints")
+                    + "assuming that it selects none; add the output of kubectl get ns -o yaml")
         }
         if let owner = objects.missingController(of: pod, version) {
             Console.error(
                 "warning: \(pod.name): its \(owner.kind) \(owner.name) is not in \(ObjectsFile.spoken(path)): its "
-                    + "selector is missing from the score for spreading; add what kubectl get "
-                    + "\(owner.kind.lowercased()) -n \(pod.namespace) -o yaml prints")
+                    + "selector is missing from the spreading score; add the output of kubectl get "
+                    + "\(owner.kind.lowercased()) -n \(pod.namespace) -o yaml")
         }
     }
 
@@ -159,7 +161,7 @@ struct PlaceCommand: ParsableCommand {
                 at: .start(of: ObjectsFile.spoken(path)),
                 pods.isEmpty ? "no pod to place" : "\(pods.count) pods to place, \(names) among them",
                 "exactly one pod without spec.nodeName is needed",
-                instead: pods.isEmpty ? "add the pod that waits for a node" : "give the others their spec.nodeName")
+                instead: pods.isEmpty ? "add the Pending pod" : "set spec.nodeName on the others")
         ])
     }
 
@@ -174,8 +176,8 @@ struct PlaceCommand: ParsableCommand {
                 throw ModelError([
                     Diagnostic(
                         at: .option(text), "not a setting of place -f",
-                        "only the scheduler's version can be chosen there",
-                        instead: "write \(legal)")
+                        "only the scheduler's version can be set with -f",
+                        instead: "use \(legal)")
                 ])
             }
             version = named

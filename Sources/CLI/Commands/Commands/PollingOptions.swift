@@ -7,13 +7,14 @@ struct PollingOptions: ParsableArguments {
     private static let longest = DurationArgument(RecordingOptions.longestInterval)
     private static let range = "\(shortest.defaultValueDescription) to \(longest.defaultValueDescription)"
 
-    @Option(help: "Time between polls of a node, \(PollingOptions.range).")
+    @Option(help: "Polling interval for each server, \(PollingOptions.range).")
     var interval = DurationArgument(RecordingOptions().interval)
 
     func validate() throws {
         let (shortest, longest) = (PollingOptions.shortest.nanoseconds, PollingOptions.longest.nanoseconds)
         guard (shortest...longest).contains(interval.nanoseconds) else {
-            throw ValidationError("--interval \(interval.defaultValueDescription) is not from \(PollingOptions.range)")
+            throw ValidationError(
+                "--interval \(interval.defaultValueDescription) is out of range: use \(PollingOptions.range)")
         }
     }
 }

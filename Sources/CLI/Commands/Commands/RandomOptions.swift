@@ -5,7 +5,7 @@ import Foundation
 struct RandomOptions: ParsableArguments {
     @Option(
         name: .customLong("seed"), parsing: .unconditional,
-        help: ArgumentHelp("The random seed, 0 or more; 1 if not given.", valueName: "seed"))
+        help: ArgumentHelp("The random seed, 0 or more. (default: 1)", valueName: "seed"))
     var given: Int?
 
     var seed: Int { given ?? 1 }
@@ -21,7 +21,7 @@ struct WorkerOptions: ParsableArguments {
 
     @Option(
         name: .customLong("jobs"), parsing: .unconditional,
-        help: ArgumentHelp("Threads, 1 to 1024; one for each core if not given.", valueName: "jobs"))
+        help: ArgumentHelp("Number of threads, 1 to 1024. (default: one per core)", valueName: "jobs"))
     var given: Int?
 
     /// The cores that this process may use. A batch queue may have assigned fewer than the machine has.
@@ -39,7 +39,7 @@ struct WorkerOptions: ParsableArguments {
 
     func validate() throws {
         if let given, !(1...WorkerOptions.most).contains(given) {
-            throw ValidationError("--jobs \(given) is not in 1...\(WorkerOptions.most)")
+            throw ValidationError("--jobs \(given) is out of range: use 1 to \(WorkerOptions.most)")
         }
     }
 }

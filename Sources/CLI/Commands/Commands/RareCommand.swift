@@ -9,44 +9,46 @@ import SystemModel
 struct RareCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rare",
-        abstract: "Estimate the probability of an event that is too rare for plain repetition.",
+        abstract: "Estimate the probability of a very rare event.",
         discussion: """
-            rehearse rare models/six-processes --scenario kill-master --event 'outage.anySlot > 12s'
-            rehearse rare models/six-on-nfs --scenario kill-master --event 'falseFailovers > 0'
+            EXAMPLES
+              rehearse rare models/six-processes --scenario kill-master --event 'outage.anySlot > 12s'
+              rehearse rare models/six-on-nfs --scenario kill-master --event 'falseFailovers > 0'
 
-            The delays of the environment are drawn from their tails more often than normal, and each case is weighted
-            down by the same factor (importance sampling). Which delays to tilt, and how much, is searched for first,
-            with replications that the estimate does not use (cross-entropy method). The estimate is right whatever the
-            search found; how wide its interval is depends on it.
+            Use this for events that are too rare to count with `rehearse run`. It uses importance sampling: extreme
+            delays are drawn more often than normal, and each run is weighted down by the same factor. A search with
+            separate runs (the cross-entropy method) first chooses which delays to bias, and by how much. The search
+            affects the width of the confidence interval, not the validity of the estimate.
 
-            Events that need no unusual delay are found no faster than with run. An upper bound on the probability of
-            such unseen events is printed as well. Exit status 3: too few cases for an interval that can be trusted.
+            Events that need no unusual delay are found no faster than with `rehearse run`, so the result includes an
+            upper bound on the probability of such unseen events. The exit status is 3 if the event occurred too rarely
+            for a reliable interval.
             """.flowing)
 
     @OptionGroup var system: ModelOptions
 
-    @Option(help: "Which of the model's scenarios to run.", completion: ModelCompletion.scenarios)
+    @Option(help: "The scenario to run.", completion: ModelCompletion.scenarios)
     var scenario: String?
 
     @Option(
         help: ArgumentHelp(
-            "The event to count, as in 'outage.anySlot > 12s', 'falseFailovers > 0' or 'not recovered'."))
+            "The event to count, such as 'outage.anySlot > 12s', 'falseFailovers > 0' or 'not recovered'."))
     var event: String
 
-    @Option(help: "Stop when the interval's half-width is this share of the estimate, 1 to 100 %.")
+    @Option(help: "Stop when the interval's half-width is this percentage of the estimate, 1 to 100.")
     var within = 20
 
-    @Option(help: "Replications of each round of the search, 100 to 1000000.")
+    @Option(help: "Runs per search round, 100 to 1000000.")
     var round = 1000
 
-    @Option(help: "Replications of the estimate at most, 100 to 10000000.")
+    @Option(help: "Maximum number of runs for the estimate, 100 to 10000000.")
     var maxReplications = 20_000
 
     @OptionGroup var random: RandomOptions
 
     @OptionGroup var workers: WorkerOptions
 
-    @Flag(help: "No progress bar.")
+    @Flag(help: "Hide the progress bar.")
     var quiet = false
 
     @OptionGroup var sharing: PartOptions
@@ -57,13 +59,16 @@ struct RareCommand: ParsableCommand {
     @OptionGroup var output: AnswerOptions<AnswerFormats>
 
     func validate() throws {
-        if resume != nil, sharing.part == nil { throw ValidationError("--resume goes with --part") }
-        guard (1...100).contains(within) else { throw ValidationError("--within \(within) is not in 1...100") }
+        if resume != nil, sharing.part == nil { throw ValidationError("--resume needs --part") }
+        guard (1...100).contains(within) else {
+            throw ValidationError("--within \(within) is out of range: use 1 to 100")
+        }
         guard (100...1_000_000).contains(round) else {
-            throw ValidationError("--round \(round) is not in 100...1000000")
+            throw ValidationError("--round \(round) is out of range: use 100 to 1000000")
         }
         guard (100...ReplicationOptions.most).contains(maxReplications) else {
-            throw ValidationError("--max-replications \(maxReplications) is not in 100...\(ReplicationOptions.most)")
+            throw ValidationError(
+                "--max-runs \(maxReplications) is out of range: use 100 to \(ReplicationOptions.most)")
         }
     }
 
@@ -87,7 +92,7 @@ struct RareCommand: ParsableCommand {
         if parts == nil, try share(sampler, scenario, digest) { return true }
         let joined = parts.map { sampler.estimate(from: $0, exploration: round, precision: precision) }
         guard let estimate = joined ?? simulated(sampler) else {
-            Console.error("interrupted before the event could be counted: nothing is known of its probability yet")
+            Console.error("interrupted before the event could be counted: its probability is still unknown")
             throw ExitCode(Interruption.exitStatus)
         }
         let report = RareEventReport(

@@ -9,64 +9,65 @@ import RedisClient
 struct RecordCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "record",
-        abstract: "Record what every node of a live cluster sees, and when.",
+        abstract: "Record every server's view of a live cluster.",
         discussion: """
             EXAMPLES
               rehearse record 10.0.0.7:6379 -o kill.jsonl --watch
               rehearse record 10.0.0.7:6379 -o kill.jsonl --note "kill -9 of the first master, by hand"
 
-            Finds all nodes through the ones given, asks each for its view again and again, and appends what changed to
-            FILE, until Ctrl-C, SIGTERM or the end of --duration. It only reads: the cluster is not touched. A line
-            typed while it runs is recorded as a note; say what you do to the cluster when you do it.
+            Discovers all servers from the given addresses, polls each one, and appends every change to the output file.
+            It stops on Ctrl-C, on SIGTERM or after --duration, and sends only read-only commands. Each line that you
+            type is saved as a note: use notes to mark your own actions on the cluster.
             """.flowing)
 
     /// EX_UNAVAILABLE of sysexits.h: no server answers.
     static let noAnswer: Int32 = 69
 
-    @Argument(help: ArgumentHelp("One or more of the nodes; the default port is 6379.", valueName: "host:port"))
+    @Argument(help: ArgumentHelp("One or more servers of the cluster. (default port: 6379)", valueName: "host:port"))
     var nodes: [ServerAddress]
 
-    @Option(name: .shortAndLong, help: ArgumentHelp("The recording.", valueName: "file"))
+    @Option(name: .shortAndLong, help: ArgumentHelp("The file to record to.", valueName: "file"))
     var output: String
 
-    @Flag(help: "Continue a recording that exists.")
+    @Flag(help: "Append to an existing recording.")
     var append = false
 
-    @Flag(help: "Replace a file that exists.")
+    @Flag(help: "Overwrite an existing file.")
     var force = false
 
     @OptionGroup var polling: PollingOptions
 
-    @Option(help: "How long to record; by default until interrupted.")
+    @Option(help: "How long to record. (default: until interrupted)")
     var duration: DurationArgument?
 
-    @Option(help: ArgumentHelp("A note for the beginning. Repeatable.", valueName: "text"))
+    @Option(help: ArgumentHelp("Add a note at the start of the recording. Repeatable.", valueName: "text"))
     var note: [String] = []
 
-    @Flag(help: "Replace addresses, ids and names in the recording, consistently.")
+    @Flag(help: "Replace addresses, IDs and names with consistent pseudonyms.")
     var redact = false
 
-    @Flag(help: "Show nodes and transitions while they are recorded, if standard output is a terminal.")
+    @Flag(help: "Show the servers and their changes live, if standard output is a terminal.")
     var watch = false
 
     @Option(
-        help: ArgumentHelp("Record the pods of this label selector too, as kubectl shows them.", valueName: "selector"))
+        help: ArgumentHelp("Also record the pods that match this label selector, using kubectl.", valueName: "selector")
+    )
     var kubernetes: String?
 
-    @Option(help: ArgumentHelp("The pods' namespace; by default the current one.", valueName: "name"))
+    @Option(help: ArgumentHelp("The pods' namespace. (default: the current namespace)", valueName: "name"))
     var namespace: String?
 
     @OptionGroup var connection: ConnectionArguments
 
     func validate() throws {
         if let duration, duration.nanoseconds <= 0 { throw ValidationError("--duration must be greater than zero") }
-        if append, force { throw ValidationError("--append and --force exclude each other") }
+        if append, force { throw ValidationError("--append and --force can't be used together") }
         if append, redact {
             throw ValidationError(
-                "--append and --redact: the pseudonyms of the first part were not kept")
+                "--append and --redact can't be used together: the earlier pseudonyms were not saved")
         }
         if namespace != nil, kubernetes == nil { throw ValidationError("--namespace needs --kubernetes") }
-        guard !nodes.isEmpty else { throw ValidationError("name a node to begin with") }
+        guard !nodes.isEmpty else { throw ValidationError("specify at least one server, as HOST:PORT") }
     }
 
     func run() throws {

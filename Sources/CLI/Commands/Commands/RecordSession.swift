@@ -73,13 +73,16 @@ struct RecordSession: Sendable {
     /// Records the lines in the order in which they were typed, and reports any that can't be written.
     private static func take(_ lines: AsyncStream<String>, to recorder: LiveRecorder) async {
         for await line in lines {
-            do { try await recorder.note(line) } catch { recorder.report("the note \"\(line)\" is lost: \(error)") }
+            do { try await recorder.note(line) } catch {
+                recorder.report("the note \"\(line)\" was not saved: \(error)")
+            }
         }
     }
 
     private func sentence(_ summary: RecordingSummary, after elapsed: Duration) -> String {
         let count = summary.nodes.count
-        let nodes = summary.missing == 0 ? Phrase.count(count, "node") : "\(count) of \(count + summary.missing) nodes"
+        let nodes =
+            summary.missing == 0 ? Phrase.count(count, "server") : "\(count) of \(count + summary.missing) servers"
         let parts = [
             nodes, Phrase.count(summary.polls, "answer"),
             Phrase.count(summary.changes, "change"), Phrase.count(summary.notes, "note"),

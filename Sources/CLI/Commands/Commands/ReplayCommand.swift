@@ -7,15 +7,16 @@ import Wording
 struct ReplayCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay",
-        abstract: "Say whether recorded clusters and the simulation agree: what was done, what followed, and when.",
+        abstract: "Check whether recordings match the simulation.",
         discussion: """
-            Each recording's topology, configuration and faults are simulated many times, with the latencies of a
-            model's environment, and observed in the same way as the recorder did.
+            Simulates each recording's topology, configuration and faults many times, with the latencies from a model's
+            environment. The simulation is observed in the same way as the real cluster, and the events and their timing
+            are compared.
 
             EXIT STATUS
-              0    they agree
-              2    they disagree
-              3    there is too little data to say
+              0    the recordings match the simulation
+              2    they do not match
+              3    there is too little data to decide
             """.flowing)
 
     static let disagreement: Int32 = 2
@@ -25,8 +26,8 @@ struct ReplayCommand: ParsableCommand {
     @Argument(
         help: ArgumentHelp(
             """
-            Recordings, or directories of them (*.jsonl). A last argument that is a model's directory says which \
-            environment applies; otherwise that of \(ReplayCommand.defaultModel) does, or defaults where there is none.
+            Recordings, or directories of them (*.jsonl). Add a model directory as the last argument to use its \
+            environment. (default: \(ReplayCommand.defaultModel) if it exists, otherwise built-in estimates)
             """,
             valueName: "recording"))
     var paths: [String]
@@ -35,8 +36,8 @@ struct ReplayCommand: ParsableCommand {
         name: .customLong("set"),
         help: ArgumentHelp(
             """
-            Change the model: a directive of redis.conf or engine, which then wins over what the recording says, or \
-            environment.PATH. Repeatable.
+            Override a setting: a redis.conf directive, engine or environment.PATH. This takes precedence over the \
+            recording. Repeatable.
             """,
             valueName: "key=value"))
     var overrides: [String] = []
@@ -44,8 +45,8 @@ struct ReplayCommand: ParsableCommand {
     @Option(
         help: ArgumentHelp(
             """
-            Simulations per recording, 100 to 1000000. The default is 1000, which is enough to judge a single \
-            recording, or 200 if there are five or more.
+            Runs per recording, 100 to 1000000. A single recording needs no more than 1000. (default: 1000, or 200 \
+            for 5 or more recordings)
             """))
     var replications: Int?
 
@@ -53,14 +54,14 @@ struct ReplayCommand: ParsableCommand {
 
     @OptionGroup var workers: WorkerOptions
 
-    @Flag(help: "No progress bar.")
+    @Flag(help: "Hide the progress bar.")
     var quiet = false
 
     @OptionGroup var output: AnswerOptions<AnswerFormats>
 
     func validate() throws {
         if let replications, !(100...1_000_000).contains(replications) {
-            throw ValidationError("--replications \(replications) is not in 100...1000000")
+            throw ValidationError("--runs \(replications) is out of range: use 100 to 1000000")
         }
     }
 
@@ -86,7 +87,7 @@ struct ReplayCommand: ParsableCommand {
         try output.give(report.result)
         if Interruption.isRequested {
             let count = Phrase.count(inputs.recordings.count, "recording")
-            Console.error("interrupted: the answer is about \(replays.count) of \(count)")
+            Console.error("interrupted: the result covers \(replays.count) of \(count)")
             throw ExitCode(Interruption.exitStatus)
         }
         throw ExitCode(comparison.judgement.verdict.exitStatus)
@@ -127,8 +128,8 @@ extension RecordingError {
     /// Each line is one JSON object, so the error refers to the whole line.
     fileprivate var diagnostic: String {
         guard let line else { return description }
-        return "\(file):\(line):1: \(what): this is not a line of a recording; name a file that rehearse record or "
-            + "rehearse lab wrote (`rehearse man recordings` has its format)"
+        return "\(file):\(line):1: \(what): this is not a line of a recording; use a file from rehearse record or "
+            + "rehearse lab (see `rehearse man recordings` for the format)"
     }
 }
 

@@ -35,13 +35,13 @@ struct ReplayInputs {
         var teller = WarningTeller()
         let loaded = try modelPath.map { try teller.read([$0], overrides) }
         guard loaded != nil || overrides.isEmpty else {
-            throw ValidationError("--set needs a model: name its directory after the recordings")
+            throw ValidationError("--set needs a model: add its directory after the recordings")
         }
         self.init(recordings, at: paths, loaded, modelPath, overrides)
         if !isNamed {
-            let whose = modelPath.map { "those of \($0)" } ?? "built-in ones"
+            let whose = modelPath.map { "the latencies of \($0)" } ?? "built-in latencies"
             Console.error(
-                "warning: no model is named: the latencies are \(whose); name a model's directory after the recordings")
+                "warning: no model given: using \(whose); add a model directory after the recordings")
         }
     }
 
@@ -72,7 +72,7 @@ struct ReplayInputs {
         var known = Set<String>()
         let all = try paths.flatMap(recordings(at:))
             .filter { known.insert(URL(filePath: $0).resolvingSymlinksInPath().path).inserted }
-        guard !all.isEmpty else { throw ValidationError("no recording is named: a file that rehearse record wrote") }
+        guard !all.isEmpty else { throw ValidationError("no recording given: specify a file from rehearse record") }
         return all
     }
 
@@ -81,8 +81,8 @@ struct ReplayInputs {
         guard FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory) else {
             throw ModelError([
                 Diagnostic(
-                    at: .start(of: path), "no such recording", "nothing has that name",
-                    instead: "name a file that rehearse record or rehearse lab wrote, or a directory of them")
+                    at: .start(of: path), "no such recording", "the path does not exist",
+                    instead: "use a file from rehearse record or rehearse lab, or a directory of such files")
             ])
         }
         guard isDirectory.boolValue else { return [path] }
@@ -93,7 +93,7 @@ struct ReplayInputs {
             throw ModelError([
                 Diagnostic(
                     at: .start(of: path), "no recording", "none of its files ends in .jsonl",
-                    instead: "name what rehearse record or rehearse lab wrote")
+                    instead: "use the output of rehearse record or rehearse lab")
             ])
         }
         return files.map { path.hasSuffix("/") ? path + $0 : "\(path)/\($0)" }

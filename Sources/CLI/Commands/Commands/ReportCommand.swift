@@ -8,43 +8,45 @@ import SavedText
 struct ReportCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "report",
-        abstract: "Make a report of results that were printed with -o json.",
+        abstract: "Create an HTML or Markdown report from JSON results.",
         discussion: """
             EXAMPLES
               rehearse run models/two-nodes-six-pods --scenario delete-pod -o json > failover.json
-              rehearse report failover.json -o failover.html     # with charts; opens anywhere, fetches nothing
+              rehearse report failover.json -o failover.html     # a self-contained page with charts
               rehearse report failover.json replay.json -o failover.html
               rehearse report failover.json                      # Markdown on standard output
 
-            A report opens with the question and the answer, then says how to reproduce it, what is assumed, guesses
-            first, what is not modelled and what it was validated against. The result of a replay beside others is their
-            validation. The same results give the same bytes. Charts are drawn by gnuplot (Debian: gnuplot-nox);
-            without it an HTML report exits with 69, unless --no-figures is given.
+            A report starts with the question and the answer. It then lists the command to reproduce it, the assumptions
+            (estimates first), the limitations and the validation. If you include the result of a replay, it is shown as
+            validation of the other results. The same results always produce the same report.
+
+            Charts need gnuplot (Debian: gnuplot-nox). Without it, an HTML report exits with status 69 unless you add
+            --no-figures.
             """.flowing)
 
     @Argument(
-        help: ArgumentHelp("Results, as -o json printed them; - is standard input.", valueName: "result"),
+        help: ArgumentHelp("Result files from -o json, or - for standard input.", valueName: "result"),
         completion: .file(extensions: ["json"]))
     var results: [String]
 
     @Option(
         name: .shortAndLong,
-        help: ArgumentHelp("FILE.html or FILE.md; by default Markdown on standard output.", valueName: "file"),
+        help: ArgumentHelp("FILE.html or FILE.md. (default: Markdown on standard output)", valueName: "file"),
         completion: .file(extensions: ["html", "md"]))
     var output: String?
 
-    @Flag(help: "Without charts: their numbers only.")
+    @Flag(help: "Omit the charts and show only their numbers.")
     var noFigures = false
 
     @Flag(
         help:
-            "Markdown that lists the reports, each with its answer in a line and a link to NAME.html beside NAME.json.")
+            "Write a Markdown index, with a one-line answer and a link to NAME.html for each NAME.json.")
     var index = false
 
     func validate() throws {
         if let output {
             let form = try ReportWriter.Form(of: output)
-            if index, form != .markdown { throw ValidationError("--index is Markdown: write -o FILE.md") }
+            if index, form != .markdown { throw ValidationError("--index writes Markdown: use -o FILE.md") }
         }
         if results.count(where: { $0 == "-" }) > 1 { throw ValidationError("standard input can be read only once") }
     }
@@ -90,7 +92,7 @@ struct ReportCommand: ParsableCommand {
                 try isStandardInput ? FileHandle.standardInput : FileHandle(forReadingFrom: URL(filePath: path))
             let data = try file.read(upToCount: sizeLimit + 1) ?? Data()
             guard data.count <= sizeLimit else {
-                throw refusal(name, "more than \(sizeLimit >> 20) MiB", "a report is made of results without samples")
+                throw refusal(name, "more than \(sizeLimit >> 20) MiB", "reports need results without --samples")
             }
             return Array(data)
         } catch let error as ModelError {
@@ -102,7 +104,7 @@ struct ReportCommand: ParsableCommand {
 
     private static func refusal(_ name: String, _ what: String, _ why: String) -> ModelError {
         ModelError([
-            Diagnostic(at: .start(of: name), what, why, instead: "give what a command printed with -o json")
+            Diagnostic(at: .start(of: name), what, why, instead: "use the output of a command with -o json")
         ])
     }
 }

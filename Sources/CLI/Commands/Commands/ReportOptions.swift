@@ -4,7 +4,7 @@ import Reports
 
 /// The output options of a command: the format to print, and an optional report file.
 struct AnswerOptions<Formats: OutputFormats>: ParsableArguments {
-    @Option(name: .shortAndLong, help: "How to print the answer.")
+    @Option(name: .shortAndLong, help: "The output format.")
     var output = OutputChoice<Formats>.table
 
     @OptionGroup var reporting: ReportOptions
@@ -36,12 +36,12 @@ struct ReportOptions: ParsableArguments {
     @Option(
         name: .customLong("report"),
         help: ArgumentHelp(
-            "Write a report too: FILE.html, one page with charts that needs nothing else, or FILE.md.",
+            "Also write a report: FILE.html (a self-contained page with charts) or FILE.md.",
             valueName: "file"),
         completion: .file(extensions: ["html", "md"]))
     var file: String?
 
-    @Flag(name: .customLong("no-figures"), help: "A report without charts: their numbers only, and no gnuplot needed.")
+    @Flag(name: .customLong("no-figures"), help: "Omit the report's charts, so that gnuplot is not needed.")
     var withoutFigures = false
 
     func validate() throws {

@@ -8,18 +8,19 @@ import SystemModel
 struct RestartCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restart",
-        abstract: "Say how long a master may be away before its replica is promoted.",
+        abstract: "Find how long a master can be down without a failover.",
         discussion: """
-            The probability of a promotion as a function of the time between a master's end and its successor's start,
-            at the same address (a container or process that is started again) and at a new one (a pod that is
-            replaced), and where it crosses one half.
-
+            EXAMPLES
               rehearse restart models/two-nodes-six-pods --times 2s,4s,5s,6s,7s,8s,10s
+
+            Shows the probability of a failover for each length of time that a master is down, and the time at which it
+            reaches 50 %. It covers a restart at the same address (a restarted container or process) and at a new
+            address (a replaced pod).
             """.flowing)
 
     @OptionGroup var options: StudyOptions
 
-    @Option(help: "How long the server is down, as a comma-separated list; by default 0.2 to 2 node timeouts.")
+    @Option(help: "How long the server is down, as a comma-separated list. (default: 0.2 to 2 node timeouts)")
     var times: DurationList?
 
     func validate() throws {

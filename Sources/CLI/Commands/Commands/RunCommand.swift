@@ -16,35 +16,36 @@ import Wording
 struct RunCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "run",
-        abstract: "Forecast a scenario: what happens, when, with what spread and how likely.",
+        abstract: "Simulate a scenario and forecast its outcome.",
         discussion: """
             EXAMPLES
               rehearse run models/two-nodes-six-pods --scenario delete-pod
               rehearse run models/six-processes --scenario kill-and-return --set scenario.after=6s
               rehearse run models/two-nodes-six-pods --scenario delete-pod --sensitivity --report failover.html
 
-            The same model, scenario and seed give the same bytes, with any number of jobs.
+            Shows the events that follow the fault, with their timing and probability. The same model, scenario and seed
+            always produce the same output, regardless of --jobs.
             """.flowing)
 
     static let mostReplications = ReplicationOptions.most
 
     @OptionGroup var system: ModelOptions
 
-    @Option(help: "Which of the model's scenarios to run.", completion: ModelCompletion.scenarios)
+    @Option(help: "The scenario to run.", completion: ModelCompletion.scenarios)
     var scenario: String?
 
     @OptionGroup var replication: ReplicationOptions
 
-    @Option(help: ArgumentHelp("An expectation to check, as in 'milestones.healed p99 < 12s'. Repeatable."))
+    @Option(help: ArgumentHelp("An expectation to check, such as 'milestones.healed p99 < 12s'. Repeatable."))
     var expect: [String] = []
 
-    @Option(name: .shortAndLong, help: "How to print the answer.")
+    @Option(name: .shortAndLong, help: "The output format.")
     var output = OutputChoice<EveryFormat>.table
 
-    @Flag(help: "One row per replication: added to json or yaml, or printed instead of the usual csv.")
+    @Flag(help: "Print one row per run. The rows are added to json and yaml, and replace the usual csv.")
     var samples = false
 
-    @Flag(help: "Also show which guess affects the answer most: each in turn is halved and doubled.")
+    @Flag(help: "Also show which estimate affects the result most, by halving and doubling each one.")
     var sensitivity = false
 
     @OptionGroup var reporting: ReportOptions
@@ -180,7 +181,7 @@ struct RunCommand: ParsableCommand {
             onProgress: { bar.show($0) })
         bar.clear()
         if !isComplete {
-            Console.error("interrupted after \(Phrase.count(table.count, "replication")) of \(plan.maximum)")
+            Console.error("interrupted after \(Phrase.count(table.count, "run")) of \(plan.maximum)")
         }
         return (table, isComplete)
     }

@@ -7,12 +7,12 @@ import SystemModel
 /// Lists the scenarios of a model.
 struct ScenariosCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "scenarios", abstract: "List a model's scenarios with their questions and parameters.",
+        commandName: "scenarios", abstract: "List a model's scenarios and their parameters.",
         discussion: """
             EXAMPLES
               rehearse scenarios models/two-nodes-six-pods
 
-            Each parameter is shown with its default, as run takes it, and what else it may be.
+            Each parameter is shown with its default, in the form that `rehearse run` accepts, and its allowed values.
             """.flowing)
 
     @OptionGroup var system: ModelOptions

@@ -11,30 +11,31 @@ import SystemModel
 struct SweepCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "sweep",
-        abstract: "Compare alternatives: a scenario under every value of one key, or of several.",
+        abstract: "Compare a scenario across values of one or more settings.",
         discussion: """
             rehearse sweep models/six-processes --scenario kill-master --vary cluster-node-timeout=2000,5000,15000
             rehearse sweep models/six-processes --scenario kill-and-return --vary scenario.after=1s..16s:*2 \\
               --vary cluster-node-timeout=2000..6000:2000 --statistic 'P(promoted)'
             rehearse sweep experiment.yaml --resume results.jsonl
 
-            Replication n uses the same random numbers in every alternative. An alternative minus the first one (or
-            --baseline) is therefore a paired difference with its own 95 % interval.
+            Every alternative uses the same random numbers, so its difference from the first one (or from --baseline) is
+            paired and has its own 95 % confidence interval.
 
-            With --resume results are saved as they arrive. A sweep that was stopped, even by kill -9, continues there
-            when the same command is given again, and ends with the same bytes.
+            With --resume, results are saved as they arrive. If the sweep stops, even on kill -9, repeat the command to
+            continue. The final output is the same.
 
-            More than one machine: --part 3/40 does the third of 40 equal parts, and `rehearse merge` joins them. For a
-            cluster's queue:
+            To use several hosts, split the sweep: --part 3/40 runs the third of 40 equal parts, and `rehearse merge`
+            joins them. To submit the parts to Slurm or Kubernetes:
               rehearse sweep experiment.yaml --slurm 40 > job.sh && sbatch job.sh
               rehearse sweep experiment.yaml --kubernetes 40 --image rehearse | kubectl apply -f -
             """.flowing)
 
-    @Argument(help: "A model's directory, or an experiment's file.")
+    @Argument(help: "A model directory or an experiment file.")
     var model: String?
 
     @Option(
-        name: .shortAndLong, help: ArgumentHelp("An experiment's file; - is standard input.", valueName: "experiment"))
+        name: .shortAndLong, help: ArgumentHelp("An experiment file; - is standard input.", valueName: "experiment")
+    )
     var file: String?
 
     @OptionGroup var chart: ChartOptions
@@ -42,31 +43,32 @@ struct SweepCommand: ParsableCommand {
     @Option(help: ChartOptions.valuesHelp, completion: .file())
     var values: [String] = []
 
-    @Option(help: "Which of the model's scenarios to run.", completion: ModelCompletion.scenarios)
+    @Option(help: "The scenario to run.", completion: ModelCompletion.scenarios)
     var scenario: String?
 
     @Option(
         help: ArgumentHelp(
-            "A key of --set with its values: a,b,c, or lo..hi:step, or lo..hi:*factor. Repeatable.",
+            "A --set key and its values: a,b,c, or lo..hi:step, or lo..hi:*factor. Repeatable.",
             valueName: "key=values"))
     var vary: [String] = []
 
     @Option(
         name: .customLong("set"),
-        help: ArgumentHelp("Change the model in all alternatives, as in run. Repeatable.", valueName: "key=value"))
+        help: ArgumentHelp("Override a setting in all alternatives, as in `run`. Repeatable.", valueName: "key=value"))
     var overrides: [String] = []
 
     @Option(
         help: ArgumentHelp(
-            "What to compare, as in 'outage.anySlot p99', 'milestones.healed mean', 'P(writesLost > 0)'. Repeatable."))
+            "A statistic, such as 'outage.anySlot p99', 'milestones.healed mean' or 'P(writesLost > 0)'. Repeatable."))
     var statistic: [String] = []
 
     @Option(
         help: ArgumentHelp(
-            "The alternative to compare the others with, the first if not given.", valueName: "key=value"))
+            "The alternative to compare the others with. (default: the first)", valueName: "key=value"))
     var baseline: String?
 
-    @Option(help: ArgumentHelp("Expect this of each alternative, as in 'milestones.healed p99 < 12s'. Repeatable."))
+    @Option(
+        help: ArgumentHelp("An expectation for each alternative, such as 'milestones.healed p99 < 12s'. Repeatable."))
     var expect: [String] = []
 
     @OptionGroup var replication: ReplicationOptions
@@ -81,7 +83,7 @@ struct SweepCommand: ParsableCommand {
     func validate() throws {
         try chart.validate(values: values)
         guard [model, file, chart.chart].count(where: { $0 != nil }) == 1 else {
-            throw ValidationError("give a model's directory or an experiment's file, or --chart PATH")
+            throw ValidationError("specify a model directory, an experiment file or --chart PATH")
         }
     }
 
@@ -254,7 +256,7 @@ struct SweepRequest {
         if let index = alternatives.firstIndex(where: { plain($0.name) == plain(name) }) { return index }
         let names = alternatives.prefix(20).map { "'\($0.name)'" }.joined(separator: ", ")
         throw ValidationError(
-            "--baseline '\(name)' is none of the alternatives \(names)\(alternatives.count > 20 ? ", ..." : "")")
+            "--baseline '\(name)' is not one of the alternatives \(names)\(alternatives.count > 20 ? ", ..." : "")")
     }
 
     private static func digest(_ inputs: InputDigest, _ sweep: Sweep) -> String {

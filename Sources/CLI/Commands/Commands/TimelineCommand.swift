@@ -7,28 +7,31 @@ import SystemModel
 struct TimelineCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "timeline",
-        abstract: "Tell one replication as a story, with the CLUSTER NODES lines that changed and who saw them.",
+        abstract: "Show one run of a scenario step by step.",
         discussion: """
             EXAMPLES
               rehearse timeline models/two-nodes-six-pods --scenario delete-pod --seed 1
               rehearse timeline models/six-processes --scenario kill-master --replication 17
+
+            Shows each CLUSTER NODES line that changed, and the servers that saw the change.
             """.flowing)
 
     @OptionGroup var system: ModelOptions
 
-    @Option(help: "Which of the model's scenarios to tell.", completion: ModelCompletion.scenarios)
+    @Option(help: "The scenario to show.", completion: ModelCompletion.scenarios)
     var scenario: String?
 
     @OptionGroup var random: RandomOptions
 
-    @Option(parsing: .unconditional, help: "Which replication of that seed, 0 to 9999999.")
+    @Option(parsing: .unconditional, help: "The number of the run to show, 0 to 9999999.")
     var replication = 0
 
     @OptionGroup var output: AnswerOptions<StoryFormats>
 
     func validate() throws {
         guard (0..<RunCommand.mostReplications).contains(replication) else {
-            throw ValidationError("--replication \(replication) is not in 0..<\(RunCommand.mostReplications)")
+            throw ValidationError(
+                "--replication \(replication) is out of range: use 0 to \(RunCommand.mostReplications - 1)")
         }
     }
 

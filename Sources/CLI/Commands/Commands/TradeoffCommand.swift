@@ -9,20 +9,24 @@ import SystemModel
 struct TradeoffCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "tradeoff",
-        abstract: "Weigh cluster-node-timeout: outage after a failure against false failovers a month.",
+        abstract: "Choose a value for cluster-node-timeout.",
         discussion: """
-            For each timeout: how long slots are without a master after one is lost (a pod deleted, a bare process
-            killed), and how often a month a master that was only slow is replaced, because of fork and copy-on-write
-            pauses, storage stalls and packet loss, as environment.yaml's disturbances say. The knee is the point
-            farthest below the chord of the two, on a logarithmic scale for the false failovers.
-
+            EXAMPLES
               rehearse tradeoff models/two-nodes-six-pods --timeouts 1s,2s,5s,15s
               rehearse tradeoff models/six-on-nfs --set environment.load=60 -o json
+
+            For each timeout, shows the downtime after a master is lost (its pod is deleted or its process is killed)
+            and the number of false failovers per month. A false failover replaces a master that was only slow. Its
+            causes are set under disturbances in environment.yaml: fork and copy-on-write pauses, storage stalls and
+            packet loss.
+
+            The knee of the curve is the point farthest below the straight line between its ends, with false failovers
+            on a logarithmic scale.
             """.flowing)
 
     @OptionGroup var options: StudyOptions
 
-    @Option(help: "Comma-separated timeouts; by default ten from 1s to 30s, and the model's own.")
+    @Option(help: "Comma-separated timeouts. (default: 10 values from 1s to 30s, and the model's own)")
     var timeouts: DurationList?
 
     func validate() throws {
@@ -71,7 +75,7 @@ struct DurationList: ExpressibleByArgument {
 
     func validate(_ option: String, _ range: ClosedRange<Int64>, _ words: String) throws {
         guard !values.isEmpty, values.allSatisfy(range.contains) else {
-            throw ValidationError("\(option) \(text): durations from \(words) are needed, such as 1s,2s,5s")
+            throw ValidationError("\(option) \(text): use durations from \(words), such as 1s,2s,5s")
         }
     }
 }
