@@ -26,8 +26,8 @@ enum Guide: String, CaseIterable {
     /// A one-line summary, as apropos lists it.
     var summary: String {
         switch self {
-        case .models: "what describes a cluster: manifests, redis.conf, environment.yaml, demand.yaml"
-        case .scenarios: "what can go wrong, and how to say it"
+        case .models: "the input files: manifests, redis.conf, environment.yaml, demand.yaml"
+        case .scenarios: "faults, and how to write scenarios"
         case .verdicts: "how survival is decided, missing evidence, and gates"
         case .fixes: "--patch: Helm values, patches, edited manifests and commands.sh"
         case .design: "capacity --goal: the cheapest new cluster, or the smallest change, that meets a goal"
@@ -42,10 +42,10 @@ enum Guide: String, CaseIterable {
         case .operators: "RedisCluster and ValkeyCluster, and what their operators do"
         case .pullRequests: "diff on manifests or Helm values, and gates in CI"
         case .availability: "a year of failures and maintenance, SLOs, and the failback job"
-        case .results: "answers, their JSON, and exit statuses"
+        case .results: "results, their JSON format, and exit statuses"
         case .recordings: "recordings of real clusters, and how they are compared with the simulation"
         case .watch: "monitor a cluster and record its incidents"
-        case .accuracy: "what the simulation was validated against, and what is not modelled"
+        case .accuracy: "validation and limitations of the simulation"
         }
     }
 
@@ -65,8 +65,8 @@ enum GuideError: Error, CustomStringConvertible {
     var description: String {
         switch self {
         case .missing(let guide):
-            "\(guide.reference) did not come with this program: packages have it under share/rehearse/docs, "
-                + "the source under docs"
+            "\(guide.reference) is not installed: it is in share/rehearse/docs in a package, "
+                + "and in docs in the source tree"
         }
     }
 }
