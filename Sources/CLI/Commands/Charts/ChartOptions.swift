@@ -3,19 +3,20 @@ import ArgumentParser
 /// `--chart` and the options that Helm needs with it. Each command declares `--values` itself, because some use `-f`
 /// for another file.
 struct ChartOptions: ParsableArguments {
-    static let valuesHelp = ArgumentHelp("With --chart: a values file. Repeatable; later files win.", valueName: "file")
+    static let valuesHelp = ArgumentHelp(
+        "With --chart: a values file. Repeatable; later files take precedence.", valueName: "file")
 
     @Option(
         help: ArgumentHelp("Render this Helm chart, a folder or a .tgz file, with helm template.", valueName: "path"),
         completion: .file())
     var chart: String?
 
-    @Option(help: ArgumentHelp("With --chart: the release's name. The default is that of the dump.", valueName: "name"))
+    @Option(help: ArgumentHelp("With --chart: the release name. (default: from the dump)", valueName: "name"))
     var release: String?
 
     @Option(
         name: .shortAndLong,
-        help: ArgumentHelp("With --chart: the release's namespace. The default is that of the dump.", valueName: "name")
+        help: ArgumentHelp("With --chart: the release namespace. (default: from the dump)", valueName: "name")
     )
     var namespace: String?
 

@@ -42,7 +42,7 @@ struct ChartSource: Sendable {
             throw ModelError([
                 Diagnostic(
                     at: .start(of: paths[0]), "several releases: \(names.joined(separator: ", "))",
-                    "the chart is rendered as one of them", instead: "choose it with --release and --namespace")
+                    "the chart can be rendered as only one", instead: "choose one with --release and --namespace")
             ])
         }
         (source.release, source.namespace) = (release ?? found.first?.name, namespace ?? found.first?.namespace)
@@ -76,7 +76,7 @@ struct ChartSource: Sendable {
         arguments += ["--"] + [release, chart].compactMap(\.self)
         switch try Helm.run(arguments, values: values) {
         case .output(let text) where text.contains("kind:"): return text
-        case .output: throw error("the chart renders no object", "nothing is enabled", instead: "check the values")
+        case .output: throw error("the chart renders no objects", "nothing is enabled", instead: "check the values")
         case .failure(let message) where message.contains("missing in charts/"):
             throw error(
                 "the chart's dependencies are missing", "helm says: \(message)",

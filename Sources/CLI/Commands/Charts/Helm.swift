@@ -40,13 +40,13 @@ enum Helm {
         let (status, output, errors) = try run(["helm"] + arguments.prefix(1) + options + arguments.dropFirst())
         guard status != notFound else {
             Console.error(
-                "--chart needs helm, and there is none in PATH; install Helm, or pass the output of helm template "
+                "--chart needs helm, which is not in PATH; install Helm, or pass the output of helm template "
                     + "as a file")
             throw ExitCode(missing)
         }
         guard status != 0 else { return .output(output) }
         let named = pipes.reversed().reduce(errors) { $0.replacing($1.path, with: $1.name) }
-        return .failure(message(in: named) ?? "helm ended with status \(status)")
+        return .failure(message(in: named) ?? "helm exited with status \(status)")
     }
 
     private static func pipe(filledWith text: String) -> Pipe {
