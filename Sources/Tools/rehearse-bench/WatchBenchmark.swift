@@ -29,7 +29,7 @@ struct WatchBenchmark {
             [program, "watch", hosts[0], "--web.listen-address", "\(network).254:9720"] + words,
             log: folder + "/watch.log")
         children.append(watch)
-        print("`watch` beside \(Self.servers) idle servers")
+        print("`watch` with \(Self.servers) idle servers")
         try measure(watch, in: folder, &targets)
         watch.terminate()
         watch.waitUntilExit()
@@ -47,7 +47,7 @@ struct WatchBenchmark {
         Thread.sleep(forTimeInterval: Self.measured)
         let percent = 100 * (try Self.cpuSeconds(of: watch) - before) / (wallSeconds() - since)
         let megabytes = try Self.peakMegabytes(of: watch)
-        let incidents = Self.text(folder + "/watch.log").components(separatedBy: "an incident begins").count - 1
+        let incidents = Self.text(folder + "/watch.log").components(separatedBy: "incident started").count - 1
         print(String(format: "  CPU: %.1f %% of a core ", percent) + targets.judge("watch, CPU", percent < 5, "5 %"))
         print("  peak memory: \(Int(megabytes)) MB " + targets.judge("watch, memory", megabytes < 100, "100 MB"))
         print("  incidents: \(incidents) " + targets.judge("watch, incidents", incidents == 0, "0"))

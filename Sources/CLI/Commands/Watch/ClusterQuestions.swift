@@ -103,7 +103,7 @@ final class ClusterQuestions: Sendable {
         } catch is CancellationError {
             return (spent.cost, false)
         } catch {
-            log.say(.warn, "the simulation gave no answer", ("reason", "\(error)"))
+            log.say(.warn, "the simulation failed", ("reason", "\(error)"))
             return (spent.cost, true)
         }
     }
@@ -121,15 +121,15 @@ final class ClusterQuestions: Sendable {
         _ arguments: [String], to output: String, _ spent: inout Spending, accepting: Set<Int32> = [0],
         limits: ProductJob.Limits = .forecast, mayKnowSecrets: Bool = false
     ) throws {
-        log.say(.debug, "asking", ("command", arguments.joined(separator: " ")))
+        log.say(.debug, "running", ("command", arguments.joined(separator: " ")))
         let result = try job.run(arguments, output: output + ".new", limits: limits, mayKnowSecrets: mayKnowSecrets)
         spent.cost += result.cost
         guard accepting.contains(result.status) else {
             unlink(output + ".new")
             if result.wasKilled {
-                throw Refusal(description: "\(arguments[0]) reached its limit of time or memory", wasKilled: true)
+                throw Refusal(description: "\(arguments[0]) reached its time or memory limit", wasKilled: true)
             }
-            throw Refusal(description: "\(arguments[0]) ended with \(result.status): \(result.complaint)")
+            throw Refusal(description: "\(arguments[0]) exited with status \(result.status): \(result.complaint)")
         }
         // Rename atomically, so that readers always see a complete file.
         guard rename(output + ".new", output) == 0 else { throw Refusal(description: "\(output): can't be written") }
@@ -156,7 +156,7 @@ final class ClusterQuestions: Sendable {
         answers.cluster = cluster
         guard var found = answers.read() else { throw Refusal(description: "the overview can't be read") }
         found.cluster = cluster
-        log.say(.info, "what would be fatal now", ("answer", found.headline))
+        log.say(.info, "forecast updated", ("answer", found.headline))
         listener.forecast(found)
     }
 

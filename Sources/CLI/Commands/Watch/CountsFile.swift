@@ -26,7 +26,7 @@ struct CountsFile: Sendable {
             encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
             try (encoder.encode(counts) + Data("\n".utf8)).write(to: URL(filePath: path), options: .atomic)
         } catch {
-            log.say(.warn, "the counts of events can't be updated", ("file", path), ("reason", "\(error)"))
+            log.say(.warn, "the event counts can't be updated", ("file", path), ("reason", "\(error)"))
         }
     }
 }

@@ -44,7 +44,7 @@ final class IncidentStore: Sendable {
         do {
             try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         } catch {
-            throw Failure(description: "\(folder): can't create the directory; name another one with --output")
+            throw Failure(description: "\(folder): can't create the directory; choose another one with --output")
         }
         self.folder = folder
         self.retention = retention
@@ -83,7 +83,7 @@ final class IncidentStore: Sendable {
             let date = Date(timeIntervalSince1970: Double(startedAt) / 1e6)
             let name = writing.interrupted ?? "incident-" + IncidentStore.stamp(date)
             writing.interrupted = nil
-            log.say(.warn, "an incident begins", ("sign", sign), ("recording", name))
+            log.say(.warn, "incident started", ("sign", sign), ("recording", name))
             status.withLock { $0.growing = name }
             writing.pending = Recording.Header(startedAt: startedAt, interval: interval).line
             write(entries)
@@ -91,7 +91,7 @@ final class IncidentStore: Sendable {
         case .end:
             write([])
             guard let name = current.growing else { return }
-            log.say(.info, "the incident is over", ("recording", name))
+            log.say(.info, "incident ended", ("recording", name))
             status.withLock { $0.growing = nil }
             if writing.pending.isEmpty {
                 isComplete("\(folder)/\(name).jsonl")
@@ -144,7 +144,7 @@ final class IncidentStore: Sendable {
         }
     }
 
-    // MARK: What is kept
+    // MARK: Retention
 
     /// Returns whether anything was removed.
     @discardableResult
@@ -156,7 +156,7 @@ final class IncidentStore: Sendable {
         let old = rule.outdated(kept, now: Int64(Date().timeIntervalSince1970), growing: current.growing)
         for incident in old {
             for ending in IncidentStore.endings { unlink("\(folder)/\(incident.name)\(ending)") }
-            log.say(.info, "an old incident is removed", ("recording", incident.name))
+            log.say(.info, "old incident removed", ("recording", incident.name))
         }
         kept.removeAll { old.contains($0) }
         status.withLock { $0.bytes = kept.reduce(0) { $0 + $1.bytes } }

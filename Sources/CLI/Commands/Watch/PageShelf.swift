@@ -42,7 +42,7 @@ final class PageShelf: Sendable {
 
     private static let wait = StatusAnswer(
         contentType: "text/html; charset=utf-8",
-        body: Array("<!DOCTYPE html><meta http-equiv=\"refresh\" content=\"1\"><title>…</title>Being read …\n".utf8))
+        body: Array("<!DOCTYPE html><meta http-equiv=\"refresh\" content=\"1\"><title>…</title>Loading …\n".utf8))
 
     private func read(_ name: String) -> StatusAnswer {
         let path = "\(folder)/\(name)"

@@ -42,9 +42,9 @@ struct StatusPage {
         let down = shards.filter(\.isDown).map { "\($0.number)" }
         let unknown = shards.count { $0.writes == .unknown }
         if down.isEmpty, unknown > 0 { return "The state of \(unknown) of \(shards.count) shards is unknown" }
-        if down.isEmpty { return "All \(shards.count) shards take writes" }
+        if down.isEmpty { return "All \(shards.count) shards accept writes" }
         let list = down.prefix(10).joined(separator: ", ") + (down.count > 10 ? ", ..." : "")
-        return down.count == 1 ? "Shard \(list) takes no writes" : "Shards \(list) take no writes"
+        return down.count == 1 ? "Shard \(list) is down for writes" : "Shards \(list) are down for writes"
     }
 
     private func table(_ heading: String, _ header: [String], _ rows: [[String]]) -> String {
@@ -88,7 +88,7 @@ struct StatusPage {
             first
         }
         return table(
-            "Shards", ["", "master", "takes writes", "replicas in sync", "write downtime so far"],
+            "Shards", ["", "master", "accepts writes", "replicas in sync", "write downtime so far"],
             facts.shownShards(of: history.standing).map { shard in
                 [
                     "\(shard.number)", escaped(history.standing.name(of: shard.master)),
@@ -100,11 +100,11 @@ struct StatusPage {
 
     private var losses: String {
         let survival = facts.shownSurvival
-        let doubt = survival.doubt.map { "<p>\(bad("It is unknown whether some losses are survived: \($0)."))</p>\n" }
+        let doubt = survival.doubt.map { "<p>\(bad("The outcome of some losses is unknown: \($0)."))</p>\n" }
         let rows = survival.workers.map { ("worker", $0) } + survival.zones.map { ("zone", $0) }
         return (doubt ?? "")
             + table(
-                "If it is lost now", ["", "", "writes resume without help"],
+                "If a worker or zone is lost now", ["", "", "writes resume without help"],
                 rows.map { kind, loss in
                     switch loss.survival {
                     case 1: [kind, escaped(loss.name), "yes"]

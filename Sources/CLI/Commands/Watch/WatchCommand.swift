@@ -10,26 +10,26 @@ import StatusServer
 struct WatchCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "watch",
-        abstract: "Monitor a live cluster: record each incident, and serve metrics.",
+        abstract: "Monitor a live cluster, record incidents and serve metrics.",
         discussion: """
             EXAMPLES
               rehearse watch 10.0.0.7:6379 -o incidents
               rehearse watch redis:6379 --kubernetes app=redis --web.listen-address 0.0.0.0:9720
 
-            Polls every node once a second, and every 50 ms as soon as anything changes. An incident is saved from half
-            a minute before its first sign to two minutes after the last change, as a recording that `rehearse replay`
-            reads. It only reads: the cluster is not touched. Metrics are at /metrics, the status page at /.
+            Polls every server once a second, and every 50 ms after any change. Each incident is saved as a recording
+            for `rehearse replay`, from 30 s before its first sign to 2 minutes after the last change. It sends only
+            read-only commands. Metrics are at /metrics, and the status page is at /.
 
-            SIGTERM and Ctrl-C stop it, SIGHUP reloads certificates and passwords, SIGUSR1 saves the last minute.
+            SIGTERM or Ctrl-C stops it. SIGHUP reloads certificates and passwords. SIGUSR1 saves the last minute.
             """.flowing)
 
-    @Argument(help: ArgumentHelp("One or more of the nodes; the default port is 6379.", valueName: "host:port"))
+    @Argument(help: ArgumentHelp("One or more servers of the cluster. (default port: 6379)", valueName: "host:port"))
     var nodes: [ServerAddress]
 
-    @Option(name: .shortAndLong, help: ArgumentHelp("Where incidents are kept.", valueName: "directory"))
+    @Option(name: .shortAndLong, help: ArgumentHelp("The directory for incident recordings.", valueName: "directory"))
     var output = "incidents"
 
-    @Option(help: "An incident is over when nothing has happened for this long, 1s to 1h.")
+    @Option(help: "End an incident after this long without changes, 1s to 1h.")
     var calm = DurationArgument(RecordingOptions().calmAfter)
 
     @Option(help: "Remove incidents older than this.")
@@ -40,35 +40,37 @@ struct WatchCommand: ParsableCommand {
 
     @Option(
         name: .customLong("web.listen-address"),
-        help: ArgumentHelp("Where to listen; repeatable. 127.0.0.1:9720 if not given.", valueName: "host:port"))
+        help: ArgumentHelp("The address to listen on. Repeatable. (default: 127.0.0.1:9720)", valueName: "host:port"))
     var listenAddress: [String] = []
 
     @Option(
         name: .customLong("web.config.file"),
-        help: ArgumentHelp("TLS and users of these pages, as Prometheus's exporters have them.", valueName: "file"))
+        help: ArgumentHelp("A Prometheus web configuration file, for TLS and basic auth.", valueName: "file"))
     var webConfiguration: String?
 
     @Option(
         help: ArgumentHelp(
-            "Write the metrics there too, every 15 s, for node_exporter's textfile collector.", valueName: "file.prom"))
+            "Also write the metrics to this file every 15 s, for node_exporter's textfile collector.",
+            valueName: "file.prom"))
     var textfile: String?
 
-    @Flag(help: "Poll once, print the metrics (or write --textfile), and exit: for cron.")
+    @Flag(help: "Poll once, print the metrics (or write --textfile), and exit. Useful for cron.")
     var once = false
 
     @Option(help: "The nice value of the background simulations, 0 to 19.")
     var nice = 10
 
-    @Option(name: .customLong("log.level"), help: "debug, info, warn or error.")
+    @Option(name: .customLong("log.level"), help: "The log level: debug, info, warn or error.")
     var logLevel = WatchLog.Level.info
 
-    @Option(name: .customLong("log.format"), help: "logfmt or json.")
+    @Option(name: .customLong("log.format"), help: "The log format: logfmt or json.")
     var logFormat = WatchLog.Format.logfmt
 
-    @Option(help: ArgumentHelp("Ask kubectl for the pods of this label selector too.", valueName: "selector"))
+    @Option(
+        help: ArgumentHelp("Also watch the pods that match this label selector, using kubectl.", valueName: "selector"))
     var kubernetes: String?
 
-    @Option(help: ArgumentHelp("The pods' namespace; by default the current one.", valueName: "name"))
+    @Option(help: ArgumentHelp("The pods' namespace. (default: the current namespace)", valueName: "name"))
     var namespace: String?
 
     @OptionGroup var connection: ConnectionArguments
@@ -76,22 +78,26 @@ struct WatchCommand: ParsableCommand {
     static let standardAddress = "127.0.0.1:9720"
 
     func validate() throws {
-        guard !nodes.isEmpty else { throw ValidationError("name a node to begin with") }
+        guard !nodes.isEmpty else { throw ValidationError("specify at least one server, as HOST:PORT") }
         if namespace != nil, kubernetes == nil { throw ValidationError("--namespace needs --kubernetes") }
         if connection.askPassword {
             throw ValidationError("--ask-password: watch must be able to restart unattended; use --password-file")
         }
         guard (1_000_000_000...3_600_000_000_000).contains(calm.nanoseconds) else {
-            throw ValidationError("--calm is not from 1s to 1h")
+            throw ValidationError("--calm is out of range: use 1s to 1h")
         }
-        guard (0...19).contains(nice) else { throw ValidationError("--nice \(nice) is not in 0...19") }
-        guard keepFor.nanoseconds >= 60_000_000_000 else { throw ValidationError("--keep-for is less than a minute") }
-        guard (1...10_000_000).contains(keepSize) else { throw ValidationError("--keep-size is not in 1...10000000") }
+        guard (0...19).contains(nice) else { throw ValidationError("--nice \(nice) is out of range: use 0 to 19") }
+        guard keepFor.nanoseconds >= 60_000_000_000 else {
+            throw ValidationError("--keep-for must be at least 1 minute")
+        }
+        guard (1...10_000_000).contains(keepSize) else {
+            throw ValidationError("--keep-size is out of range: use 1 to 10000000")
+        }
         if let textfile, !textfile.hasSuffix(".prom") {
-            throw ValidationError("--textfile \(textfile): the collector reads files that end in .prom")
+            throw ValidationError("--textfile \(textfile): the collector reads only files that end in .prom")
         }
         if once, !listenAddress.isEmpty || webConfiguration != nil {
-            throw ValidationError("--once starts no web server: leave out --web.listen-address and --web.config.file")
+            throw ValidationError("--once starts no web server: remove --web.listen-address and --web.config.file")
         }
         _ = try addresses()
     }
@@ -101,7 +107,7 @@ struct WatchCommand: ParsableCommand {
         try (listenAddress.isEmpty ? [Self.standardAddress] : listenAddress).map { text in
             guard let address = ServerAddress(text), text.hasSuffix(":\(address.port)"),
                 let port = UInt16(exactly: address.port)
-            else { throw ValidationError("--web.listen-address \(text): write HOST:PORT, as in 127.0.0.1:9720") }
+            else { throw ValidationError("--web.listen-address \(text): use HOST:PORT, such as 127.0.0.1:9720") }
             return StatusServer.Address(host: address.host, port: port)
         }
     }

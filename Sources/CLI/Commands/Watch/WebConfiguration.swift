@@ -68,7 +68,7 @@ struct WebConfiguration {
         var tls = StatusAccess.TLS(certificate: resolved(certificate), key: resolved(key))
         if let name = fields["min_version"] {
             guard let version = StatusAccess.TLS.Version(rawValue: name) else {
-                throw fault(section, "min_version \(name): TLS12 or TLS13 is expected")
+                throw fault(section, "min_version \(name): expected TLS12 or TLS13")
             }
             tls.oldest = version
         }
@@ -78,8 +78,8 @@ struct WebConfiguration {
         default:
             throw fault(
                 section,
-                "client_ca_file and client_auth_type: RequireAndVerifyClientCert belong together; "
-                    + "other types are not known here")
+                "client_ca_file and client_auth_type: RequireAndVerifyClientCert must be set together; "
+                    + "other types are not supported")
         }
         return tls
     }
@@ -93,19 +93,19 @@ struct WebConfiguration {
         switch value.content {
         case .mapping(let entries): return entries
         case .scalar("", .plain): return []
-        default: throw Failure(description: "\(path):\(value.place.line):\(value.place.column): a mapping is expected")
+        default: throw Failure(description: "\(path):\(value.place.line):\(value.place.column): expected a mapping")
         }
     }
 
     private func value(of entry: YAMLValue.Entry) throws -> String {
         guard case .scalar(let text, _) = entry.value.content, !text.isEmpty else {
-            throw fault(entry, "\(entry.key): a text is expected")
+            throw fault(entry, "\(entry.key): expected a string")
         }
         return text
     }
 
     private func unknown(_ entry: YAMLValue.Entry, _ known: String) -> Failure {
-        fault(entry, "\(entry.key) is not known here; there are \(known)")
+        fault(entry, "\(entry.key) is not supported; the supported keys are \(known)")
     }
 
     private func fault(_ entry: YAMLValue.Entry, _ what: String) -> Failure {
