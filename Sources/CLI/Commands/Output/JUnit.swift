@@ -58,7 +58,7 @@ enum JUnit {
         case .met: Test(name: name, outcome: .passed, text: found)
         case .missed: Test(name: name, outcome: .failed, text: found)
         case .undecided:
-            Test(name: name, outcome: .undecided, text: "undecided, more replications would tell: \(found)")
+            Test(name: name, outcome: .undecided, text: "undecided, more runs are needed: \(found)")
         }
     }
 

@@ -24,7 +24,7 @@ struct Page {
         let guesses = report.assumptions.count(where: \.isGuess)
         return [
             Report.Section(
-                "It rests on \(guesses) \(guesses == 1 ? "guess" : "guesses"), which come first",
+                "Assumptions (\(guesses) \(guesses == 1 ? "estimate" : "estimates"), listed first)",
                 [.table(AssumptionTable.of(report.assumptions))]),
             Report.Section("Not modelled", [.list(report.notModelled)]),
         ]
