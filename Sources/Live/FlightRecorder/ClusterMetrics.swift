@@ -17,7 +17,7 @@ package enum ClusterMetrics {
 
     private static func build(_ facts: RecorderFacts) -> Metric {
         let labels = [Metric.Label("version", facts.version), Metric.Label("revision", facts.revision)]
-        return Metric("rehearse_build", kind: .info, "The running program.", [Metric.Sample(labels, 1)])
+        return Metric("rehearse_build", kind: .info, "Version and revision of Rehearse.", [Metric.Sample(labels, 1)])
     }
 
     private static func flag(_ isSet: Bool) -> [Metric.Sample] { [Metric.Sample([], isSet ? 1 : 0)] }
@@ -28,13 +28,13 @@ package enum ClusterMetrics {
         let shards = facts.shownShards(of: standing)
         return [
             Metric(
-                "rehearse_recorder_ready", "Whether the recorder can do its job; /-/ready gives the reason if not.",
+                "rehearse_recorder_ready", "Whether the recorder is ready; /-/ready gives the reason if not.",
                 flag(facts.reasonNotReady(standing) == nil)),
             Metric(
                 "rehearse_servers_answering", "Servers that answer the recorder.",
                 facts.isBehind ? [] : [Metric.Sample([], Double(answering))]),
             Metric(
-                "rehearse_cluster_observed", "Whether the recorder knows of every shard whether it takes writes.",
+                "rehearse_cluster_observed", "Whether the recorder knows the write status of every shard.",
                 flag(!shards.isEmpty && !shards.contains { $0.writes == .unknown })),
         ]
     }
@@ -81,14 +81,14 @@ package enum ClusterMetrics {
                 "rehearse_cluster_unassigned_slots", "Slots that no master owns.",
                 shards.isEmpty ? [] : [Metric.Sample([], Double(history.standing.unassignedSlots))]),
             Metric(
-                "rehearse_shard_writable", "0 if some slot of the shard takes no writes.",
+                "rehearse_shard_writable", "0 if any slot of the shard refuses writes.",
                 shards.map { Metric.Sample(label($0.number), $0.isDown ? 0 : 1) }),
             Metric(
                 "rehearse_shard_replicas_in_sync", "Replicas that could take over.",
                 shards.map { Metric.Sample(label($0.number), Double($0.replicasInSync)) }),
             Metric(
                 "rehearse_shard_outage_seconds", kind: .counter, unit: "seconds",
-                "Time in which some slot of the shard took no writes.",
+                "Total time in which any slot of the shard refused writes.",
                 history.timeWithoutWrites(at: now).map {
                     Metric.Sample(label($0.shard), Double($0.microseconds) / 1e6)
                 }),
@@ -120,25 +120,25 @@ package enum ClusterMetrics {
 
     private static func forecasts(_ facts: RecorderFacts) -> [Metric] {
         let isCurrent = Metric(
-            "rehearse_forecast_current", "Whether the simulated forecast is about the cluster as it is now.",
+            "rehearse_forecast_current", "Whether the simulated forecast reflects the current cluster.",
             flag(facts.currentForecast != nil))
         guard let forecast = facts.forecast else { return [isCurrent] }
         return [
             isCurrent,
             Metric(
                 "rehearse_failover_forecast_low_seconds", unit: "seconds",
-                "Time without writes when a master dies: 5 % of simulated failovers are shorter.",
+                "Forecast downtime when a master dies, 5th percentile.",
                 forecast.failover.map { [Metric.Sample([], $0.low)] } ?? []),
             Metric(
                 "rehearse_failover_forecast_high_seconds", unit: "seconds",
-                "Time without writes when a master dies: 5 % of simulated failovers are longer.",
+                "Forecast downtime when a master dies, 95th percentile.",
                 forecast.failover.map { [Metric.Sample([], $0.high)] } ?? []),
             Metric(
                 "rehearse_forecast_timestamp_seconds", unit: "seconds", "When the forecasts were last made.",
                 [Metric.Sample([], forecast.madeAt)]),
             Metric(
                 "rehearse_exhaustion_timestamp_seconds", unit: "seconds",
-                "When the resource is full at the growth of the last days.",
+                "When the resource will be full at the recent growth rate.",
                 forecast.exhaustion.map { Metric.Sample([Metric.Label("resource", $0.resource)], $0.at) }),
         ]
     }
@@ -146,7 +146,7 @@ package enum ClusterMetrics {
     private static func incidents(_ facts: RecorderFacts) -> [Metric] {
         [
             Metric(
-                "rehearse_incidents", kind: .counter, "Recorded incidents, by whether they went as forecast.",
+                "rehearse_incidents", kind: .counter, "Recorded incidents, by whether they matched the forecast.",
                 ["agrees", "disagrees", "undecided"].map {
                     Metric.Sample([Metric.Label("verdict", $0)], Double(facts.incidents[$0] ?? 0))
                 }),
@@ -154,7 +154,7 @@ package enum ClusterMetrics {
                 "rehearse_recordings_bytes", unit: "bytes", "Size of all stored recordings.",
                 [Metric.Sample([], Double(facts.recordingsBytes))]),
             Metric(
-                "rehearse_recording_errors", kind: .counter, "Writes of recordings that failed.",
+                "rehearse_recording_errors", kind: .counter, "Failed writes to recordings.",
                 [Metric.Sample([], Double(facts.recordingErrors))]),
         ]
     }
@@ -169,7 +169,7 @@ package enum ClusterMetrics {
                 "process_resident_memory_bytes", unit: "bytes", "Resident memory of the recorder.",
                 sample(facts.residentBytes)),
             Metric(
-                "process_start_time_seconds", unit: "seconds", "When the recorder began, since 1970.",
+                "process_start_time_seconds", unit: "seconds", "Start time of the recorder since the Unix epoch.",
                 sample(facts.startSeconds)),
         ]
     }

@@ -50,9 +50,9 @@ package struct LiveSurvival: Sendable, Equatable {
 
     private static func reason(_ missing: MissingEvidence) -> String {
         switch missing {
-        case .configuration: "some server does not answer CONFIG GET"
-        case .writeHealth, .replicaSync: "some server does not answer INFO"
-        case .zones: "the zone of some worker is unknown"
+        case .configuration: "a server does not answer CONFIG GET"
+        case .writeHealth, .replicaSync: "a server does not answer INFO"
+        case .zones: "the zone of a worker is unknown"
         default: "\(missing.rawValue) is unknown"
         }
     }

@@ -46,7 +46,7 @@ struct ObservedModel {
         var replicas: [(id: NodeName, shard: Int)] = []
         for line in standing.members.sorted(by: { $0.id < $1.id }) where !line.flags.has([.failing, .noAddress]) {
             guard let server = standing.servers[line.id], !server.isBarred else {
-                throw Unknown(reason: "\(standing.name(of: line.id)) runs, but the recorder can't ask it")
+                throw Unknown(reason: "\(standing.name(of: line.id)) is running, but the recorder can't query it")
             }
             guard server.answers, shards[line.id] == nil, let shard = server.ownLine?.master.flatMap({ shards[$0] })
             else { continue }
@@ -117,7 +117,7 @@ struct ObservedModel {
         let members = standing.members.filter { !$0.address.ip.isEmpty }
         let addresses = ListedAddresses(members)
         if let service = addresses.managedService {
-            throw Unknown(reason: "\(service) runs these servers by its own rules")
+            throw Unknown(reason: "\(service) manages these servers with its own failover rules")
         }
         guard !addresses.looksLikePods else {
             throw Unknown(reason: "the servers seem to be pods, and their workers are unknown; add --kubernetes")

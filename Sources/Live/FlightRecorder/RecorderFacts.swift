@@ -60,7 +60,7 @@ package struct RecorderFacts: Sendable {
             let detail = contactProblem ?? (isRejected ? "the servers reject the recorder" : nil)
             reasons.append("no server answers" + (detail.map { ": \($0)" } ?? ""))
         } else if standing.shards.isEmpty {
-            reasons.append("the servers that answer know no master with slots")
+            reasons.append("no responding server knows a master with slots")
         }
         if let podProblem { reasons.append("the pods can't be listed: \(podProblem)") }
         if let importProblem { reasons.append("the last import failed: \(importProblem)") }

@@ -22,7 +22,7 @@ package struct LabError: Error, Equatable, CustomStringConvertible {
 extension LabError {
     /// The error of a failed system call.
     static func system(_ what: String, _ code: Int32) -> LabError {
-        LabError(what, String(cString: strerror(code)), instead: "change that, or choose another place")
+        LabError(what, String(cString: strerror(code)), instead: "fix the cause, or choose another location")
     }
 
     static func ofApplication(_ why: String, instead: String) -> LabError {
@@ -32,11 +32,11 @@ extension LabError {
     }
 
     static let applicationOnTwoHosts = LabError(
-        "an application and two hosts", "it would need a host of its own", instead: "leave --hosts out")
+        "an application can't run with two hosts", "it would need a host of its own", instead: "remove --hosts")
 
     /// An error for a results file or directory that can't be written.
     static func unwritable(_ path: String, _ reason: String) -> LabError {
-        var error = LabError("\(path) can't be written", reason, instead: "make room there, or name another directory")
+        var error = LabError("\(path) can't be written", reason, instead: "free up space, or choose another directory")
         error.isOutput = true
         return error
     }

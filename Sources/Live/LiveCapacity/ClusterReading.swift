@@ -110,10 +110,10 @@ package struct ClusterReading: Sendable {
         into server: inout ServerReading, _ questions: ServerQuestions, _ sample: Int
     ) async throws(RedisError) {
         if server.after["loading"] == "1" {
-            let share = server.after["loading_loaded_perc"].map { ", \($0) % by now" } ?? ""
+            let share = server.after["loading_loaded_perc"].map { ", \($0) % done" } ?? ""
             problems.append(
-                "\(server.address) loads its data\(share): only the keys that it has already are counted; ask again "
-                    + "once it has them all")
+                "\(server.address) is loading its data\(share): only the keys loaded so far are counted; try again "
+                    + "when it has finished")
             return
         }
         guard sample > 0 else { return }
@@ -142,7 +142,7 @@ package struct ClusterReading: Sendable {
         } catch {
             switch error {
             case .noCluster(let server, let words):
-                problems.append("\(server): CLUSTER NODES: \(words); asked alone")
+                problems.append("\(server): CLUSTER NODES: \(words); only this server was queried")
                 return ([server], nil)
             case .noAnswer(let reasons): throw Failure.noAnswer(reasons)
             case .stopped: throw error

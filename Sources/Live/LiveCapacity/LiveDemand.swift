@@ -27,7 +27,7 @@ package struct LiveDemand: Sendable {
         ServerQuestions.directives.compactMap { name in
             let values = Set(reading.servers.compactMap { $0.configuration[name] })
             guard values.count > 1, let taken = setting(name) else { return nil }
-            return "the servers' \(name) differs: \(values.sorted().joined(separator: ", ")); \(taken) is taken for all"
+            return "the servers' \(name) differs: \(values.sorted().joined(separator: ", ")); using \(taken) for all"
         }
     }
 
@@ -195,7 +195,7 @@ package struct LiveDemand: Sendable {
         }
         tell(
             allocator == Engine.nearest(to: version).allocator,
-            "guess: by the version of its allocator, as MEMORY MALLOC-STATS is not allowed")
+            "guess: based on the allocator version, because MEMORY MALLOC-STATS is not allowed")
     }
 
     // MARK: The sample of keys

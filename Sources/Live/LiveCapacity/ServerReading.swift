@@ -151,7 +151,7 @@ struct ServerQuestions {
                 // If one command is refused, the sample is incomplete and must not be reported as measured.
                 for (question, reply) in zip(["TYPE", "MEMORY USAGE", "STRLEN"], answer) {
                     guard let failure = reply.failure, failure.code != "WRONGTYPE" else { continue }
-                    return ([], "\(question): \(failure.message); sizes of keys and values are guessed")
+                    return ([], "\(question): \(failure.message); key and value sizes are estimated")
                 }
                 guard let type = answer[0].text, let bytes = answer[1].integer else { continue }
                 let length = type == "string" ? answer[2].integer.map(Double.init) : nil

@@ -43,15 +43,17 @@ package struct ClusterContact: Sendable {
             for (seed, error) in inquiry.failures where loading.isEmpty {
                 if case .server(_, let message)? = error as? RedisError { throw .noCluster(seeds[seed], message) }
             }
-            problems += loading.map { "\($0.address): it is loading its data, and no other node answers" }
+            problems += loading.map { "\($0.address): it is loading its data, and no other server answers" }
             throw .noAnswer(problems)
         }
         let weighed = WeighedView(answers.map(\.view))
         let best = answers[weighed.best]
-        problems += loading.map { "\($0.address): it is loading its data; \(best.address) is asked for the nodes" }
+        problems += loading.map {
+            "\($0.address): it is loading its data; using \(best.address) to discover the servers"
+        }
         for outsider in weighed.outsiders.map({ answers[$0] }) where seeds.contains(outsider.address) {
             problems.append(
-                "\(outsider.address): it is cut off from the others, or has just come back: what it says of the "
+                "\(outsider.address): it is cut off from the others, or has just come back: its view of the "
                     + "cluster is stale, so the view of \(best.address) is used")
         }
         var view = weighed.view

@@ -118,7 +118,7 @@ struct ClusterFollower {
             return
         }
         guard let id = view.myself else {
-            output.problem = "CLUSTER NODES: no line says myself"
+            output.problem = "CLUSTER NODES: no line has the myself flag"
             return
         }
         if places[place]?.isFormer == true, !formerIDs.contains(id),

@@ -15,13 +15,13 @@ package enum LiveClusterError: Error, Equatable, CustomStringConvertible {
         switch self {
         case .noCluster(let server, let words): "\(server): \(words)"
         case .noAnswer(let reasons): reasons.joined(separator: "; ") + LiveClusterError.advice(on: reasons)
-        case .stopped: "stopped before any node had answered"
+        case .stopped: "stopped before any server had answered"
         }
     }
 
     /// A server that expects TLS closes plain connections.
     private static func advice(on reasons: [String]) -> String {
-        reasons.contains { $0.hasSuffix("\(RedisError.reset)") } ? "; if it speaks TLS, --tls is needed" : ""
+        reasons.contains { $0.hasSuffix("\(RedisError.reset)") } ? "; if the server uses TLS, add --tls" : ""
     }
 }
 

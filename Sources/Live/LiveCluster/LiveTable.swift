@@ -80,7 +80,7 @@ package struct LiveTable {
         switch kind {
         case .refused: "refuses"
         case .timeout: "is silent"
-        case .loading: "loads its data"
+        case .loading: "is loading"
         case .answers: "answers again"
         }
     }

@@ -120,7 +120,7 @@ final class RecorderCore {
         return summary
     }
 
-    // MARK: What the pollers report
+    // MARK: Poll results
 
     /// Returns whether there was anything new.
     @discardableResult
@@ -138,7 +138,7 @@ final class RecorderCore {
         }
         // Wait a second before reporting: other nodes may answer right away.
         if case .loading = answer, contact != nil, .now - origin > .seconds(1), let address = address(of: place) {
-            report("\(address) is loading its data; recording starts once a node that is not loading answers")
+            report("\(address) is loading its data; recording starts once a server that is not loading answers")
         }
         handle(output, from: place)
         return output.isNews
@@ -182,7 +182,7 @@ final class RecorderCore {
             return
         }
         if case .unusable(let words) = PollFailure(error) { return report("\(address): \(words)") }
-        report("\(address): \(error); what this node sees is not recorded")
+        report("\(address): \(error); this server's view is not recorded")
     }
 
     func overdue(_ place: ClusterFollower.PlaceID, asked: Instant) {
@@ -212,7 +212,7 @@ final class RecorderCore {
     /// Converts an instant to µs after the start.
     private func time(_ instant: Instant) -> Int64 { (instant - origin).nanoseconds / 1000 }
 
-    // MARK: What the follower wants
+    // MARK: Requests from the follower
 
     private func handle(_ output: ClusterFollower.Output, from place: ClusterFollower.PlaceID?) {
         record(output.entries)

@@ -37,8 +37,8 @@ struct FoundConfiguration {
         }
         if telling.isEmpty {
             remarks.append(
-                "CONFIG GET is refused: cluster-node-timeout and all else that INFO omits is unknown; name the "
-                    + "servers' redis.conf after the directory")
+                "CONFIG GET is refused: cluster-node-timeout and other settings that INFO omits are unknown; pass the "
+                    + "servers' redis.conf after the model directory")
         }
     }
 
@@ -54,7 +54,7 @@ struct FoundConfiguration {
         guard let name = directive.names(knownTo: engine.version).first else { return }
         let words = value.split(separator: " ").map(String.init)
         guard directive.accepted(value, by: engine) != nil else {
-            remarks.append("\(name) \(value) can't be followed and is left out")
+            remarks.append("\(name) \(value) can't be simulated and is omitted")
             return
         }
         common[directive.name] = value

@@ -53,7 +53,7 @@ package struct KubernetesObjects: @unchecked Sendable {
             do throws(Kubectl.Failure) { items += try list(kinds, options) } catch {
                 // One forbidden kind fails the whole request.
                 guard kinds.count == 1 else { return kinds.forEach { add([$0], options) } }
-                problems.append("\(error); the model goes without \(kinds[0].prefix { $0 != "." })")
+                problems.append("\(error); the model will not include \(kinds[0].prefix { $0 != "." })")
             }
         }
         add(namespacedKinds, place)

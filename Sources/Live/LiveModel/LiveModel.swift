@@ -103,10 +103,10 @@ package struct LiveModel: Sendable {
         measured = settings.environment.provenance
         var heading = [
             "The cluster of \(asked.contact.observer), as rehearse import found it on \(asked.day). \(version)",
-            "What is not here is guessed: rehearse check --verbose lists it.",
+            "Settings that are missing here use estimates. To list them, run rehearse check --verbose.",
         ]
         if let slow = asked.slow.text {
-            let text = "LATENCY LATEST: \(slow); it keeps slow ones only, so disk.sync is left to be guessed"
+            let text = "LATENCY LATEST: \(slow); it records only slow events, so disk.sync remains an estimate"
             heading.append(text)
             remarks.append(text)
         }
@@ -165,11 +165,11 @@ package struct LiveModel: Sendable {
         }
         let engine = Engine.nearest(to: version)
         if Engine(version) == nil {
-            remarks.append("\(words) has no rules of its own here; those of \(engine.rawValue) apply")
+            remarks.append("\(words) is not modelled separately; the rules of \(engine.rawValue) apply")
         }
         if let other = told.first(where: { $0 != words }) {
             remarks.append(
-                "not all servers are of one version: \(words), \(other); \(engine.rawValue) is taken for all")
+                "the servers run different versions: \(words), \(other); using \(engine.rawValue) for all")
         }
         return (engine, "Its servers are \(words) (\(told.isEmpty ? "HELLO" : "INFO server")).")
     }
@@ -188,7 +188,7 @@ package struct LiveModel: Sendable {
         for member in contact.members {
             hosts[member.id] = workers[member.ip]
             guard hosts[member.id] == nil else { continue }
-            remarks.append("\(member.address) is not among the pods that kubectl lists: its address is its host")
+            remarks.append("\(member.address) is not among the pods that kubectl lists: using its address as its host")
         }
         return hosts
     }
@@ -210,10 +210,10 @@ package struct LiveModel: Sendable {
         remarks += configuration.remarks
         guard !configuration.lines.isEmpty else { return nil }
         var heading = [
-            "# \(configuration.source) of \(asked.servers.count) servers on \(asked.day): the commonest values.",
+            "# \(configuration.source) of \(asked.servers.count) servers on \(asked.day): the most common values.",
             "# A server's own values are in \(ModelFolder.reports), and override these.",
         ]
-        if asked.password != nil { heading.append("# The servers ask for a password. It is not here, and not needed.") }
+        if asked.password != nil { heading.append("# The servers require a password. It is not saved or needed here.") }
         files.append(
             File(name: "redis.conf", text: (heading + configuration.lines).joined(separator: "\n") + "\n"))
         return configuration
@@ -227,7 +227,7 @@ package struct LiveModel: Sendable {
         var demand = LiveDemand(ClusterReading(servers: asked.servers, problems: [])).replacing(base)
         demand.asOf = asked.day
         let heading = [
-            "What the cluster held and was asked on \(asked.day). It may grow: rehearse capacity asks for that."
+            "The cluster's data and traffic on \(asked.day). Add the expected growth for rehearse capacity."
         ]
         return (StarterDemand.text(of: demand, unlike: base, name: name, heading: heading), demand.writes.value)
     }

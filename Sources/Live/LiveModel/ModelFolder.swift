@@ -40,13 +40,13 @@ package struct ModelFolder: Sendable {
         var isDirectory: ObjCBool = false
         guard FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory) else { return }
         guard isDirectory.boolValue else {
-            throw Failure(description: "\(path): a file; name a directory for the model", isOccupied: true)
+            throw Failure(description: "\(path): is a file; specify a directory for the model", isOccupied: true)
         }
         if let others = try? FileManager.default.contentsOfDirectory(atPath: "\(path)/\(KubernetesObjects.folder)"),
             others.isEmpty || others.contains(where: { !Self.names.contains("\(KubernetesObjects.folder)/\($0)") })
         {
             throw Failure(
-                description: "\(path): it holds a model of manifests; name another directory", isOccupied: true)
+                description: "\(path): contains a model with manifests; choose another directory", isOccupied: true)
         }
         guard present.isEmpty || replaces else {
             throw Failure(

@@ -50,7 +50,7 @@ package struct RESPError: Error, Equatable, Sendable, CustomStringConvertible {
             case .badBigNumber: "a big number that is not a number"
             case .badNull: "a null that is not empty"
             case .badVerbatim: "a verbatim string without its format"
-            case .missingTerminator: "a bulk string that does not end with CR LF where it should"
+            case .missingTerminator: "a bulk string without CR LF after its declared length"
             case .misplacedChunk: "a piece of a streamed string out of place"
             case .misplacedEnd: "an end of a streamed aggregate out of place"
             case .keyWithoutValue: "a streamed map that ends with a key"

@@ -11,9 +11,9 @@ struct RecordingFields {
         do {
             value = try JSONValue(parsing: bytes)
         } catch {
-            throw RecordingLineFault("no JSON: \(error.what) (at byte \(error.column))")
+            throw RecordingLineFault("invalid JSON: \(error.what) (at byte \(error.column))")
         }
-        guard case .object(let members) = value else { throw RecordingLineFault("no JSON object") }
+        guard case .object(let members) = value else { throw RecordingLineFault("not a JSON object") }
         self.members = members
     }
 

@@ -121,7 +121,7 @@ package struct RecordingReader {
         guard status.st_mode & S_IFMT == S_IFREG else {
             throw RecordingError(
                 file: path, line: nil,
-                what: "not a regular file: recordings are read whole; save what it gives to a file, and name that")
+                what: "not a regular file: recordings can't be streamed; save the data to a file first")
         }
         guard status.st_size <= sizeLimit else {
             throw RecordingError(
@@ -156,7 +156,7 @@ extension Recording.Header {
         }
         let version = try fields.integer("version")
         guard (1...Int64(Recording.formatVersion)).contains(version) else {
-            throw RecordingLineFault("version \(version) of the format: only 1 can be read; use a newer rehearse")
+            throw RecordingLineFault("format version \(version): only version 1 can be read; use a newer rehearse")
         }
         let startedAt = try fields.time("startedAt")
         let interval = try fields.time("interval")

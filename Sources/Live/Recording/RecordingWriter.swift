@@ -67,11 +67,11 @@ package final class RecordingWriter {
         let bytes = try RecordingReader.contents(of: path)
         let earlier = try RecordingReader.read(bytes, file: path).header
         guard earlier.isRedacted == header.isRedacted else {
-            let what = earlier.isRedacted ? "it is redacted, what would follow is not" : "it is not redacted"
+            let what = earlier.isRedacted ? "it is redacted, but the new entries would not be" : "it is not redacted"
             throw RecordingError(file: path, line: 1, what: "can't be continued: \(what)")
         }
         guard let newline = bytes.lastIndex(of: UInt8(ascii: "\n")) else {
-            throw RecordingError(file: path, line: 1, what: "can't be continued: its header has no end")
+            throw RecordingError(file: path, line: 1, what: "can't be continued: its header is incomplete")
         }
         return Int64(newline + 1)
     }

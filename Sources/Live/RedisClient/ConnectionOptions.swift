@@ -69,11 +69,11 @@ package enum ConnectionOptionsError: Error, Sendable, Equatable, CustomStringCon
 
     package var description: String {
         switch self {
-        case .needsTLS(let flag): "\(flag): only means something with TLS; add --tls"
-        case .certificateWithoutKey: "a client certificate and its key belong together; give both --cert and --key"
+        case .needsTLS(let flag): "\(flag): requires TLS; add --tls"
+        case .certificateWithoutKey: "a client certificate needs its key; specify both --cert and --key"
         case .userWithoutPassword: "a user needs a password; specify where to read it from"
         case .unusableFile(let path, let reason): "\(path): cannot be used: \(reason)"
-        case .badServerName(let name): "\(name): no server name; write a host name, without an address or a port"
+        case .badServerName(let name): "\(name): not a valid server name; use a host name, without an address or a port"
         }
     }
 }

@@ -55,7 +55,7 @@ struct Handshake {
         return Greeting(protocolVersion: 2)
     }
 
-    private static let ofLostUsers = "; a user who was not saved (ACL SAVE) is gone after the server's restart"
+    private static let ofLostUsers = "; a user is lost on restart unless it is saved with ACL SAVE"
 
     private func authenticate() async throws(RedisError) {
         guard let credentials else { return }

@@ -54,12 +54,12 @@ package enum PasswordError: Error, Sendable, Equatable, CustomStringConvertible 
 
     package var description: String {
         switch self {
-        case .unreadable(let path): "\(path): cannot be read; name a file whose first line is the password"
+        case .unreadable(let path): "\(path): cannot be read; use a file whose first line is the password"
         case .empty(let source): "\(source): its first line is empty; write the password there"
         case .tooLong(let path): "\(path): its first line is longer than \(PasswordSource.longest) bytes"
         case .notText(let source): "\(source): its first line is not UTF-8 text"
         case .unset(let name): "environment variable \(name): not set, or empty"
-        case .noTerminal: "there is no terminal to ask for the password on; name a file or an environment variable"
+        case .noTerminal: "can't prompt for the password without a terminal; use a file or an environment variable"
         case .cancelled: "no password was given"
         }
     }

@@ -30,11 +30,11 @@ package enum RedisError: Error, Sendable, Equatable, CustomStringConvertible {
         case .unreachable(let reason): "not reachable: \(reason)"
         case .timeout(let what, let limit): "no \(what) within \(RedisError.text(limit))"
         case .reset: "connection lost"
-        case .closed: "connection closed by us"
+        case .closed: "connection closed by Rehearse"
         case .tls(let reason): "TLS: \(reason)\(RedisError.advice(on: reason))"
         case .auth(let reason): "not authenticated: \(RedisError.plain(reason))"
         case .stranger(let what): what
-        case .protocol(let what, let offset): "not understood: \(what), at byte \(offset)"
+        case .protocol(let what, let offset): "protocol error: \(what), at byte \(offset)"
         case .server(let code, let message): code.isEmpty ? message : "\(code) \(message)"
         }
     }
@@ -42,9 +42,9 @@ package enum RedisError: Error, Sendable, Equatable, CustomStringConvertible {
     /// Advice for an OpenSSL error message; empty if the message is clear by itself.
     private static func advice(on reason: String) -> String {
         let known = [
-            ("in certificate chain", "name the authority that signed it: --cacert"),
-            ("local issuer", "name the authority that signed it: --cacert"),
-            ("certificate required", "the server requires a client certificate: --cert and --key"),
+            ("in certificate chain", "specify the CA that signed it with --cacert"),
+            ("local issuer", "specify the CA that signed it with --cacert"),
+            ("certificate required", "the server requires a client certificate: use --cert and --key"),
         ]
         return known.first { reason.contains($0.0) }.map { "; \($0.1)" } ?? ""
     }
@@ -52,7 +52,7 @@ package enum RedisError: Error, Sendable, Equatable, CustomStringConvertible {
     /// Rewords the reply to HELLO without a password, which only talks about HELLO.
     private static func plain(_ reason: String) -> String {
         guard reason.hasPrefix("HELLO must be called") else { return reason }
-        return "the server asks for a password: --password-file, or REDISCLI_AUTH"
+        return "the server requires a password: use --password-file or REDISCLI_AUTH"
     }
 
     private static func text(_ duration: Duration) -> String {

@@ -125,7 +125,7 @@ final class RequestQueue {
         if case .push = value.plain { return onPush(value) }
         guard let request = popOldest() else {
             // A server that rejects us sends an unsolicited error before it closes.
-            close(RedisError(value) ?? .protocol(what: "a reply that nothing asked for", offset: offset))
+            close(RedisError(value) ?? .protocol(what: "a reply without a request", offset: offset))
             return
         }
         let reply = TimedReply(

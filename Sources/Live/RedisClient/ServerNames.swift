@@ -54,8 +54,8 @@ struct CertificateNames {
         let more = names.count > Self.most ? " and \(names.count - Self.most) more" : ""
         let own = names.isEmpty ? "no host name" : names.prefix(Self.most).joined(separator: ", ") + more
         return
-            "the server's certificate is for \(own), not for \(accepted.joined(separator: " or ")); give a name that "
-            + "it has with --sni, or connect by one; of the cluster's other servers also an announced one will do "
+            "the server's certificate is for \(own), not for \(accepted.joined(separator: " or ")); pass one of its "
+            + "names with --sni, or connect by that name; the other servers may also match their announced hostname "
             + "(cluster-announce-hostname)"
     }
 }

@@ -1,19 +1,19 @@
 /// Messages for peers that are not Redis data servers. Each says what to do.
 enum Stranger {
     static let sentinel =
-        "a Sentinel is there, which has no data: name one of the cluster's servers, by default at port 6379"
+        "this is a Sentinel, which has no data: specify one of the cluster's servers (default port: 6379)"
 
-    static let withoutTLS = "the server there does not use TLS: leave out --tls, or name its TLS port"
+    static let withoutTLS = "the server does not use TLS: remove --tls, or specify its TLS port"
 
     /// Identifies the peer from the first bytes of a non-Redis reply; nil if they are not recognised.
     static func words(for bytes: UnsafeRawBufferPointer) -> String? {
         // A fatal alert of TLS (RFC 8446, 5.1).
-        if bytes.starts(with: [21, 3]) { return "the server there speaks TLS: --tls is needed" }
+        if bytes.starts(with: [21, 3]) { return "the server uses TLS: add --tls" }
         guard bytes.starts(with: "HTTP/".utf8) || bytes.first == UInt8(ascii: "<") else { return nil }
         let line = bytes.prefix { (0x20...0x7E).contains($0) }.prefix(longest)
         return
             "this is a web server, not a Redis server: it answers \"\(String(decoding: line, as: UTF8.self))\"; "
-            + "name a server of the cluster, and its port"
+            + "specify the host and port of one of the cluster's servers"
     }
 
     /// The maximum length of a reply quoted in a message.

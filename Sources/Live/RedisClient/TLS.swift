@@ -102,11 +102,11 @@ final class TLSContext: @unchecked Sendable {
         if ["interrupted or cancelled", "bad password read", "problems getting password"].contains(reason) {
             throw .unusableFile(
                 path,
-                reason: "its \(content) is encrypted, and its passphrase is not asked for; write one without, for you "
-                    + "alone to read: (umask 077; openssl pkey -in FILE -out PLAIN)")
+                reason: "its \(content) is encrypted, and passphrases are not supported; save an unencrypted copy that "
+                    + "only you can read: (umask 077; openssl pkey -in FILE -out PLAIN)")
         }
         let holdsNone = ["no start line", "no certificate or crl found", "unsupported"].contains(reason)
-        throw .unusableFile(path, reason: holdsNone ? "it holds no \(content) in PEM format" : reason)
+        throw .unusableFile(path, reason: holdsNone ? "it contains no \(content) in PEM format" : reason)
     }
 
     /// The first error that the last OpenSSL call on this thread reported.

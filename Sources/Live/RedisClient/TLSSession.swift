@@ -117,9 +117,9 @@ final class TLSSession {
         switch code - SSL_AD_REASON_OFFSET {
         case SSL_AD_CERTIFICATE_EXPIRED: "it has expired, or is not valid yet"
         case SSL_AD_CERTIFICATE_REVOKED: "it was revoked"
-        case SSL_AD_UNKNOWN_CA: "it does not know the authority that signed it"
+        case SSL_AD_UNKNOWN_CA: "the server does not trust the CA that signed it"
         case SSL_AD_BAD_CERTIFICATE, SSL_AD_UNSUPPORTED_CERTIFICATE, SSL_AD_CERTIFICATE_UNKNOWN:
-            "it gives no reason; its log may"
+            "no reason given; check the server's log"
         default: nil
         }
     }

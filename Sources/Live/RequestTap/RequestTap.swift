@@ -13,7 +13,7 @@ package final class RequestTap: Sendable {
     package init(
         port: Int, prefix: (server: String, tap: String), _ keys: CommandKeys, _ ledger: RequestLedger
     ) {
-        precondition(prefix.server.utf8.count == prefix.tap.utf8.count, "names that are swapped have one length")
+        precondition(prefix.server.utf8.count == prefix.tap.utf8.count, "swapped names must have the same length")
         LocalAddress.allowManySockets()
         let names = ReplyScanner.Names(old: Array(prefix.server.utf8), new: Array(prefix.tap.utf8))
         core = Bound(Core(queue, port: port, prefix, names, keys, ledger), to: queue)

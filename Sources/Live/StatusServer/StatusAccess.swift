@@ -52,7 +52,9 @@ final class ServerContext {
     let pointer: OpaquePointer
 
     init(_ tls: StatusAccess.TLS) throws(StatusServerError) {
-        guard let context = SSL_CTX_new(TLS_server_method()) else { throw StatusServerError("OpenSSL can't begin") }
+        guard let context = SSL_CTX_new(TLS_server_method()) else {
+            throw StatusServerError("can't initialize OpenSSL")
+        }
         pointer = context
         neverAskForPassphrase(context)
         _ = tls.oldest == .tls13 ? setOldestTLS13(context) : setOldestTLS12(context)
@@ -64,7 +66,7 @@ final class ServerContext {
         }
         if let authority = tls.clientAuthority {
             guard SSL_CTX_load_verify_locations(context, authority, nil) == 1 else {
-                throw Self.unusable(authority, "authority's certificate")
+                throw Self.unusable(authority, "CA certificate")
             }
             SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nil)
             // Without it, OpenSSL aborts the handshake of a client that resumes a session.
@@ -77,7 +79,7 @@ final class ServerContext {
 
     private static func unusable(_ path: String, _ what: String) -> StatusServerError {
         ERR_clear_error()
-        return StatusServerError("\(path): can't be read as the \(what); write it as PEM")
+        return StatusServerError("\(path): can't be read as the \(what); use PEM format")
     }
 }
 

@@ -26,7 +26,7 @@ final class StatusLoop {
         answer: @escaping (StatusQuestion) -> StatusAnswer
     ) throws(StatusServerError) {
         guard let base = event_base_new(), let http = evhttp_new(base) else {
-            throw StatusServerError("libevent can't begin")
+            throw StatusServerError("can't initialize libevent")
         }
         (self.base, self.http, self.answer, renewed) = (base, http, answer, access)
         takeAccess()
@@ -65,7 +65,7 @@ final class StatusLoop {
         errno = 0
         guard let socket = evhttp_bind_socket_with_handle(http, address.host, address.port) else {
             let reason = errno == 0 ? "no such address" : String(cString: strerror(errno))
-            throw StatusServerError("\(address): can't be listened on: \(reason)")
+            throw StatusServerError("\(address): can't listen on this address: \(reason)")
         }
         let listener = evhttp_bound_socket_get_listener(socket)
         evconnlistener_set_error_cb(listener) { listener, _ in

@@ -33,7 +33,7 @@ package final class StatusServer: Sendable {
         self.access = shared
         var ends: [CInt] = [0, 0]
         guard pipe(&ends) == 0 else {
-            throw StatusServerError("no pipe: \(String(cString: strerror(errno)))")
+            throw StatusServerError("can't create a pipe: \(String(cString: strerror(errno)))")
         }
         for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
         stopPipe = (ends[0], ends[1])

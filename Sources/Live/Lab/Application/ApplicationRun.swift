@@ -66,8 +66,8 @@ final class ApplicationRun: Sendable {
     private func failure(_ why: String) -> LabError {
         let last = LogTail.lastLines(of: output, 3)
         return .ofApplication(
-            why + (last.isEmpty ? "" : "; it said \"\(last)\" (all of it is in \(output))"),
-            instead: "let it use the cluster in REDIS_URL, REDIS_HOST and REDIS_PORT, or REDIS_NODES, all the time")
+            why + (last.isEmpty ? "" : "; its last output was \"\(last)\" (see \(output))"),
+            instead: "make it send requests continuously to REDIS_URL, REDIS_HOST and REDIS_PORT, or REDIS_NODES")
     }
 
     /// Records the time of the fault.

@@ -18,7 +18,9 @@ extension LabCluster {
         for index in servers.indices.dropFirst() {
             _ = try await ask(index, ["CLUSTER", "MEET", servers[0].address, String(port)])
         }
-        try await awaitCondition("the servers don't meet", .seconds(60)) { try await self.whoHasNotMetAll() }
+        try await awaitCondition("the servers did not discover each other", .seconds(60)) {
+            try await self.whoHasNotMetAll()
+        }
         for replica in shape.masters..<shape.nodes {
             guard let master = shape.master(of: replica), let name = servers[master].name else { continue }
             try await replicate(replica, name)
@@ -37,7 +39,7 @@ extension LabCluster {
 
     /// Retries if the replica does not know its master yet.
     private func replicate(_ replica: Int, _ master: NodeName) async throws {
-        try await awaitCondition("\(servers[replica].address) does not become a replica", .seconds(30)) {
+        try await awaitCondition("\(servers[replica].address) did not become a replica", .seconds(30)) {
             do {
                 _ = try await self.ask(replica, ["CLUSTER", "REPLICATE", master.text])
                 return nil
@@ -72,7 +74,7 @@ extension LabCluster {
             guard let why else { return }
             try Task.checkCancellation()
             if patience.isOver() {
-                throw LabError(what, why, instead: "try again with fewer --jobs, if the machine is busy")
+                throw LabError(what, why, instead: "try again with fewer --jobs, if this host is busy")
             }
             try await Task.sleep(for: .milliseconds(100))
         }

@@ -4,7 +4,7 @@ import SystemModel
 /// The health checks that a cluster must pass before a fault.
 extension LabCluster {
     package func awaitHealth(within patience: Duration) async throws {
-        try await awaitCondition("the cluster does not become healthy", patience) { try await self.illness() }
+        try await awaitCondition("the cluster did not become healthy", patience) { try await self.illness() }
     }
 
     /// The first health problem, or nil. Healthy means: every node ok, none flagged PFAIL, all links up, agreement on
@@ -19,7 +19,7 @@ extension LabCluster {
             let view = try await view(of: index)
             if let why = illness(of: view) { return "\(address): \(why)" }
             let roles = roles(in: view)
-            if let opinion, opinion != roles { return "\(address) sees other roles than \(servers[0].address)" }
+            if let opinion, opinion != roles { return "\(address) disagrees about roles with \(servers[0].address)" }
             opinion = roles
             if let why = try await business(of: index) { return "\(address): \(why)" }
         }

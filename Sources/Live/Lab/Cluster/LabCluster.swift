@@ -214,7 +214,7 @@ package actor LabCluster {
         var patience = Patience(.seconds(30))
         while true {
             if (try? await text(index, "PING")) == "PONG" { return }
-            if servers[index].process?.reap() != false { throw startFailure(index, "ended at once") }
+            if servers[index].process?.reap() != false { throw startFailure(index, "exited immediately") }
             if patience.isOver() { throw startFailure(index, "did not answer within 30 s") }
             try await Task.sleep(for: .milliseconds(20))
         }
@@ -224,7 +224,7 @@ package actor LabCluster {
         servers[index].process = nil
         let last = LogTail.lastLines(of: servers[index].logPath, 3)
         return LabError(
-            "\(binary.spoken) on \(servers[index].address):\(site.port) \(what)", "it said \"\(last)\"",
+            "\(binary.spoken) on \(servers[index].address):\(site.port) \(what)", "its last output was \"\(last)\"",
             instead: "try it by hand: \(binary.path) --port \(site.port)")
     }
 }

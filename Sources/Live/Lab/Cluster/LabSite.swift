@@ -10,13 +10,13 @@ enum LabSite: Sendable {
     static func check(_ model: SystemModel, hosts: Int) throws(LabError) {
         guard case .processes(let deployment) = model.deployment else {
             throw LabError(
-                "\(model.name) can't run in a lab", "a lab starts bare processes, and these are pods",
-                instead: "take a model without kubernetes/, such as models/six-processes")
+                "\(model.name) can't run in a lab", "a lab starts plain processes, not pods",
+                instead: "use a model without kubernetes/, such as models/six-processes")
         }
         guard model.shape.nodes <= LoopbackRange.most else {
             throw LabError(
                 "\(model.shape.nodes) servers", "a lab has addresses for \(LoopbackRange.most)",
-                instead: "take fewer: --set cluster.masters=3")
+                instead: "use fewer: --set cluster.masters=3")
         }
         if hosts == 2 { _ = try TwoHosts.program(for: deployment) }
     }

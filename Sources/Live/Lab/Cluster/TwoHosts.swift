@@ -33,14 +33,15 @@ struct TwoHosts: Sendable {
             throw LabError(
                 "--hosts 2",
                 "the model has \(deployment.hosts.count == 1 ? "one host" : "\(deployment.hosts.count) hosts")",
-                instead: "take a model with two, such as models/two-hosts")
+                instead: "use a model with two hosts, such as models/two-hosts")
         }
         guard geteuid() == 0 else {
             throw LabError(
-                "--hosts 2", "only root can make network namespaces", instead: "run it as root, or leave it out")
+                "--hosts 2", "only root can create network namespaces", instead: "run as root, or remove --hosts")
         }
         guard let program = ServerBinary.alongPath("ip") else {
-            throw LabError("--hosts 2", "there is no ip program", instead: "install it (Debian: apt install iproute2)")
+            throw LabError(
+                "--hosts 2", "the ip command was not found", instead: "install it (Debian: apt install iproute2)")
         }
         return program
     }
@@ -71,7 +72,7 @@ struct TwoHosts: Sendable {
         guard child.succeeds(within: 5000) else {
             throw LabError(
                 "ip \(words.joined(separator: " "))", "it failed",
-                instead: "see whether this machine allows network namespaces and bridges")
+                instead: "check that this host allows network namespaces and bridges")
         }
     }
 

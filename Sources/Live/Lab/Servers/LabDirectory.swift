@@ -16,7 +16,7 @@ package final class LabDirectory: Sendable {
     package init(for binary: ServerBinary) throws(LabError) {
         var template = Array("\(ChildProcess.temporaryDirectory)/rehearse-lab-XXXXXX".utf8CString)
         guard mkdtemp(&template) != nil else {
-            throw .system("no directory in \(ChildProcess.temporaryDirectory)", errno)
+            throw .system("can't create a directory in \(ChildProcess.temporaryDirectory)", errno)
         }
         let made = String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
         // /proc reports working directories with symbolic links resolved.
@@ -25,7 +25,7 @@ package final class LabDirectory: Sendable {
         let failure = rehearse_pipe(&ends)
         guard failure == 0 else {
             rmdir(path)
-            throw .system("no pipe", failure)
+            throw .system("can't create a pipe", failure)
         }
         defer { Glibc.close(ends[0]) }
         do {
@@ -86,7 +86,9 @@ package final class LabDirectory: Sendable {
     /// Creates a subdirectory.
     func make(_ name: String) throws(LabError) -> String {
         let made = "\(path)/\(name)"
-        guard mkdir(made, 0o700) == 0 || errno == EEXIST else { throw .system("no directory \(made)", errno) }
+        guard mkdir(made, 0o700) == 0 || errno == EEXIST else {
+            throw .system("can't create the directory \(made)", errno)
+        }
         return made
     }
 

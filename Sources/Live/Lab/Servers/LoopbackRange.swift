@@ -26,8 +26,8 @@ struct LoopbackRange: Sendable {
             }
         }
         throw LabError(
-            "no free address", "of 100 ranges in 127.0.0.0/8 none let servers listen",
-            instead: "stop what listens there, or look at /proc/net/tcp")
+            "no free address", "servers could not listen in any of 100 ranges in 127.0.0.0/8",
+            instead: "stop the programs that listen there (see /proc/net/tcp)")
     }
 
     /// The number of addresses in a range.

@@ -32,13 +32,13 @@ package struct ServerBinary: Sendable, Equatable {
         guard let path = ServerBinary.resolve(name) else {
             throw LabError(
                 "no server \(name)", "no executable has this name",
-                instead: "install it (Debian: apt install redis-server), or name one with --server PATH")
+                instead: "install it (Debian: apt install redis-server), or specify one with --server PATH")
         }
         let answer = ChildProcess.output(of: path, ["--version"]) ?? ""
         guard let (product, version) = ServerBinary.identity(answer) else {
             throw LabError(
                 "\(path) is not a server", "it answers --version with \"\(answer.prefix { $0 != "\n" }.prefix(80))\"",
-                instead: "name a redis-server or valkey-server that runs on this machine")
+                instead: "specify a redis-server or valkey-server that runs on this host")
         }
         self.init(path: path, product: product, version: version)
     }

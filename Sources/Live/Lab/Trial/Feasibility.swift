@@ -16,8 +16,8 @@ enum Feasibility {
             }
         case .create:
             throw LabError(
-                "creation as a step", "a lab's cluster is created before its trial",
-                instead: "take a scenario that begins with a fault")
+                "cluster creation can't be a step", "a lab's cluster is created before its trial",
+                instead: "use a scenario that begins with a fault")
         default:
             guard action.kind == .order else { throw refusal(action.facts.noun) }
         }
@@ -25,8 +25,8 @@ enum Feasibility {
 
     private static func refusal(_ what: String) -> LabError {
         LabError(
-            what, "a lab has processes, signals and a link, and nothing else",
-            instead: "simulate it with `rehearse run`, or take a scenario with kill, terminate, freeze, loseVolume, "
+            what, "a lab supports only processes, signals and one network link",
+            instead: "simulate it with `rehearse run`, or use a scenario with kill, terminate, freeze, loseVolume, "
                 + "cut, or commands such as failover and replicate")
     }
 }

@@ -86,8 +86,8 @@ package actor Trial {
         let late = Int64(clamping: action.moment.monotonic - first.moment.monotonic) - due
         guard late > Trial.tolerance else { return }
         throw LabError(
-            "\(action.spoken) came \(late / 1_000_000) ms late", "this machine is too busy for it",
-            instead: "give the lab a priority (nice -n -10) or fewer --jobs")
+            "\(action.spoken) came \(late / 1_000_000) ms late", "this host is too busy",
+            instead: "raise the lab's priority (nice -n -10) or use fewer --jobs")
     }
 
     private func readLogs() {
