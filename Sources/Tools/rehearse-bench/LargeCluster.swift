@@ -26,7 +26,7 @@ struct LargeCluster {
         let used = threadCPUSeconds() - start
         let events = Double(simulation.eventsDispatched - before)
         print(
-            "\(nodes) nodes: \(fixed(used / Double(seconds), 2)) CPU seconds for each simulated one, "
-                + "\(fixed(events / used / 1e6, 2)) million events in each")
+            "\(nodes) servers: \(fixed(used / Double(seconds), 2)) CPU seconds per simulated second, "
+                + "\(fixed(events / used / 1e6, 2)) million events per CPU second")
     }
 }

@@ -24,7 +24,7 @@ struct ModelBenchmark {
             paces.append(Double(simulated) * 1e-9 / used)
         }
         print("\(name)")
-        print("  replications per CPU second       \(Self.spread(replicationRates, 1))")
+        print("  runs per CPU second               \(Self.spread(replicationRates, 1))")
         print("  simulated seconds per CPU second  \(Self.spread(paces, 0)) \(paceVerdict(paces, &targets))")
         print("  million events per CPU second     \(Self.spread(eventRates.map { $0 / 1e6 }, 2))")
         let cost = pholdRate / Self.median(eventRates)

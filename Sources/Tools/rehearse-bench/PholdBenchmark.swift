@@ -57,7 +57,8 @@ struct PholdBenchmark {
         series.rates.append(Double(events) / timing.cpuSeconds)
         if timing.checksum != expected {
             agreed = false
-            print("  \(series.name): checksum \(timing.checksum) is not \(expected): other events, no comparison")
+            print(
+                "  \(series.name): checksum \(timing.checksum) is not \(expected): the events differ, so no comparison")
         }
     }
 }

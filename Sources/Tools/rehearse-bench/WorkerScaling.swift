@@ -15,9 +15,11 @@ struct WorkerScaling {
         let one = spent { _ = runner.run(replications: Self.replications, workers: 1) }
         let two = spent { _ = runner.run(replications: Self.replications, workers: 2) }
         let speedUp = one.wall / two.wall
-        print("\(name), \(Self.replications) replications by two workers")
-        print("  \(fixed(speedUp, 2)) times as fast as by one \(targets.judge("two workers", speedUp >= 1.8, "1.8"))")
-        print("  \(fixed(two.cpu / one.cpu, 2)) times the CPU time; one had \(fixed(one.cpu / one.wall, 2)) of a core")
+        print("\(name), \(Self.replications) runs on 2 threads")
+        print("  \(fixed(speedUp, 2)) times as fast as on 1 \(targets.judge("two threads", speedUp >= 1.8, "1.8"))")
+        print(
+            "  \(fixed(two.cpu / one.cpu, 2)) times the CPU time; 1 thread had \(fixed(one.cpu / one.wall, 2)) cores"
+        )
     }
 
     private func spent(_ work: () -> Void) -> (wall: Double, cpu: Double) {

@@ -6,17 +6,18 @@ let usage = """
            rehearse-bench --overview PROGRAM [--overview OTHER] [--case WORD] [--check]
            rehearse-bench --watch PROGRAM [--check]
 
-    Reports what the event list does per CPU second, beside Cimba and SimPy on the same events. The rivals are installed
-    with pip into .build-bench/venv when they are missing; --no-rivals leaves them out. Then what the model does with
-    it: replications, simulated seconds and events per CPU second, allocations, and two workers beside one. --model-only
-    runs no PHOLD but the yardstick's; --case only the models whose names contain the word. With --check the exit status
-    is 1 where a target is missed: on a machine that does nothing else. Build with -c release.
+    Measures the event list's throughput per CPU second, and compares it with Cimba and SimPy on the same events. If
+    they are missing, they are installed with pip into .build-bench/venv; --no-rivals skips them. Then measures the
+    model: runs, simulated seconds and events per CPU second, allocations, and the speedup with 2 threads.
 
-    --nodes N simulates a few seconds of an idle cluster of so many servers instead, and says what one takes.
+    --model-only runs only the baseline PHOLD case. --case selects the models whose names contain WORD. --check exits
+    with status 1 if a target is missed; use it on an idle host. Build with -c release.
 
-    --overview times that build of rehearse on clusters of 6 to 300 pods instead. A second one is timed beside it.
+    --nodes N simulates a few seconds of an idle cluster of N servers, and prints the CPU time per second.
 
-    --watch measures the CPU and memory of that build's `watch` beside 60 idle servers. It needs redis-server.
+    --overview times that build of rehearse on clusters of 6 to 300 pods instead. Repeat it to compare two builds.
+
+    --watch measures the CPU and memory of that build's `watch` with 60 idle servers. It needs redis-server.
     """
 
 func stop(_ message: String, status: Int32) -> Never {
@@ -100,7 +101,7 @@ if wantsRivals {
         print("Rivals: \(try installed.versions())")
         rivals = installed
     } catch {
-        stop("The rivals cannot be had (--no-rivals runs without them).\n\(error)", status: 69)
+        stop("Cimba and SimPy can't be installed (--no-rivals runs without them).\n\(error)", status: 69)
     }
 }
 do {
