@@ -157,7 +157,7 @@ package struct ChangeSearch {
         return outage.p50.value > ChangeSearch.negligible ? .outage : nil
     }
 
-    // MARK: What could help
+    // MARK: Candidate changes
 
     /// The proposals that fit the scenario, the most promising first.
     private func proposals(for goal: Goal) -> [Proposal] {

@@ -80,7 +80,7 @@ extension ClientStudy {
             let others = rows.filter { $0.access == plain.access && $0.client.library == plain.client.library }.map {
                 other in
                 BestChange(
-                    title: "Where \(plain.client.name) is the client as it comes: \(other.client.summary)",
+                    title: "If you use \(plain.client.name) with its defaults: \(other.client.summary)",
                     measure: Measure(
                         name: "the application is back, p50", unit: .duration, isBetterWhenSmaller: true,
                         before: plain.back.p50, after: other.back.p50),

@@ -70,9 +70,9 @@ struct EndStateReader: Sendable {
         let masters = model.standing.masters(model.shape).count
         let whose =
             emptied.count == masters
-            ? "All keys are gone"
-            : "All keys of \(emptied.count) of \(masters) shards are gone (\(shortened(emptied.map(faults.name(of:)))))"
-        return "\(whose): every server that had them started again without its files."
+            ? "All keys are lost"
+            : "All keys of \(emptied.count) of \(masters) shards are lost (\(shortened(emptied.map(faults.name(of:)))))"
+        return "\(whose): every server that held them restarted without its data files."
     }
 
     private func state(_ simulation: ClusterSimulation, _ outcome: Outcome) -> String? {
@@ -96,7 +96,7 @@ struct EndStateReader: Sendable {
             }
             let slots =
                 unserved.isEmpty
-                ? "The cluster has not recovered" : "\(Shard.spoken(unserved, of: shards)) take no writes"
+                ? "The cluster has not recovered" : "\(Shard.spoken(unserved, of: shards)) refuse writes"
             return "\(slots) at the end: \(outcome.obstacle.rawValue)."
         }
         let waiting = (0..<model.shape.nodes).filter { !alive.contains($0) }
@@ -118,8 +118,8 @@ struct EndStateReader: Sendable {
             }
             if let chain = chains.first {
                 let (replica, source) = (faults.name(of: chain.replica), faults.name(of: chain.source))
-                return "\(replica) follows \(source), which is a replica itself now, and can't be promoted: CLUSTER "
-                    + "REPLICATE on \(replica), with the id of \(source)'s master, ends that."
+                return "\(replica) replicates from \(source), which is now a replica itself, so it can't be promoted. "
+                    + "To fix this, run CLUSTER REPLICATE on \(replica) with the node ID of \(source)'s master."
             }
         }
         return outcome.missing.contains(.drain)
@@ -179,11 +179,11 @@ struct EndStateReader: Sendable {
                 + "\(EndStateReader.list(Array(replicas))) were \(together(machines, servers.count))"
         let until = [homecoming(of: shards, simulation), rescue(of: shards[0], simulation, alive)].compactMap(\.self)
         let ends = until.isEmpty ? "" : " until \(EndStateReader.list(until, "or"))"
-        let more = Set(shards.map(\.owner)).count > 1 ? " The same holds for the other shards of these slots." : ""
+        let more = Set(shards.map(\.owner)).count > 1 ? " The same applies to the other affected shards." : ""
         let rest =
             areOthersDown && model.conf.requireFullCoverage
             ? " All other slots refuse writes too (cluster-require-full-coverage)." : ""
-        return "\(Shard.spoken(shards, of: all)) take no writes\(ends): \(who).\(more)\(rest)"
+        return "\(Shard.spoken(shards, of: all)) refuse writes\(ends): \(who).\(more)\(rest)"
     }
 
     /// Other remedies for an operator: uncordoning a drained worker, or deleting a pod by force if other workers can
@@ -193,7 +193,7 @@ struct EndStateReader: Sendable {
         let waiting = shard.servers.first { server in
             simulation.isPending(server) && (machine(of: server, simulation).map(drained.contains) ?? false)
         }
-        if let place = waiting.flatMap({ machine(of: $0, simulation) }) { return "\(place) takes pods again" }
+        if let place = waiting.flatMap({ machine(of: $0, simulation) }) { return "\(place) is uncordoned" }
         let movable = shard.servers.contains { server in
             guard let home = machine(of: server, simulation), lost.contains(home),
                 deployment.files[deployment.roster.seats[server].set].identity == .volume
@@ -201,7 +201,7 @@ struct EndStateReader: Sendable {
             let decision = decision(for: server, deployment, simulation, alive)
             return decision.nodes.contains { $0.feasible && !(lost + drained).contains($0.node) }
         }
-        return movable ? "its pods are deleted by force" : nil
+        return movable ? "its pods are force-deleted" : nil
     }
 
     /// The scheduler's decision for a recreated pod, with the other pods in place.
@@ -228,7 +228,7 @@ struct EndStateReader: Sendable {
         // Any one of a shard's workers is enough for it.
         if awaited.count == 1 { return awaited[0].isEmpty ? nil : "\(EndStateReader.list(awaited[0], "or")) is back" }
         guard awaited.allSatisfy({ $0.count == 1 }), awaited.count <= 4 else {
-            return "a machine of each shard is back"
+            return "one \(faults.isKubernetes ? "worker" : "host") of each shard is back"
         }
         return "\(EndStateReader.list(awaited.map { $0[0] }.sorted())) are back"
     }
@@ -239,7 +239,7 @@ struct EndStateReader: Sendable {
         if machines.count == 1 { return "\(all) on \(machines[0])" }
         let domain = faults.domains.first { machines.allSatisfy($0.machines.contains) }
         if let domain, !machines.isEmpty { return "\(all) in \(domain.spoken)" }
-        return "on \(EndStateReader.list(machines)), which are gone"
+        return "on \(EndStateReader.list(machines)), which are down"
     }
 
     private func zone(of machine: String) -> String? {
@@ -269,8 +269,8 @@ struct EndStateReader: Sendable {
         let away = take { machine(of: $0, simulation).map(lost.contains) ?? false }
         if !away.isEmpty {
             let places = Set(away.compactMap { machine(of: $0, simulation) }).sorted()
-            let verb = places.count == 1 ? "answers" : "answer"
-            sentences.append("\(who(away, "stays", "stay")) away until \(shortened(places)) \(verb) again")
+            let verb = places.count == 1 ? "is" : "are"
+            sentences.append("\(who(away, "stays", "stay")) down until \(shortened(places)) \(verb) back")
         }
         let starved = take(where: simulation.isKilledWhenLoaded)
         if !starved.isEmpty {
@@ -284,7 +284,7 @@ struct EndStateReader: Sendable {
         for first in Set(behind.compactMap(simulation.predecessor)).sorted() {
             let waiting = behind.filter { simulation.predecessor(of: $0) == first }
             sentences.append(
-                "\(who(waiting, "is", "are")) not created before \(faults.name(of: first)) is Ready"
+                "\(who(waiting, "is", "are")) not created until \(faults.name(of: first)) is Ready"
                     + " (podManagementPolicy: OrderedReady)")
         }
         return sentences.joined(separator: ". ")
@@ -295,7 +295,7 @@ struct EndStateReader: Sendable {
         let noun = faults.isKubernetes ? "pods" : "servers"
         let names =
             pods.count > 3
-            ? "\(pods.count) \(noun), \(faults.name(of: pods[0])) among them,"
+            ? "\(pods.count) \(noun), including \(faults.name(of: pods[0])),"
             : EndStateReader.list(pods.map(faults.name(of:)))
         return "\(names) \(pods.count == 1 ? one : several)"
     }
@@ -304,8 +304,8 @@ struct EndStateReader: Sendable {
         ofPending pods: [Int], _ deployment: KubernetesDeployment, _ simulation: ClusterSimulation, _ alive: Set<Int>
     ) -> String {
         let waits = "\(who(pods, "stays", "stay")) Pending"
-        guard let place = machine(of: pods[0], simulation) else { return "\(waits): no node takes it" }
-        let until = drained.contains(place) ? " until \(place) takes pods again" : ""
+        guard let place = machine(of: pods[0], simulation) else { return "\(waits): no worker can run it" }
+        let until = drained.contains(place) ? " until \(place) is uncordoned" : ""
         let reasons = reasons(for: pods[0], from: place, deployment, simulation, alive)
         // With several pods, the first serves as the example.
         let whose = pods.count == 1 ? "" : "for \(faults.name(of: pods[0])), "
@@ -335,11 +335,11 @@ struct EndStateReader: Sendable {
         if !tied.isEmpty {
             let zone = zone(of: home)
             let isZone = zone != nil && !tied.contains { self.zone(of: $0) == zone }
-            reasons.append("its volume can't leave \(isZone ? zone ?? home : home)")
+            reasons.append("its volume is bound to \(isZone ? zone ?? home : home)")
         }
         if !taken.isEmpty {
-            let verb = taken.count == 1 ? "has one" : "have one each"
-            reasons.append("anti-affinity keeps it from \(shortened(taken)), which \(verb) already")
+            let verb = taken.count == 1 ? "already has a pod" : "already have a pod each"
+            reasons.append("anti-affinity keeps it off \(shortened(taken)), which \(verb)")
         }
         if !full.isEmpty { reasons.append("\(shortened(full)) \(full.count == 1 ? "has" : "have") no room for it") }
         return reasons

@@ -105,7 +105,7 @@ package struct InterventionSearch {
         ]
     }
 
-    // MARK: What can be typed
+    // MARK: Operator commands
 
     /// Uncordons the workers that were drained.
     private var uncordon: Candidate? {
@@ -153,12 +153,12 @@ package struct InterventionSearch {
             ?? lost.map { "-l \(selector) --field-selector \(Phrase.shellQuoted("spec.nodeName=\($0)"))" }
         let places = EndStateReader.list(lost)
         return Candidate(
-            title: "Delete the pods of \(places) by force",
+            title: "Force-delete the pods on \(places)",
             actions: lost.map { .deletePod(.node($0), graceSeconds: 0) },
             commands: targets.map { shell.kubectl("delete pod", "\($0) --force --grace-period=0") },
             risk:
-                "Risk: be sure that \(places) \(lost.count == 1 ? "is" : "are") really off, or two servers "
-                + "write to the same files.",
+                "Risk: make sure that \(places) \(lost.count == 1 ? "is" : "are") really down, or two servers "
+                + "may write to the same files.",
             setting: "scenario.force")
     }
 
@@ -173,12 +173,14 @@ package struct InterventionSearch {
             shard.dropFirst().first { server in now.machines[server].map { !lost.contains($0) } ?? false }
         }
         guard !successors.isEmpty else { return nil }
+        let names = successors.map { faults.name(of: $0) }
+        let replicas = names.count > 3 ? "\(names.count) replicas" : EndStateReader.list(names)
         return Candidate(
-            title: "Run CLUSTER FAILOVER TAKEOVER on replicas",
+            title: "Run CLUSTER FAILOVER TAKEOVER on \(replicas)",
             actions: [.failover(.union(successors.map { .process($0) }), .takeover)],
             commands: (model.evidence.roles.source == .assumed
-                ? ["# roles are assumed: see CLUSTER NODES first, each must have followed a master that is lost"] : [])
+                ? ["# roles are assumed: first check in CLUSTER NODES that each is a replica of a lost master"] : [])
                 + successors.map { shell.redis($0, "CLUSTER FAILOVER TAKEOVER") },
-            risk: "Risk: be sure that the old masters are really off, or two masters take writes for the same slots.")
+            risk: "Risk: make sure that the old masters are down, or two masters may accept writes for the same slots.")
     }
 }

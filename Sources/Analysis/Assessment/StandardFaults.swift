@@ -80,9 +80,9 @@ package struct StandardFaults: Sendable {
     package var storageOutage: Scenario {
         let length: Int64 = 60_000_000_000
         let load = model.environment.load
-        let writes = load > 0 ? "with \(load.formatted) writes a second to each master" : "while nobody writes"
+        let writes = load > 0 ? "with \(load.formatted) writes/s per master" : "with no writes"
         return scenario(
-            "storage away for 1 min \(writes)", .nfs(.stall, .all, duration: length), horizon: horizon + length)
+            "storage stalls for 1 min \(writes)", .nfs(.stall, .all, duration: length), horizon: horizon + length)
     }
 }
 

@@ -44,7 +44,7 @@ struct Comparison {
     private var hasDomains: Bool { !before.state.domains.isEmpty && !after.state.domains.isEmpty }
     private var isKubernetes: Bool { before.state.kubernetes != nil }
 
-    // MARK: By the protocol's rules
+    // MARK: Derived from the protocol rules
 
     /// Measures that need no simulation.
     func exactMeasures(of kinds: [FaultKind]) -> [Measure] {

@@ -55,7 +55,7 @@ extension Proposals {
         return Proposal(
             kind: .hostnameSpread,
             title: "Keep pods on their workers with a topology spread constraint"
-                + (apart == nil ? "" : " and new master-replica pairs"),
+                + (apart == nil ? "" : ", and reassign replicas"),
             model: apart.map { rolledOut.placed($0.result) } ?? rolledOut, files: FileChange(edits),
             steps: pairsAfterRollout(apart))
     }
@@ -77,7 +77,7 @@ extension Proposals {
         return Proposal(
             kind: .workerPerPod,
             title:
-                "\(Phrase.count(missing, "more worker")) and required anti-affinity, so that each worker has one pod",
+                "Add \(Phrase.count(missing, "worker")) and required anti-affinity, so that each worker has one pod",
             model: apart.model, files: apart.files, steps: names.map { join($0, in: grown) } + [.applyingFiles])
     }
 }

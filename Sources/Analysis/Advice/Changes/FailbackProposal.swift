@@ -11,7 +11,7 @@ struct FailbackProposal {
     private let steps: [Step]
     private var settings: [String] = []
 
-    private static let words = "failback job that moves masters back after 30 quiet minutes"
+    private static let words = "failback job that moves masters back once the cluster has been stable for 30 min"
 
     /// Nil if there is such a job already, or if it would never find the cluster healthy.
     init?(_ state: ClusterState) {
@@ -27,11 +27,11 @@ struct FailbackProposal {
             let run = "FAILBACK_PLACES=/opt/failback/places sh /opt/failback/failback.sh"
             settings = ["environment.operations.failbackAfter=30min"]
             steps = [
-                .manual("copy the folder failback to /opt on a host with redis-cli, and check failback/places"),
+                .manual("copy the failback folder to /opt on a host with redis-cli, and check failback/places"),
                 .note(
-                    "for a password or TLS, set REDISCLI_AUTH or FAILBACK_CLI_OPTIONS, as the top of the script says"),
+                    "for a password or TLS, set REDISCLI_AUTH or FAILBACK_CLI_OPTIONS; see the script's header"),
                 .manual("try it: \(run) --dry-run"), .manual("add it to that host's crontab: */10 * * * * \(run)"),
-                .note("tell Rehearse that it runs: --set \(settings[0])"),
+                .note("tell Rehearse about the job: --set \(settings[0])"),
             ]
             return
         }
@@ -42,7 +42,7 @@ struct FailbackProposal {
 
     var proposal: Proposal {
         var proposal = Proposal(
-            kind: .failback, title: "A \(Self.words)", model: Self.withJob(model), files: files, steps: steps)
+            kind: .failback, title: "Add a \(Self.words)", model: Self.withJob(model), files: files, steps: steps)
         proposal.settings = settings
         return proposal
     }
@@ -50,7 +50,7 @@ struct FailbackProposal {
     /// Combines another change with the job.
     func added(to other: Proposal) -> Proposal {
         var proposal = Proposal(
-            kind: other.kind, title: "\(other.title), and a \(Self.words)", model: Self.withJob(other.model),
+            kind: other.kind, title: "\(other.title), and add a \(Self.words)", model: Self.withJob(other.model),
             files: other.files + files, steps: other.steps + steps, names: other.names, condition: other.condition)
         (proposal.filesAfterSteps, proposal.settings) = (other.filesAfterSteps, other.settings + settings)
         return proposal

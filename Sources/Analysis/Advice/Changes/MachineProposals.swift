@@ -16,23 +16,23 @@ extension Proposals {
         guard faults.isKubernetes, faults.machines.count < 3 || zone != nil else { return [] }
         let name = newWorker(besides: [])
         let grown = model.withAnotherWorker(named: name, alone: zone?.key)
-        let place = zone.map { ", in a third \($0.kind)" } ?? ""
+        let place = zone.map { " in a third \($0.kind)" } ?? ""
         let join = join(name, place)
         // Running pods stay where they are; only deleted ones can move to the new worker.
         if situations.isKnown {
-            let one = relocation(to: name, "One more worker, \(name)\(place),", in: grown, [join])
+            let one = relocation(to: name, "Add worker \(name)\(place)", in: grown, [join])
             guard let one, let zone, one.model.strandsPods else { return [one].compactMap(\.self) }
             // If pods must be spread evenly, a new domain needs room for its share of them.
             let second = newWorker(besides: [name])
             let larger = grown.withAnotherWorker(named: second, alone: zone.key)
             let two = relocation(
-                to: name, "Two more workers, \(name) and \(second)\(place),", in: larger,
+                to: name, "Add workers \(name) and \(second)\(place)", in: larger,
                 [join, self.join(second, place)])
             return [two ?? one]
         }
         var proposals = [
             Proposal(
-                kind: .anotherWorker, title: "One more worker, \(name)\(place), before the pods are created",
+                kind: .anotherWorker, title: "Add worker \(name)\(place) before the pods are created",
                 model: grown, steps: [join])
         ]
         let settled = Situations(grown).likeliest
@@ -41,9 +41,9 @@ extension Proposals {
             proposals.append(
                 Proposal(
                     kind: .anotherWorkerThenReplicas,
-                    title: "One more worker, \(name)\(place), and then replicas that follow masters of another machine",
+                    title: "Add worker \(name)\(place), then reassign replicas to masters on other workers",
                     model: grown.placed(apart.result),
-                    steps: [join, .manual("create the pods"), .hint("an example, for \(placementText(settled)):")]
+                    steps: [join, .manual("create the pods"), .hint("example for \(placementText(settled)):")]
                         + ifPlaced(as: settled, shell.replicate(moves: apart.moves)),
                     names: names(in: apart.result)))
         }
@@ -70,11 +70,11 @@ extension Proposals {
     /// The step that adds a worker, in the zone that it has in the model.
     func join(_ worker: String, in grown: SystemModel) -> Step {
         let nodes = StandardFaults(grown).deployment?.objects.nodes ?? []
-        return join(worker, nodes.first { $0.name == worker }?.zone.map { ", in \($0)" } ?? "")
+        return join(worker, nodes.first { $0.name == worker }?.zone.map { " in \($0)" } ?? "")
     }
 
     private func join(_ worker: String, _ place: String) -> Step {
-        let label = place.isEmpty ? "" : "; a cloud sets the zone label, elsewhere use kubectl label node"
+        let label = place.isEmpty ? "" : "; cloud providers set the zone label, otherwise use kubectl label node"
         return .manual(
             "add worker \(worker)\(place) and wait until it is Ready "
                 + "(kubeadm: kubeadm token create --print-join-command)\(label)"
@@ -96,7 +96,7 @@ extension Proposals {
             tried.append(node)
             let (state, preparation) =
                 node.unschedulable ? ("cordoned", [shell.uncordon(node.name)]) : ("empty", [])
-            let title = "Use \(node.name), which is \(state),"
+            let title = "Use the \(state) worker \(node.name)"
             if let found = relocation(to: node.name, title, in: model.uncordoning(node.name), preparation) {
                 return found
             }
@@ -130,9 +130,9 @@ extension Proposals {
             steps +=
                 [.hint("wait until all replicas are in sync with their masters")] + plan.promoted.map(shell.promote)
         }
-        let named = pods.count > 4 ? "\(pods.count) of the replicas" : pods.joined(separator: " and ")
+        let named = pods.count > 4 ? "\(pods.count) replicas" : Phrase.list(pods)
         return Proposal(
-            kind: .anotherWorker, title: "\(title) for \(named)", model: grown.placed(plan.result),
+            kind: .anotherWorker, title: "\(title) and move \(named) there", model: grown.placed(plan.result),
             steps: steps, names: names(in: plan.result))
     }
 
@@ -175,7 +175,7 @@ extension Proposals {
             model.deployment = .kubernetes(deployment)
         }
         return Proposal(
-            kind: .spareWorker, title: "A spare worker\(place)", model: changed,
+            kind: .spareWorker, title: "Add a spare worker like \(worker)\(place)", model: changed,
             steps: [
                 .manual("add a worker like \(worker)\(place), so that the pods and their volumes have somewhere to go")
             ])

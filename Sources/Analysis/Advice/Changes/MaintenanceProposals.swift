@@ -11,7 +11,7 @@ extension Proposals {
         guard let deployment = faults.deployment, !deployment.handsOver, model.shape.isReplicated else { return nil }
         let files = HandOverHook.change(for: model)
         return Proposal(
-            kind: .handOver, title: "A \(HandOverHook.inWords)", model: model(with: files, or: model.handingOver),
+            kind: .handOver, title: "Add a \(HandOverHook.inWords)", model: model(with: files, or: model.handingOver),
             files: files)
     }
 
@@ -26,7 +26,7 @@ extension Proposals {
             model: model.configured { $0.environment.operations.failoverFirst = true },
             steps: [
                 .note("before each reboot or restart: run CLUSTER FAILOVER on a replica of each master on that host"),
-                .note("tell Rehearse that you do: --set \(setting)"),
+                .note("tell Rehearse about this procedure: --set \(setting)"),
             ])
         proposal.settings = [setting]
         return proposal
@@ -63,7 +63,7 @@ extension Proposals {
 
     private func proposal(_ kind: Proposal.Kind, _ parts: [Part]) -> Proposal {
         let files = parts.reduce(FileChange()) { $0 + $1.files }
-        let title = "A" + Phrase.list(parts.map { "a \($0.name)" }).dropFirst()
+        let title = "Add " + Phrase.list(parts.map { "a \($0.name)" })
         return Proposal(
             kind: kind, title: title, model: model(with: files, or: parts.reduce(model) { $1.apply($0) }), files: files)
     }

@@ -47,6 +47,7 @@ package struct MoreProcessor: Sendable {
 
     /// The files often show only one namespace's pods.
     private var room: [Step] {
-        request == nil ? [] : [.note("a pod stays Pending if no worker has that much left: see kubectl describe nodes")]
+        request == nil
+            ? [] : [.note("a pod stays Pending if no worker has that much CPU free: see kubectl describe nodes")]
     }
 }

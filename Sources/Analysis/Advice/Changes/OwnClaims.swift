@@ -45,11 +45,11 @@ struct OwnClaims {
 
     func proposal(_ reader: ChangeReader?) -> Proposal {
         Proposal(
-            kind: .ownClaims, title: "A PersistentVolumeClaim for each pod, so that nodes.conf survives a restart",
+            kind: .ownClaims, title: "Add a PersistentVolumeClaim per pod, so that nodes.conf survives a restart",
             model: reader?(files).model ?? changed, files: files, steps: steps)
     }
 
-    // MARK: The files with it
+    // MARK: File changes
 
     private var files: FileChange {
         FileChange(
@@ -82,7 +82,7 @@ struct OwnClaims {
         ]
     }
 
-    // MARK: The model with it
+    // MARK: Model changes
 
     private var changed: SystemModel {
         var (model, kubernetes) = (model, deployment)
@@ -112,7 +112,7 @@ struct OwnClaims {
                 name: "default", provisioner: "unknown", bindingMode: .waitForFirstConsumer, isDefault: true)
     }
 
-    // MARK: The steps
+    // MARK: Steps
 
     /// Claims begin empty, so each server gets a new identity and must join the cluster again. A StatefulSet's
     /// controller fails to give a running pod the claim that it lacks, and does not look at later pods
@@ -121,10 +121,13 @@ struct OwnClaims {
         let (shell, roster) = (ServerShell(model), deployment.roster)
         let sets = needs.map { roster.sets[$0.set] }
         let rejoin =
-            "it comes back with a new ID: CLUSTER FORGET the old one, add it as a replica, and wait for its sync"
+            "each pod returns with a new ID: CLUSTER FORGET the old ID, add the pod as a replica, and wait for its sync"
         guard sets.allSatisfy({ $0.controller != .deployment }) else {
             return [
-                .manual("apply one Deployment at a time, for a master after CLUSTER FAILOVER on its replica; \(rejoin)")
+                .manual(
+                    "apply one Deployment at a time (for a master, first run CLUSTER FAILOVER on its "
+                        + "replica); \(rejoin)"
+                )
             ]
         }
         let deletions = sets.map { Step(shown: shell.run("delete statefulset", [$0.name, "--cascade=orphan"]).shown) }
@@ -137,7 +140,7 @@ struct OwnClaims {
             ? servers.map(shell.replace)
             : [.manual("a master without a replica loses its data with its pod: back it up, then replace the pods")]
         return [
-            .hint("claims can't be added to a StatefulSet that exists: delete it without its pods, then apply this")
+            .hint("claims can't be added to an existing StatefulSet: delete it but keep its pods, then apply this")
         ]
             + deletions + [
                 .applyingFiles,

@@ -17,7 +17,7 @@ extension Proposals {
         let files = FileChange([.pod([.init("affinity", Self.required(term))])])
         let changed = model(with: files, or: model.changingSets { $0.template.spec.affinity.podAnti.required = [term] })
         return Proposal(
-            kind: .requiredAntiAffinity, title: "Required anti-affinity: no two pods on one worker",
+            kind: .requiredAntiAffinity, title: "Add required anti-affinity, so that no two pods share a worker",
             model: changed.rolledOut, files: files)
     }
 
@@ -57,11 +57,11 @@ extension Proposals {
             ],
         ]
         return Proposal(
-            kind: .setPerShard, title: "A StatefulSet for each shard, with required anti-affinity within it",
+            kind: .setPerShard, title: "Use one StatefulSet per shard, each with required anti-affinity",
             model: model.placed(situation),
             steps: [
                 .manual(
-                    "for a new cluster: replace \(name) by \(model.shape.masters) StatefulSets like it, "
+                    "for a new cluster: replace \(name) with \(model.shape.masters) StatefulSets like it, "
                         + "with N from 0 to "
                         + "\(model.shape.masters - 1), and change or add this in each", details: set.yaml())
             ], names: namesByShard(name))

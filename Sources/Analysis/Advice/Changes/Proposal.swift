@@ -64,17 +64,19 @@ package struct Proposal: Sendable {
             return nil
         }
         if deployment.files.contains(where: { $0.identity < .worker }) {
-            return "WARNING: applying this restarts every pod, and these pods lose their files then: add claims first"
+            return
+                "WARNING: applying this restarts every pod, and the pods lose their files on restart: add claims first"
         }
         let restart =
             deployment.roster.sets.allSatisfy(\.rollsOutByItself)
-            ? "applying this restarts every pod once" : "the updateStrategy leaves it to you to restart every pod once"
+            ? "applying this restarts every pod once"
+            : "with this updateStrategy, you must restart every pod once yourself"
         let installsHook = files.edits.contains { if case .preStop = $0 { true } else { false } }
         let cost = rolloutDowntime.map { downtime in
             downtime.isFinite
                 ? ": about \(Int((downtime / 1e9).rounded(.up))) s of downtime" : ", after which writes don't resume"
         }
-        return restart + (installsHook ? ", still without the hook" : "") + (cost ?? "") + "; masters may change"
+        return restart + (installsHook ? " (the hook is not active yet)" : "") + (cost ?? "") + "; masters may change"
     }
 }
 

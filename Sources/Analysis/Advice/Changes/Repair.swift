@@ -21,13 +21,13 @@ struct Repair {
 extension Defect {
     fileprivate var remedy: String {
         switch self {
-        case .noStart: "Run the start script by a shell"
+        case .noStart: "Run the start script with a shell"
         case .daemon: "Keep the server in the foreground"
-        case .oneAddress, .unreachableAddress: "Let each server announce the address of its own pod"
+        case .oneAddress, .unreachableAddress: "Make each server announce its own pod IP"
         case .oneDirectory: "Give each pod its own PersistentVolumeClaim"
-        case .loopback: "Let the servers listen to other pods"
-        case .protectedMode: "Let the servers answer other pods"
-        case .refusedReplicas: "Tell replicas the password of their masters"
+        case .loopback: "Bind the servers to an address that other pods can reach"
+        case .protectedMode: "Turn off protected mode, or set a password"
+        case .refusedReplicas: "Set masterauth, so that replicas can authenticate to their masters"
         }
     }
 
@@ -38,19 +38,19 @@ extension Defect {
         case .daemon: ["# redis.conf", "daemonize no"]
         case .oneAddress, .unreachableAddress:
             [
-                "# in the container; or without the option: servers learn each other's addresses by themselves",
+                "# in the container; or remove the option, and the servers discover each other's addresses",
                 "args: [..., --cluster-announce-ip, $(POD_IP)]",
                 "env: [{name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]",
             ]
         case .oneDirectory:
             [
-                "# in the StatefulSet's spec, in place of the one claim among its volumes", "volumeClaimTemplates:",
+                "# in the StatefulSet's spec, instead of the shared claim under volumes", "volumeClaimTemplates:",
                 "  - metadata: {name: data}", "    spec:", "      accessModes: [ReadWriteOnce]",
                 "      resources: {requests: {storage: 1Gi}}    # room for AOF and snapshots",
             ]
         case .loopback: ["# redis.conf", "bind 0.0.0.0"]
-        case .protectedMode: ["# redis.conf; or a password: requirepass and masterauth", "protected-mode no"]
-        case .refusedReplicas: ["# redis.conf, with the text of requirepass", "masterauth PASSWORD"]
+        case .protectedMode: ["# redis.conf; or set a password with requirepass and masterauth", "protected-mode no"]
+        case .refusedReplicas: ["# redis.conf; use the same password as requirepass", "masterauth PASSWORD"]
         }
     }
 }

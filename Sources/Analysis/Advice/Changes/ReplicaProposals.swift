@@ -46,7 +46,7 @@ extension Proposals {
         steps += shell.replicate(moves: apart?.moves.filter { !news.contains($0.replica) } ?? [])
         steps += ServerShell(settled).awaitSync(news).map { $0.as(.scaling) }
         let counts = Set((0..<count).map { model.shape.replicas(of: $0).count })
-        let title = counts.count > 1 || replicas == 0 ? "One more replica" : "\(replicas + 1) replicas"
+        let title = counts.count > 1 || replicas == 0 ? "Add a replica" : "Run \(replicas + 1) replicas"
         let place =
             switch workers.count {
             case 0: ""
@@ -60,7 +60,7 @@ extension Proposals {
                 return chosen.cast(in: settled.shape).map { $0.map(faults.name(of:)) ?? "" }
             },
             condition: first?.mayMeetTheirMasters == true
-                ? "This holds only if the scheduler puts no new pod on its master's worker"
+                ? "This works only if the scheduler puts no new pod on its master's worker"
                     + (faults.domains.isEmpty ? "." : ", or in its zone.") : nil)
         proposal.filesAfterSteps = FileChange(
             grownSets(of: settled).map { .only($0.name, .workload([.init("replicas", .plain("\($0.replicas)"))])) })
@@ -128,7 +128,7 @@ extension Proposals {
         let steps =
             (cordons.isEmpty ? grownSets(of: changed).map(scale) : steered)
             + [.hint("add each new pod as soon as it is Running; it may not become Ready before that")] + joins
-            + [.hint("set the same replicas in the manifest, or the next kubectl apply removes the new pods")]
+            + [.hint("set the same replica count in the manifest, or the next kubectl apply removes the new pods")]
         return volumes + steps.map { $0.as(.scaling) }
     }
 }

@@ -17,10 +17,10 @@ extension Proposals {
         let next = "when all replicas are in sync, run rehearse advise again"
         guard faults.isKubernetes else {
             return running(
-                broken, in: repaired, steps: [.manual("fix what the log of \(spoken(broken)) says; \(next)")])
+                broken, in: repaired, steps: [.manual("fix the errors logged by \(spoken(broken)); \(next)")])
         }
         let looks = broken.map { shell.describe($0) }
-        return running(broken, in: repaired, steps: looks + [.manual("fix what its events say; \(next)")])
+        return running(broken, in: repaired, steps: looks + [.manual("fix the errors in the pod events; \(next)")])
     }
 
     /// A master that was replaced comes back as a replica. If several could replace it, the worst one is assumed.
@@ -65,7 +65,7 @@ extension Proposals {
             (apart?.result ?? situation).shards.first { $0.contains(server) }?.first ?? 0
         }
         var steps = servers(.outOfSync, .linkDown, .neverSynced).map {
-            Step.manual("find out from its log why \(faults.name(of: $0)) is not in sync with its master, and fix that")
+            Step.manual("check the log of \(faults.name(of: $0)) to see why it is not in sync, and fix the cause")
         }
         steps += servers(.noFailover).map { shell.configure($0, "cluster-replica-no-failover", "no") }
         if !servers(.noFailover).isEmpty { steps.append(.manual("set the same in redis.conf, or a restart undoes it")) }
@@ -74,9 +74,9 @@ extension Proposals {
         steps += shell.replicate(
             (empty + servers(.chained)).map { ($0, master($0)) } + moves.map { ($0.replica, $0.master) })
         steps += shell.awaitSync(unlisted)
-        let role = hindered.count == 1 ? "a replica" : "replicas"
+        let role = hindered.count == 1 ? "an eligible replica" : "eligible replicas"
         return Proposal(
-            kind: .connection, title: "Make \(spoken(hindered.keys.sorted())) \(role) that can take over",
+            kind: .connection, title: "Make \(spoken(hindered.keys.sorted())) \(role) for failover",
             model: apart.map { repaired.placed($0.result) } ?? repaired,
             steps: steps + [.note("when all replicas are in sync, run rehearse advise again")],
             names: apart.map { names(in: $0.result) })

@@ -11,7 +11,8 @@ extension Proposals {
         if let apart = Rearrangement(separating: now, domains: faults.domains) {
             proposals.append(
                 Proposal(
-                    kind: .replicasElsewhere, title: "Let replicas follow masters of another \(place(now))",
+                    kind: .replicasElsewhere,
+                    title: "Reassign \(spoken(apart.moves.map(\.replica))) to masters \(place(now))",
                     model: model.placed(apart.result), steps: shell.replicate(moves: apart.moves),
                     names: names(in: apart.result)))
             proposals += [thenMasters(apart)].compactMap(\.self)
@@ -27,7 +28,7 @@ extension Proposals {
     }
 
     private func title(promoting replicas: [Int]) -> String {
-        "Run CLUSTER FAILOVER on \(spoken(replicas)), to spread the masters"
+        "Run CLUSTER FAILOVER on \(spoken(replicas)) to spread the masters"
     }
 
     /// With zones, both changes may be needed: a whole shard may be in one zone, and the majority in another.
@@ -37,7 +38,8 @@ extension Proposals {
         else { return nil }
         return Proposal(
             kind: .replicasElsewhere,
-            title: "Let replicas follow masters of another \(place(situations.likeliest)), and then move masters",
+            title: "Reassign \(spoken(apart.moves.map(\.replica))) to masters \(place(situations.likeliest)), "
+                + "then run CLUSTER FAILOVER on \(spoken(moved.replicas))",
             model: model.placed(moved.result),
             steps: shell.replicate(moves: apart.moves) + [
                 .hint("wait until all replicas are in sync with their masters")
@@ -45,10 +47,11 @@ extension Proposals {
                 + moved.replicas.map(shell.promote), names: names(in: moved.result))
     }
 
-    /// The fault domain that must separate a shard's servers: a worker if they share one, otherwise a zone.
+    /// Where the new masters must be, as a phrase: on other workers if a shard shares one, otherwise in other zones.
     private func place(_ situation: Situation) -> String {
         let isOnOne = faults.occupied.contains { !situation.losing(machine: $0).shardsWithoutCopy.isEmpty }
-        return isOnOne ? "machine" : faults.domains.first?.kind ?? "machine"
+        if !isOnOne, let kind = faults.domains.first?.kind { return "in other \(kind)s" }
+        return faults.isKubernetes ? "on other workers" : "on other hosts"
     }
 
     /// The scheduler is unaware of shards, but replicas can follow other masters once the pods are placed. Shown for
@@ -58,10 +61,10 @@ extension Proposals {
             guard let apart = Rearrangement(separating: situation, domains: faults.domains) else { continue }
             return Proposal(
                 kind: .replicasElsewhere,
-                title: "Once the pods are placed, let replicas follow masters of another \(place(situation))",
+                title: "Once the pods are placed, reassign replicas to masters \(place(situation))",
                 model: model.placed(apart.result),
                 steps: [
-                    .hint("an example, for \(placementText(situation));"),
+                    .hint("example for \(placementText(situation));"),
                     .hint("for your placement, run rehearse advise on a dump with the pods"),
                 ] + ifPlaced(as: situation, shell.replicate(moves: apart.moves)), insteadOf: model.placed(situation))
         }

@@ -31,10 +31,10 @@ extension Proposals {
         for server in full + unsaved { repaired.servers[server].writeRefusal = Fact(nil, .option) }
         let title =
             full.isEmpty
-            ? "Let \(spoken(unsaved)) save to disk again" : "Raise maxmemory on \(spoken(full)), or delete keys"
+            ? "Fix the failing saves on \(spoken(unsaved))" : "Raise maxmemory on \(spoken(full)), or delete keys"
         let steps =
             (full.isEmpty ? [] : raisingMaxmemory(of: full))
-            + unsaved.map { Step.manual("find out from its log why \(faults.name(of: $0)) can't save, and fix that") }
+            + unsaved.map { Step.manual("check the log of \(faults.name(of: $0)) to see why saves fail, and fix it") }
         return Proposal(kind: .connection, title: title, model: repaired, steps: steps)
     }
 

@@ -12,7 +12,7 @@ extension Proposals {
         let now = (0..<model.shape.nodes).map { model.conf(of: $0).minReplicasToWrite }.max() ?? 0
         let other = now == 0 ? 1 : 0
         let warning =
-            now == 0 ? [] : [Step.note("a lost master may take more acknowledged writes with it: rehearse losses")]
+            now == 0 ? [] : [Step.note("a master failure may lose more acknowledged writes: see rehearse losses")]
         return setting(
             .minReplicas, "min-replicas-to-write", "\(other)",
             title: "min-replicas-to-write \(other)" + (now == 0 ? "" : " instead of \(now)"), warning)

@@ -22,7 +22,7 @@ extension Proposals {
         return Proposal(
             kind: .zoneSpread,
             title: "Spread the pods evenly over the \(first.kind)s"
-                + (apart == nil ? "" : ", and then let replicas follow masters of another \(first.kind)"),
+                + (apart == nil ? "" : ", then reassign replicas to masters in other \(first.kind)s"),
             model: changed.placed(apart?.result ?? settled), files: files,
             steps: pairsAfterRollout(apart),
             names: situations.isKnown ? nil : anyPods)

@@ -7,7 +7,7 @@ package import SystemModel
 /// A preStop hook that implements "CLUSTER FAILOVER first": a master fails over to a replica in sync before it gets
 /// SIGTERM.
 package enum HandOverHook {
-    static let inWords = "preStop hook that hands over to a replica first (CLUSTER FAILOVER)"
+    static let inWords = "preStop hook that fails over to a replica first (CLUSTER FAILOVER)"
 
     /// The YAML for the container in the StatefulSet's template, with its prerequisites.
     package static func lines(for model: SystemModel) -> [String] {

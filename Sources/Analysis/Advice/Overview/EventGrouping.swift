@@ -61,8 +61,8 @@ struct EventGrouping {
     private func words(_ faults: [Fault], _ worst: FaultResult, total: Int, isLast: Bool) -> String {
         switch faults[0] {
         case .restartAll: return "all pods restart at once"
-        case .rollingRestart: return "rolling restart, in total"
-        case .upgrade: return "workers are upgraded, in total"
+        case .rollingRestart: return "rolling restart (total)"
+        case .upgrade: return "workers are upgraded (total)"
         case .storageStall: return "NFS hangs for 30 s"
         case .master(let what, _): return words(what, faults, total: total, isLast: isLast)
         case .loseDomain(let domain): return words(domain.kind, "dies", faults, total: total, isLast: isLast)
@@ -96,7 +96,7 @@ struct EventGrouping {
             case .outOfMemory: "is OOM-killed"
             }
         guard faults.count == total else { return words("master", verb, faults, total: total, isLast: isLast) }
-        return what == .deletePod ? "pod of a master \(verb)" : "\(isKubernetes ? "server" : "master") \(verb)"
+        return what == .deletePod ? "a master's pod \(verb)" : "\(isKubernetes ? "server" : "master") \(verb)"
     }
 
     private func words(_ noun: String, _ verb: String, _ faults: [Fault], total: Int, isLast: Bool) -> String {
