@@ -1,10 +1,10 @@
 import Glibc
 
-/// How many bytes jemalloc takes for a request: sizes come in classes, four to each doubling
+/// The bytes that jemalloc uses for a request. It has four size classes per doubling
 /// (jemalloc, include/jemalloc/internal/sc.h).
 ///
-/// redis-server's own build, which the official image has, is configured with a quantum of 8 bytes
-/// (`--with-lg-quantum=3`, deps/Makefile) and so has classes of 24, 40 and 56; distributions' jemalloc has not.
+/// The bundled jemalloc, which the official image uses, has a quantum of 8 bytes (`--with-lg-quantum=3`,
+/// deps/Makefile), so it has size classes of 24, 40 and 56 bytes. The jemalloc of Linux distributions does not.
 package struct Allocator: Sendable, Equatable {
     /// 8 or 16 bytes.
     package var quantum: Double
@@ -14,7 +14,7 @@ package struct Allocator: Sendable, Equatable {
 
     package init(quantum: Double) { self.quantum = quantum }
 
-    /// Bytes used for a request of `bytes`, which is what `used_memory` counts (zmalloc.c, malloc_usable_size).
+    /// Bytes used for a request of `bytes`, as counted by `used_memory` (zmalloc.c, malloc_usable_size).
     package func usable(_ bytes: Double) -> Double {
         if bytes <= 8 { return 8 }
         if bytes <= quantum * 8 { return (bytes / quantum).rounded(.up) * quantum }
@@ -26,7 +26,7 @@ package struct Allocator: Sendable, Equatable {
     /// sdsnewlen).
     package func string(_ length: Double) -> Double { usable(length < 1 ? 4 : Self.text(length)) }
 
-    /// A string of Redis's (sds.h): a header that grows with the length, the text, a zero byte.
+    /// The size of an SDS string (sds.h): a length-dependent header, the content and a null terminator.
     static func text(_ length: Double) -> Double {
         let header: Double =
             switch length {

@@ -3,21 +3,20 @@ package import SystemModel
 
 /// The memory cost of a fork: pages that the parent writes while the child runs are duplicated.
 ///
-/// jemalloc keeps allocations of one size class together, so a write touches pages of a few pools: those of dictionary
-/// entries, of objects, of texts of the value's class. A freed place is the next one to be used, so an overwritten
-/// value touches one old place, not a new one besides. A place lies where its number in the pool puts it, not at the
-/// beginning of a page: one of 10 KiB (two and a half pages) always touches three. Of a pool of P pages, n touches
-/// spread evenly leave P·exp(-n/P) alone. Reads touch nothing: Redis leaves the LRU clock alone while a child lives
-/// (db.c, lookupKey).
+/// jemalloc keeps allocations of one size class together, so a write touches pages in a few pools: dictionary entries,
+/// objects, and strings of the value's size class. A freed region is reused first, so overwriting a value touches only
+/// its old region. Regions are packed without page alignment: one of 10 KiB (2.5 pages) always touches 3 pages. In a
+/// pool of P pages, n uniformly random touches leave P·exp(-n/P) pages untouched. Reads touch nothing, because Redis
+/// does not update the LRU clock while a child is running (db.c, lookupKey).
 package struct CopyOnWrite: Sendable {
     static let page = 4096.0
-    /// Duplicated without any write: stacks, allocator and client structures. Measured on 7.0.15 as `rdb_last_cow_size`
-    /// of a snapshot without writes.
+    /// Bytes copied even without writes: stacks, allocator and client structures. Measured on 7.0.15 as
+    /// `rdb_last_cow_size` of an idle snapshot.
     static let idle = 560_000.0
     /// Pages touched by a write to one element of a larger value.
     private static let pagesOfElement = 2.0
 
-    /// Allocations of one class.
+    /// Allocations of one size class.
     private struct Pool {
         /// Bytes of one allocation; nil for memory that has no size class of its own.
         var allocation: Double?
@@ -33,7 +32,7 @@ package struct CopyOnWrite: Sendable {
         let memory = ValueMemory(allocator: allocator, layout: layout, directives: directives)
         let names = demand.keySize.points
         if case .inObject = layout.names {
-            // A value that is overwritten comes with a new object, and its table points to that.
+            // Overwriting a value allocates a new object, so the table's pointer to it changes.
             pools.append(Pool(allocation: nil, bytesPerKey: 8 / 0.75, touches: 1))
         } else {
             let entry = layout.names == .inEntry ? layout.entry + Allocator.text(demand.keySize.mean) : layout.entry
@@ -87,17 +86,17 @@ package struct CopyOnWrite: Sendable {
         }
     }
 
-    /// Pages that an allocation of a class touches, averaged over the places of the class, which lie one after another
-    /// from the beginning of a page on (jemalloc, slabs). They begin at every multiple of the greatest common divisor
-    /// of page size and class size.
+    /// The average number of pages that an allocation of this size class spans. Allocations are contiguous from the
+    /// start of a page (jemalloc slabs), so their offsets are the multiples of the greatest common divisor of the page
+    /// size and the class size.
     static func pages(of allocation: Double) -> Double {
         let bytes = Int(max(1, min(allocation, 1e15)))
-        // The page is a power of two: the largest one that divides both is the class's lowest bit, or the page.
+        // The page size is a power of two, so the GCD is the size's lowest set bit, capped at the page size.
         let common = min(page, Double(bytes & -bytes))
         return 1 + (Double(bytes) - common) / page
     }
 
-    /// Bytes duplicated by writes to random keys while a child lives.
+    /// Bytes duplicated by writes to random keys while a child is running.
     package func duplicated(keys: Double, writes: Double, fragmentation: Double = 1) -> Double {
         pools.reduce(Self.idle) { sum, pool in
             let pages = keys * pool.bytesPerKey * fragmentation / Self.page

@@ -1,13 +1,13 @@
 import RedisCluster
 import SystemModel
 
-/// The course of a full resync, as far as it affects the memory of the master and the replica (replication.c).
+/// The aspects of a full resync that affect the memory of the master and the replica (replication.c).
 package struct FullResync: Sendable {
     /// Seconds until the replica applies the replication stream again; 0 without replicas.
     package var seconds = 0.0
-    /// Seconds for which the master's child lives. If it writes to a socket, it waits for the network and the replica.
+    /// The lifetime of the master's child in seconds. With diskless sync, it waits for the network and the replica.
     package var childSeconds = 0.0
-    /// The replica receives the stream beside the snapshot and buffers it (`repl-rdb-channel`, and Valkey's
+    /// The replica receives the stream in parallel with the snapshot and buffers it (`repl-rdb-channel`, and Valkey's
     /// `dual-channel-replication-enabled`).
     let buffersOnReplica: Bool
     /// The replica keeps its old dataset until the new one is loaded (`repl-diskless-load swapdb`).
@@ -17,8 +17,8 @@ package struct FullResync: Sendable {
     let replicaForks: Bool
 
     /// - Parameters:
-    ///   - snapshot: its size in bytes.
-    ///   - demand: with the speeds that the container's CPU limit allows.
+    ///   - snapshot: the snapshot size in bytes.
+    ///   - demand: the workload, with speeds throttled to the container's CPU limit.
     init(snapshot: Double, _ demand: Demand, model: SystemModel, directives: SizingDirectives) {
         let conf = model.conf
         buffersOnReplica = conf.disklessSync && conf.copiesOnOwnConnection

@@ -1,15 +1,15 @@
 import Glibc
 
-/// Bytes of a key's name and value, without the tables that they are in.
+/// Bytes of a key's name and value, excluding hash table overhead.
 struct KeyMemory {
     let layout: StorageLayout
     let allocator: Allocator
 
-    /// `robj`: type, encoding, clock, references, and a pointer to the value.
+    /// `robj`: type, encoding, LRU clock, reference count, and a pointer to the value.
     static let object = 16.0
     /// Bytes of an expiry time.
     private static let time = 8.0
-    /// Names of this length have room for a time, whether they expire or not (object.c,
+    /// Keys with names of at least this length always reserve space for an expiry time (object.c,
     /// KEY_SIZE_TO_INCLUDE_EXPIRE_THRESHOLD).
     private static let longName = 128.0
 
@@ -25,9 +25,9 @@ struct KeyMemory {
         }
     }
 
-    /// A name with a string, its object included.
+    /// Bytes of a key name and its string value, including the object header.
     func string(_ length: Double, name: Double, expires: Bool) -> Double {
-        // The embedded size: header, text, a zero byte.
+        // The embedded size: header, content and null terminator.
         let value = 3 + length + 1
         guard case .inObject(let room, let overPointer) = layout.names else {
             // Up to 44 bytes share one allocation with the object (OBJ_ENCODING_EMBSTR_SIZE_LIMIT).
@@ -44,8 +44,9 @@ struct KeyMemory {
         return allocator.usable(object + (overPointer ? max(8, value) : value) + time)
     }
 
-    /// The size of a slot's tree of key names, before 7.0 (rax.c): nodes have 4 bytes, a character and a pointer for
-    /// each branch, or all characters up to the next branch and one pointer. Names are taken as a text and a number.
+    /// The size of the radix tree that maps slots to key names before 7.0 (rax.c). A node has a 4-byte header, plus
+    /// either a character and a pointer per child, or a compressed run of characters and one pointer. Names are assumed
+    /// to be a common prefix followed by a number.
     static func tree(of keys: Double, in slots: Double, allocator: Allocator) -> Double {
         guard keys > 0, slots > 0 else { return 0 }
         let mean = keys / slots

@@ -1,6 +1,6 @@
 package import SystemModel
 
-/// The memory of a shard's keys, part by part. Bytes.
+/// A breakdown of the memory of a shard's keys, in bytes.
 package struct KeyspaceMemory: Sendable, Equatable {
     package var values: Double
     /// Names and dictionary entries.
@@ -17,7 +17,7 @@ package struct KeyspaceMemory: Sendable, Equatable {
     package var total: Double { values + keys + tables + expiries }
 }
 
-/// Bytes of memory for each key, computed once for a demand: they do not depend on the number of keys.
+/// Per-key memory costs in bytes. They don't depend on the number of keys, so they are computed once per workload.
 package struct KeyCosts: Sendable {
     package let allocator: Allocator
     package let layout: StorageLayout
@@ -25,9 +25,9 @@ package struct KeyCosts: Sendable {
     package let name: Double
     /// Extra bytes of a key that expires, excluding the expiry table.
     private let time: Double
-    /// Share of keys that expire.
+    /// The fraction of keys that expire.
     package let expiring: Double
-    /// Measured on a live cluster: everything that belongs to a key, in place of the formulas.
+    /// The total bytes per key as measured on a live cluster. If set, it replaces the formulas.
     package let measured: Double?
     private let table: TableMemory
     private let expiries: TableMemory

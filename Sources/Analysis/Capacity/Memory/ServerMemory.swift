@@ -19,26 +19,26 @@ package struct MemoryStack: Sendable, Equatable {
     package let state: MemoryState
     package let parts: [Part]
 
-    /// Resident bytes: what the kernel's OOM killer counts.
+    /// Resident bytes, as counted by the kernel's OOM killer.
     package var resident: Double { parts.reduce(0) { $0 + $1.bytes } }
 }
 
-/// The memory of one server from what it holds and does. Bytes and seconds.
+/// The memory model of one server, based on its data and activity. Units are bytes and seconds.
 ///
 /// Constants are for 7.0.15 in cluster mode, measured by `measure-capacity`; the report shows their errors.
 package struct ServerMemory: Sendable {
-    /// The histogram of a command's latencies, which its first call makes (server.c, `latency-tracking`), and how many
-    /// different commands applications use.
+    /// The size of a command's latency histogram, allocated on its first call (server.c, `latency-tracking`), and the
+    /// assumed number of distinct commands in use.
     package static let histogram = 24_600.0
     package static let commandsInUse = 20.0
-    /// Code, stacks and libraries: resident beyond what the allocator gave out.
+    /// Code, stacks and libraries: resident memory outside the allocator.
     package static let program = 5_800_000.0
-    /// A connection that has been idle for some seconds, and one in use: buffers for queries and replies.
+    /// The query and reply buffers of an idle connection and of an active one.
     package static let idleConnection = 2257.0
     package static let activeConnection = 38_090.0
     /// A connection counts as idle after 2 s (server.c, clientsCronResizeQueryBuffer).
     package static let idleAfter = 2.0
-    /// A known node and its two links (cluster.h): 2 KiB of slots, names and buffers of 1 KiB.
+    /// The cost of a peer and its two bus links (cluster.h): a 2 KiB slot bitmap, names, and 1 KiB buffers.
     package static let peer = 5120.0
 
     /// `used_memory_startup`: tables of 16384 slots and shared objects.
@@ -53,10 +53,10 @@ package struct ServerMemory: Sendable {
     package var peers: Double
     package var backlog: Double
     package var keys: Double
-    /// Which pages its writes touch.
+    /// The model of the pages that writes touch during a fork.
     package var copyOnWrite: CopyOnWrite
     package var writesPerSecond: Double
-    /// Bytes of the replication stream.
+    /// Bytes per second of the replication stream.
     package var streamPerSecond: Double
     /// Seconds that a child needs to write the dataset to a file.
     package var childSeconds: Double
@@ -66,7 +66,7 @@ package struct ServerMemory: Sendable {
     /// `infinity` without a limit.
     package var outputBufferLimit: Double
 
-    /// The buffers of client connections: those used within 2 s are in full size.
+    /// The buffers of client connections: those used in the last 2 s have their full size.
     package var clients: Double {
         let active = 1 - exp(-requestsPerConnection * Self.idleAfter)
         return connections * (active * Self.activeConnection + (1 - active) * Self.idleConnection)
@@ -85,7 +85,7 @@ package struct ServerMemory: Sendable {
     /// The replication stream that accumulates during a full resync.
     package var resyncBuffer: Double { streamPerSecond * resync.seconds }
 
-    /// The stack of every state, the steady state first.
+    /// The memory breakdown for each state, starting with the steady state.
     package var stacks: [MemoryStack] { MemoryState.allCases.map(stack) }
 
     /// The same server, if forks and full resyncs take `factor` times as long.
@@ -117,7 +117,7 @@ package struct ServerMemory: Sendable {
         return MemoryStack(state: state, parts: parts)
     }
 
-    /// The cost of a child that lives while the server applies the writes of this many seconds.
+    /// The memory cost of a fork during which the server applies `seconds` worth of writes.
     private func fork(withWritesOf seconds: Double) -> Parts {
         let copied = copyOnWrite.duplicated(keys: keys, writes: writesPerSecond * seconds, fragmentation: fragmentation)
         return [("copy on write", copied), ("the child's page tables", CopyOnWrite.pageTables(resident: heap))]
@@ -130,7 +130,7 @@ package struct ServerMemory: Sendable {
         fork(withWritesOf: resync.childSeconds) + [("replicas' output buffer", max(0, bufferedStream - backlog))]
     }
 
-    /// The larger of a replica's two phases: loading the snapshot, and catching up while its own child lives.
+    /// The larger of a replica's two phases: loading the snapshot, and catching up while its own child is running.
     private var receivingResync: Parts {
         let buffered = resync.buffersOnReplica ? bufferedStream : 0
         let old = resync.keepsOldDataset ? (keyspace.total + slotTables) * fragmentation : 0

@@ -14,9 +14,9 @@ package struct StorageLayout: Sendable, Equatable {
         case buckets
     }
 
-    /// Where the name of a key is.
+    /// Where a key's name is stored.
     package enum Names: Sendable, Equatable {
-        /// In a string of its own.
+        /// In a separately allocated string.
         case apart
         /// At the end of its dictionary entry (Valkey 8.0, dict.c, dictEntryEmbedded).
         case inEntry
@@ -30,7 +30,7 @@ package struct StorageLayout: Sendable, Equatable {
     package private(set) var hashes = Table.entries
     package private(set) var sets = Table.entries
     package private(set) var sortedSets = Table.entries
-    /// An entry of the keyspace's dictionary: two more pointers make a list of the slot's keys (7.0, cluster.h,
+    /// The size of a keyspace dictionary entry. Two extra pointers link the keys of a slot (7.0, cluster.h,
     /// clusterDictEntryMetadata).
     package private(set) var entry = 40.0
     /// Before 7.0 the names are also stored in a radix tree, by slot (cluster.c, slotToKeyUpdateKey).
@@ -40,17 +40,17 @@ package struct StorageLayout: Sendable, Equatable {
     /// The size of the hash table structure: for sets and sorted sets, and for hashes.
     package private(set) var dictionary = 56.0
     package private(set) var hashDictionary = 56.0
-    /// Header and end mark of small values in one piece (listpack.c; before 7.0 ziplist.c).
+    /// The header and terminator of a compactly encoded value (listpack.c; before 7.0 ziplist.c).
     package private(set) var frame = 7.0
-    /// Small sets are kept in one piece too, and small lists without a quicklist around it.
+    /// Small sets use a listpack too, and small lists use a bare listpack without a quicklist.
     package private(set) var packsAll = false
-    /// A hash's field and value are one allocation of 128 bytes at most (entry.c, EMBED_VALUE_MAX_ALLOC_SIZE).
+    /// A hash's field and value share one allocation of up to 128 bytes (entry.c, EMBED_VALUE_MAX_ALLOC_SIZE).
     package private(set) var joinsFields = false
     /// Bytes before a sorted set's element if it is embedded in its skip list node; nil if it is allocated separately.
     package private(set) var elementMark: Double?
     package private(set) var quicklist = 40.0
     package private(set) var quicklistNode = 40.0
-    /// `used_memory_startup` in a cluster. Measured: it is tables, shared objects and the commands.
+    /// `used_memory_startup` in cluster mode, as measured: tables, shared objects and the command table.
     package private(set) var empty = 1_600_200.0
 
     package struct Slot: Sendable, Equatable {
@@ -82,7 +82,7 @@ package struct StorageLayout: Sendable, Equatable {
         if since(8, 0) { slot?.keys += Self.keySizes }
         if since(8, 2) { (names, keyspace) = (.inObject(room: 64, overPointer: false), .keys) }
         if since(8, 4) {
-            // Memory, time and traffic of the slot; memory of each value.
+            // Per-slot memory, CPU and network statistics, and a memory counter in each value.
             slot?.keys += 4 * 8
             (hashDictionary, dictionary, quicklist) = (64, 64, 48)
         }

@@ -13,7 +13,7 @@ package struct TableMemory: Sendable {
         self.entry = entry.map(allocator.usable) ?? 0
     }
 
-    /// Elements for which a table has room in each bucket before it doubles.
+    /// The number of elements per bucket at which a table doubles.
     private var perBucket: Double { kind == .buckets ? 7 : 1 }
     private var leastBuckets: Double { kind == .buckets ? 1 : 4 }
 
@@ -53,7 +53,7 @@ package struct TableMemory: Sendable {
         return sum
     }
 
-    // MARK: A table for each slot
+    // MARK: Per-slot tables
 
     /// Bytes of the tables of `slots` slots, with keys spread by hash. Each table doubles when its own slot is full,
     /// not all at once.
@@ -66,7 +66,7 @@ package struct TableMemory: Sendable {
             let capacity = buckets * perBucket
             let upTo = Self.share(upTo: capacity, mean: mean)
             if upTo - below > 1e-9 {
-                // The mean of the slots whose tables have this size.
+                // The expected key count from slots whose tables have this size.
                 let count =
                     mean * (Self.share(upTo: capacity - 1, mean: mean) - Self.share(upTo: smaller - 1, mean: mean))
                 sum += (upTo - below) * bytes(of: count / (upTo - below), buckets: buckets)
@@ -76,7 +76,7 @@ package struct TableMemory: Sendable {
         }
     }
 
-    /// The share of slots with no more than `count` keys where all have `mean` on average (Poisson's distribution).
+    /// The fraction of slots with at most `count` keys, given `mean` keys per slot (the Poisson CDF).
     private static func share(upTo count: Double, mean: Double) -> Double {
         guard count >= 0 else { return 0 }
         // Above this mean the normal approximation is accurate enough.

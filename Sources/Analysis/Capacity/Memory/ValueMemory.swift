@@ -4,7 +4,7 @@ package import SystemModel
 /// Bytes of values in the encodings that the server chooses (object.c, t_hash.c, t_zset.c, t_set.c, t_list.c,
 /// quicklist.c).
 ///
-/// Texts are taken as texts: numbers, which Redis packs tighter, are over-estimated.
+/// All elements are treated as strings. Redis encodes integers more compactly, so their size is overestimated.
 package struct ValueMemory: Sendable {
     package let allocator: Allocator
     package let layout: StorageLayout
@@ -19,7 +19,7 @@ package struct ValueMemory: Sendable {
 
     var keys: KeyMemory { KeyMemory(layout: layout, allocator: allocator) }
 
-    /// Mean bytes of a key with a value of that class, over both sizes, without the keyspace's table.
+    /// Mean bytes of a key in this value class, over all name and value sizes, excluding the keyspace table.
     func bytes(_ value: Demand.ValueClass, names: [Double], expires: Bool) -> Double {
         let keys = keys
         guard value.kind == .string else {
@@ -64,7 +64,8 @@ package struct ValueMemory: Sendable {
             else: table(layout.hashes, layout.hashDictionary, value.elements, element: element))
     }
 
-    /// A field with its value: a longer value is apart, and the field has a longer header then (entry.c, entryReqSize).
+    /// Bytes of a hash field and its value. A long value is allocated separately, and the field then has a larger
+    /// header (entry.c, entryReqSize).
     private func joined(field: Double, value: Double) -> Double {
         let together = Allocator.text(field) + 3 + value + 1
         if together <= 128 { return allocator.usable(together) }
@@ -82,7 +83,7 @@ package struct ValueMemory: Sendable {
     }
 
     private func sortedSet(_ value: Demand.ValueClass) -> Double {
-        // A skip list beside the table (server.h): 32 levels in its head, and 4/3 of 16 bytes in a node on average.
+        // The skip list (server.h): its head has 32 levels, and a node has 4/3 levels of 16 bytes on average.
         let fixed = layout.elementMark == nil ? 24.0 : 16.0
         var (element, share) = (0.0, 0.75)
         for level in 1...8 {
@@ -104,7 +105,7 @@ package struct ValueMemory: Sendable {
             else: head + table(layout.sortedSets, layout.dictionary, value.elements, element: element))
     }
 
-    /// A quicklist of pieces of 8 KiB at most (`list-max-listpack-size -2`).
+    /// A quicklist of listpacks of up to 8 KiB (`list-max-listpack-size -2`).
     private func list(_ value: Demand.ValueClass) -> Double {
         let element = value.size.mean(of: Self.listpackEntry)
         let capacity = max(1, ((8192 - layout.frame) / element).rounded(.down))
@@ -126,10 +127,10 @@ package struct ValueMemory: Sendable {
 
     // MARK: Listpacks
 
-    /// A score as text, such as 1763848000.
+    /// The length of a score as a string, such as 1763848000.
     private static let scoreLength = 10.0
 
-    /// An element of a listpack: its encoding, its bytes, its length once more for reading backwards.
+    /// Bytes of a listpack entry: the encoding, the data, and the length field for backward traversal.
     static func listpackEntry(_ length: Double) -> Double {
         let encoding: Double = length < 64 ? 1 : length < 4096 ? 2 : 5
         let body = encoding + length

@@ -1,9 +1,9 @@
 import Glibc
 package import SystemModel
 
-/// The sizes that one server needs for a workload, with a margin and rounded up. Bytes and cores.
+/// The sizes that one server needs for a workload, with a margin and rounded up, in bytes and cores.
 ///
-/// They hold for every server, because any replica may become the master of the busiest shard.
+/// They apply to every server, because any replica may become the master of the busiest shard.
 package struct ServerSizes: Sendable, Equatable {
     /// The peak memory use.
     package let memoryRequest: Double
@@ -20,7 +20,7 @@ package struct ServerSizes: Sendable, Equatable {
     /// The state in which memory peaks.
     package let peak: MemoryState
 
-    /// The backlog lets a replica continue after this many seconds, the default of `repl-timeout`.
+    /// The backlog allows a partial resync after a disconnection of this many seconds, the default `repl-timeout`.
     package static let backlogSeconds = 60.0
     /// Memory is sized for this multiple of the workload.
     private static let memoryMargin = 1.05
@@ -28,9 +28,9 @@ package struct ServerSizes: Sendable, Equatable {
     /// Probes, hooks and the container runtime count against the limit too.
     private static let smallestLimit = 64 * 0x1p20
 
-    /// Forks and full resyncs may take this many times as long as forecast. A stated speed halves if the child shares
-    /// a core. The default speed is for a whole core, but a busy worker gives a pod only its CPU request, which may be
-    /// as low as 100m.
+    /// Forks and full resyncs may take this many times as long as forecast. A configured speed halves if the child
+    /// shares a core. The default speed is for a whole core, but a busy worker gives a pod only its CPU request, which
+    /// may be as low as 100m.
     private static func slowdown(_ server: Demand.Server) -> Double {
         server.snapshotRate == Demand.Server().snapshotRate ? 10 : 2
     }

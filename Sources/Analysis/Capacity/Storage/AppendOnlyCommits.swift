@@ -18,11 +18,11 @@ package enum AppendOnlyCommits {
     /// Under `everysec`, with evenly spaced writes: each second with a write has one commit.
     package static func everySecond(evenly writes: Double) -> Double { min(1, writes) }
 
-    /// Under `always`: a turn of the loop waits for the commit of its own writes, and what comes meanwhile shares the
-    /// next one.
+    /// Under `always`: an event loop iteration waits for the commit of its own writes, and writes that arrive
+    /// meanwhile share the next commit.
     ///
     /// - Parameters:
-    ///   - groups: arrivals per second that hold a write; those of a pipeline come together.
+    ///   - groups: arrivals per second that contain a write; a pipeline counts as one arrival.
     ///   - seconds: how long a commit takes.
     package static func always(groups: Double, seconds: Double) -> Double {
         groups > 0 ? 1 / (seconds + exp(-groups * seconds) / groups) : 0

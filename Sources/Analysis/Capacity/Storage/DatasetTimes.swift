@@ -2,14 +2,14 @@ package import DiscreteEvent
 package import RedisCluster
 package import SystemModel
 
-/// How long servers take to load or copy a dataset, for the average shard of a demand.
+/// How long servers take to load or copy a dataset, for the average shard of a workload.
 package struct DatasetTimes: Sendable, Equatable {
-    /// Reading it at a start: the AOF if there is one, else the last snapshot, and nothing if there is neither
-    /// (server.c, loadDataFromDisk). An AOF is anywhere between two rewrites.
+    /// The load time at startup: from the AOF if there is one, otherwise from the last snapshot, if any (server.c,
+    /// loadDataFromDisk). The AOF may be at any point between two rewrites.
     package let loading: Distribution
-    /// A full copy for a replica.
+    /// The duration of a full resync.
     package let fullCopy: Distribution
-    /// Freeing what a replica had before a copy.
+    /// The time for a replica to flush its old dataset in a full resync.
     package let emptying: Distribution
 
     /// Upper bound for any wait, ns: one day, as in environment files.
@@ -17,7 +17,7 @@ package struct DatasetTimes: Sendable, Equatable {
 
     /// - Parameters:
     ///   - freeing: the time to free one key, ns.
-    ///   - cores: the limit of the servers' containers; nil for none.
+    ///   - cores: the CPU limit of the servers' containers; nil for none.
     package init(
         _ demand: Demand, masters: Int, conf: RedisConf, directives: SizingDirectives, freeing: Double = 0,
         cores: Double? = nil
@@ -37,15 +37,15 @@ package struct DatasetTimes: Sendable, Equatable {
         fullCopy = .constant(min(Self.fullCopySeconds(of: snapshot, demand) * 1e9, Self.longest))
     }
 
-    /// A child writes the snapshot while it travels, and the replica loads it then (replication.c).
+    /// The snapshot is transferred while the child writes it, and then the replica loads it (replication.c).
     static func fullCopySeconds(of snapshot: Double, _ demand: Demand) -> Double {
         snapshot / min(demand.server.snapshotRate, demand.hardware.workerBandwidth) + snapshot / demand.server.loadRate
     }
 }
 
 extension Demand {
-    /// Reading a dataset is one thread's work, and so is writing it: with less than a core each period's quota is used
-    /// up before the period is over, and for the rest of it nothing is done (see `ProcessorQuota`).
+    /// Loading and saving a dataset are single-threaded. With a CPU limit below one core, the thread uses up its quota
+    /// early in each period and is throttled for the remainder (see `ProcessorQuota`).
     func throttled(to cores: Double?) -> Demand {
         let share = min(1, cores ?? 1)
         guard share > 0, share < 1 else { return self }

@@ -5,27 +5,28 @@ package import SystemModel
 package struct FileUse: Sendable, Equatable {
     /// A snapshot of the dataset, and the AOF's base after a rewrite.
     package let snapshot: Double
-    /// The AOF when its rewrite begins: its largest at rest; infinite if it is never rewritten.
+    /// The size at which an AOF rewrite starts; infinite if the AOF is never rewritten.
     package let largestAppendOnly: Double
     /// The snapshot file kept next to the AOF.
     package let kept: Double
-    /// While the AOF is rewritten: old base and increments, new base, what is written meanwhile.
+    /// The peak during an AOF rewrite: the old base and incremental files, the new base, and concurrent writes.
     package let rewritePeak: Double
-    /// While a snapshot is written or, on a replica, received: the old one and the new.
+    /// The peak while a snapshot is written, or received by a replica: the old and the new file coexist.
     package let snapshotPeak: Double
     /// Bytes of the AOF per second.
     package let growth: Double
     /// 0 if nothing is rewritten.
     package let rewritesPerDay: Double
     package let snapshotsPerDay: Double
-    /// Bytes per second to the storage on average, rewrites and snapshots counted in.
+    /// The average bytes per second written to storage, including rewrites and snapshots.
     package let written: Double
 
     package var peak: Double { max(rewritePeak, snapshotPeak) }
 
     /// - Parameters:
-    ///   - stream: bytes of writes per second; writes: their number.
-    ///   - receivesCopies: replicas get full copies as a file, and keep it.
+    ///   - stream: bytes written per second.
+    ///   - writes: writes per second.
+    ///   - receivesCopies: whether replicas store the snapshot of a full resync as a file and keep it.
     package init(
         snapshot: Double, stream: Double, writes: Double, conf: RedisConf, directives: SizingDirectives,
         childSeconds: Double, receivesCopies: Bool

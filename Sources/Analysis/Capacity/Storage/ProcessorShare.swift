@@ -5,10 +5,10 @@ package import SystemModel
 /// A worker whose pods want more CPU than it has, as seen by one always-busy thread: a server that loads its dataset,
 /// or a child that writes one.
 ///
-/// On a saturated machine each busy cgroup gets a share proportional to its weight, plus what the others leave unused
+/// On a saturated worker, each busy cgroup gets CPU in proportion to its weight, plus any that the others leave unused
 /// (kernel/sched/fair.c, calc_group_shares).
 struct CrowdedWorker {
-    /// All that pods can request, in thousandths of a core.
+    /// The allocatable CPU, in millicores.
     let allocatableMilli: Int
     let version: KubernetesVersion
     /// The total request of its pods.
@@ -43,11 +43,11 @@ struct CrowdedWorker {
         if left > 0 { add(request: left, .burstable) }
     }
 
-    /// The part of a core that the thread gets.
+    /// The fraction of a core that the thread gets.
     ///
     /// - Parameters:
-    ///   - pod: its pod, which is among those of the worker.
-    ///   - busy: how much of the processors the other pods want, 0 ... 1.
+    ///   - pod: the thread's pod, which must already be on this worker.
+    ///   - busy: the fraction of the CPU that the other pods try to use, 0 ... 1.
     func share(of pod: PodSpec, busy: Double) -> Double {
         let weight = Double(version.processorWeight(ofRequest: pod.requests(version).cpuMilli))
         let ofBurstable = burstable.weight > 0 ? version.processorWeight(ofRequest: burstable.requested) : 0
@@ -65,9 +65,9 @@ struct CrowdedWorker {
 }
 
 extension KubernetesDeployment {
-    /// The share of a core that the worst-off server gets while it is busy.
+    /// The fraction of a core that the most starved server gets while it is busy.
     ///
-    /// - Parameter busy: how much of the workers' processors the other pods want, 0 ... 1.
+    /// - Parameter busy: the fraction of the workers' CPU that the other pods try to use, 0 ... 1.
     package func coreShare(besideBusy busy: Double) -> Double {
         guard busy > 0 else { return 1 }
         guard let places = usualPlaces else {
@@ -96,7 +96,7 @@ extension KubernetesDeployment {
     /// The value of pods × pods × nodes above which computing a placement takes too long.
     private static let mostWork = 2_000_000
 
-    /// The node of each pod: as the model pins it, else the scheduler's first placement, since identical workers are
+    /// The worker of each pod: from the model, or else the scheduler's first placement, since identical workers are
     /// equally crowded. Nil if that would take too long; the servers are then assumed to be spread evenly.
     fileprivate var usualPlaces: [String?]? {
         if let placement { return placement }
@@ -121,7 +121,7 @@ extension KubernetesDeployment {
         return workers
     }
 
-    /// No worker's pods request more than it has.
+    /// Whether the CPU requests on every worker fit its allocatable CPU.
     fileprivate var hasRoom: Bool {
         workers(with: usualPlaces ?? []).values.allSatisfy { $0.requested <= $0.allocatableMilli }
     }
@@ -135,16 +135,16 @@ package struct ProcessorRise: Sendable {
     package private(set) var limit: Change?
     package private(set) var request: Change?
     package private(set) var deployment: KubernetesDeployment
-    /// The part of a core that a server has then.
+    /// The fraction of a core that a server gets after the change.
     package private(set) var cores: Double
 
     private static let core = 1000
     /// Requests are tried in round steps.
     private static let step = 100
 
-    /// Nil if a server has a core already, or nothing gives it more.
+    /// Nil if a server already gets a full core, or if no change would give it more CPU.
     ///
-    /// - Parameter busy: how much of the workers' processors the other pods want, 0 ... 1.
+    /// - Parameter busy: the fraction of the workers' CPU that the other pods try to use, 0 ... 1.
     package init?(_ deployment: KubernetesDeployment, besideBusy busy: Double) {
         self.deployment = deployment
         // The placement is computed once: the pods stay where they are.
@@ -176,7 +176,7 @@ package struct ProcessorRise: Sendable {
 }
 
 extension KubernetesDeployment {
-    /// The part of a core that a server has while it loads: by its limit, and beside busy pods.
+    /// The fraction of a core that a server gets while loading, given its CPU limit and its busy neighbours.
     package func cores(besideBusy busy: Double) -> Double {
         min(coreLimit ?? 1, coreShare(besideBusy: busy))
     }

@@ -1,8 +1,8 @@
 package import SystemModel
 
-/// Bytes of a key in a snapshot, and in the AOF's base, which is one (rdb.c).
+/// Bytes of a key in a snapshot, or in an AOF base file, which has the same format (rdb.c).
 package enum SnapshotBytes {
-    /// Mean over a demand's keys.
+    /// The mean over all keys of a workload.
     package static func perKey(_ demand: Demand) -> Double {
         if let measured = demand.server.snapshotPerKey { return measured }
         let key = demand.keySize.mean(of: text)
@@ -27,6 +27,6 @@ package enum SnapshotBytes {
 
     package static func text(_ bytes: Double) -> Double { length(bytes) + bytes }
 
-    /// Lengths below 64 take a byte, below 16384 two, others five.
+    /// A length is encoded in 1 byte below 64, in 2 bytes below 16384, and in 5 bytes otherwise.
     private static func length(_ value: Double) -> Double { value < 64 ? 1 : value < 16_384 ? 2 : 5 }
 }
