@@ -65,7 +65,7 @@ extension CapacityModel {
         limits += worst(
             uses.map { use in
                 LimitUse(
-                    name: "cpu.thread", subject: "one thread of \(use.server.name)",
+                    name: "cpu.thread", subject: "main thread of \(use.server.name)",
                     consequence: "the request queue keeps growing", kind: .hard, unit: .share, use: use.thread,
                     capacity: min(1, site.coreShare))
             })
@@ -86,8 +86,8 @@ extension CapacityModel {
                 let capacity = min(hard, soft) + (isShared ? hard : 0)
                 guard capacity.isFinite else { return nil }
                 return LimitUse(
-                    name: "resync.buffer", subject: "output buffer of \(use.server.name) for a replica's full copy",
-                    consequence: "the full sync aborts and restarts in an endless loop", kind: .hard, unit: .bytes,
+                    name: "resync.buffer", subject: "output buffer of \(use.server.name) during a full resync",
+                    consequence: "the full resync aborts and restarts in an endless loop", kind: .hard, unit: .bytes,
                     use: use.memory.resyncBuffer, capacity: capacity)
             })
     }
@@ -101,12 +101,12 @@ extension CapacityModel {
         let servers = site.isBare ? "processes" : "pods"
         for (worker, load) in zip(site.workers, situations(amounts, now, without: [])) where load.pods > 0 {
             memory += memoryLimit(
-                "memory.worker", worker, load.largest, "memory of \(worker.name), all its \(servers) at their largest")
+                "memory.worker", worker, load.largest, "memory of \(worker.name), with all its \(servers) at peak")
             if let limit = worker.cores {
                 // One child that writes a snapshot takes a core of its own.
                 cores.append(
                     LimitUse(
-                        name: "cpu.worker", subject: "cores of \(worker.name), one child writing",
+                        name: "cpu.worker", subject: "CPU of \(worker.name) during one snapshot or AOF rewrite",
                         consequence: "servers wait for a core", kind: .hard, unit: .share, use: load.threads + 1,
                         capacity: limit))
             }
@@ -125,7 +125,7 @@ extension CapacityModel {
                 memory += memoryLimit(
                     "memory.workerLost", worker, load.largestWithAll,
                     load.largestWithAll > load.largest
-                        ? "memory of \(worker.name) with the pods of the lost \(name)"
+                        ? "memory of \(worker.name) with the pods from \(name) after its loss"
                         : "memory of \(worker.name) with \(name) lost")
                 wire.append(wireLimit("network.workerLost", "network of \(worker.name) with \(name) lost", load))
             }
@@ -148,7 +148,7 @@ extension CapacityModel {
 
     private func wireLimit(_ name: String, _ subject: String, _ load: CapacityPlan.WorkerUse.Situation) -> LimitUse {
         LimitUse(
-            name: name, subject: subject, consequence: "answers and replication lag behind", kind: .hard,
+            name: name, subject: subject, consequence: "replies and replication are delayed", kind: .hard,
             unit: .bytesPerSecond, use: max(load.sent, load.received), capacity: demand.hardware.workerBandwidth)
     }
 
@@ -162,7 +162,7 @@ extension CapacityModel {
                 guard let disk = worker.diskBytes else { return nil }
                 let files = uses.filter { $0.server.worker == index }.reduce(0) { $0 + $1.files.peak }
                 return LimitUse(
-                    name: "storage.disk", subject: "disk of \(worker.name), all its servers' files at their largest",
+                    name: "storage.disk", subject: "disk of \(worker.name), with all its servers' files at peak",
                     consequence: withoutRoom, kind: .hard, unit: .bytes, use: files,
                     capacity: max(1, disk))
             })
@@ -187,7 +187,7 @@ extension CapacityModel {
                     name: "storage.volume",
                     subject: "volume of \(use.server.name) (\(model.conf.appendOnly ? "AOF rewrite" : "snapshot"))",
                     consequence: site.onNFS
-                        ? "nothing stops it on NFS, and the export's own disk fills" : withoutRoom,
+                        ? "the export's disk fills up, because NFS does not enforce the size" : withoutRoom,
                     kind: site.onNFS ? .agreed : .hard, unit: .bytes, use: use.files.peak, capacity: volume)
             })
     }
@@ -199,15 +199,15 @@ extension CapacityModel {
         var limits = [
             LimitUse(
                 name: "storage.bandwidth", subject: "network link of the NFS server, all servers together",
-                consequence: "every server's files wait", kind: .hard, unit: .bytesPerSecond, use: written,
+                consequence: "disk I/O slows down on every server", kind: .hard, unit: .bytesPerSecond, use: written,
                 capacity: min(demand.hardware.storageBandwidth, 1e9 / SharedStorage.nanosecondsPerByte))
         ]
         // With `always`, waiting writes share a commit. That raises latency instead, which the simulation finds.
         if environment.export == .sync, model.conf.appendOnly, model.conf.appendFsync == .everysec {
             limits.append(
                 LimitUse(
-                    name: "storage.commits", subject: "time of the NFS server's disk for commits",
-                    consequence: "fsyncs take longer than two seconds and servers freeze", kind: .hard, unit: .share,
+                    name: "storage.commits", subject: "commit capacity of the NFS server's disk",
+                    consequence: "fsyncs take longer than 2 s and servers freeze", kind: .hard, unit: .share,
                     use: commitsPerSecond(uses) * environment.commit.mean / 1e9, capacity: 1))
         }
         return limits

@@ -82,8 +82,8 @@ package struct CapacityPlan: Sendable {
         let percent = expected.quantile * 100
         let name = percent == percent.rounded() ? "p\(Int(percent))" : "p\(percent)"
         return LimitUse(
-            name: "expectation.latency", subject: "answers of the busiest master within the expectation (\(name))",
-            consequence: "latency exceeds the expectation, or requests time out", kind: .hard, unit: .seconds,
+            name: "expectation.latency", subject: "latency target of the busiest master (\(name))",
+            consequence: "latency exceeds the target, or requests time out", kind: .hard, unit: .seconds,
             use: answers.expected.value / 1e9, capacity: expected.latency)
     }
 }

@@ -23,7 +23,7 @@ struct CapacityHeadline {
             let more = reached.count > 1 ? " In all, \(reached.count) limits are reached." : ""
             return "DOES NOT FIT\(first.isExceeded ? "" : " \(period)"): \(sentence(first))\(more)"
         }
-        if !unknown.isEmpty { return "NOT KNOWN whether it fits: \(missing)." + firstLimit }
+        if !unknown.isEmpty { return "UNKNOWN whether it fits: \(missing)." + firstLimit }
         if let first = reached.first { return "AT RISK\(months > 0 ? " within \(span)" : ""): \(sentence(first))" }
         return "FITS \(period)." + firstLimit
     }
@@ -56,7 +56,7 @@ struct CapacityHeadline {
         let what = Phrase.list(unknown.map(\.rawValue))
         guard plan.model.site.isBare else {
             return "the files don't say how much \(what) the workers have, and the pods request less than they need "
-                + "(kubectl get nodes -o yaml > nodes.yaml, and name that file too)"
+                + "(kubectl get nodes -o yaml > nodes.yaml, and pass that file too)"
         }
         let host = plan.model.site.workers.first?.name ?? "host"
         return "the files don't say how much \(what) the hosts have (in environment.yaml, hosts: "
@@ -71,7 +71,7 @@ struct CapacityHeadline {
         let guesses = [
             isGuess ? "\(Phrase.amount(demand.keys.value)) keys" : nil, values?.value,
             demand.writes.value == 0 ? "no writes" : nil,
-            months > 0 && !statesGrowth ? "no growth (--set demand.growth=5%/month states one)" : nil,
+            months > 0 && !statesGrowth ? "no growth (set it with --set demand.growth=5%/month)" : nil,
         ].compactMap(\.self)
         return guesses.isEmpty ? "" : " Assumed: \(guesses.joined(separator: "; "))."
     }

@@ -66,8 +66,8 @@ struct CapacityReport {
             "capacity", arguments: arguments, inputs: inputs, settings: overrides, assumptions: assumptions,
             notModelled: notModelled,
             evidence: [
-                "Formulas of memory, files, the cluster bus and commits were held against \(checks.server); their "
-                    + "errors stand with them."
+                "The formulas for memory, files, the cluster bus and commits were validated against "
+                    + "\(checks.server). Each is listed with its error."
             ])
         envelope.tell(of: loaded, arguments)
         return envelope

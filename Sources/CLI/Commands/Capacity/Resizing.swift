@@ -33,7 +33,7 @@ struct Resizing {
         "\(row.name) \(KubernetesUnits.text(row.needed, row.unit))"
     }
 
-    var title: String { "Larger sizes: " + Phrase.list(rows.map(Self.words)) }
+    var title: String { "Increase sizes: " + Phrase.list(rows.map(Self.words)) }
 
     /// The servers get the directives last, once their containers have room for them.
     var proposal: Proposal {
@@ -89,9 +89,9 @@ struct Resizing {
                 + "which needs a StorageClass with allowVolumeExpansion"
         }
         let texts = [
-            machines.isEmpty ? nil : "provide this for the servers: \(Phrase.list(machines.map(Self.words)))", volume,
+            machines.isEmpty ? nil : "provision for the servers: \(Phrase.list(machines.map(Self.words)))", volume,
             text(.shards).map {
-                "add servers and move slots until there are \($0) shards; the other sizes assume that"
+                "add servers and move slots until there are \($0) shards; the other sizes assume this shard count"
             },
         ]
         return texts.compactMap(\.self).map { Step.manual($0) }

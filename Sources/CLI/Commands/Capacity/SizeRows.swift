@@ -79,7 +79,7 @@ struct SizeRows {
         case .workerMemory where isBare: crowd
         case .workerMemory where model.site.servers.contains(where: \.refuges.isEmpty):
             "\(crowd); lost pods may stay Pending"
-        case .workerMemory: "\(crowd), also with a worker lost"
+        case .workerMemory: "\(crowd), even with one worker lost"
         case .workerCores: "\(crowd) and a snapshot"
         case .workerDisk: crowd
         }
