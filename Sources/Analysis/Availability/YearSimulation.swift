@@ -136,7 +136,7 @@ final class YearSimulation {
         }
     }
 
-    // MARK: The accounts
+    // MARK: Accounting
 
     var isDown: Bool { outage != nil }
 

@@ -13,11 +13,11 @@ struct AvailabilityCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "availability",
         abstract:
-            "Forecast a year: how long one failure would be fatal, the downtime by cause, and the chance of an SLO.",
+            "Forecast a year: exposure to fatal failures, downtime by cause, and the chance of meeting an SLO.",
         discussion: """
             Only masters vote, and nothing moves a master back after a failover, so a cluster that is safe today rarely
             stays safe. This command simulates years of failures, worker upgrades and rolling restarts.
-            Rates have published defaults; set your own under environment.rates, or use those that watch has counted.
+            Rates have published defaults; set your own under environment.rates, or use the counts from rehearse watch.
 
               rehearse availability my.yaml --slo 99.95%
               rehearse availability my.yaml --set environment.rates.workerUpgrade=1/month
@@ -36,7 +36,7 @@ struct AvailabilityCommand: ParsableCommand {
         help: ArgumentHelp("Years to simulate, 10 to 1000000. The default is up to 5000, fewer for large clusters."))
     var years: Int?
 
-    @Flag(help: "Skip the fixes.")
+    @Flag(help: "Don't simulate fixes.")
     var noAdvice = false
 
     @OptionGroup var patch: PatchOptions
@@ -47,10 +47,10 @@ struct AvailabilityCommand: ParsableCommand {
                 "--slo \(PrintableText.line(of: slo)): \(AvailabilityTarget.expectation), as in 99.95%")
         }
         if let years, !(10...1_000_000).contains(years) {
-            throw ValidationError("--years \(years) is not in 10...1000000")
+            throw ValidationError("--years \(years) must be between 10 and 1000000")
         }
         try gate.validate(options.output.output.format)
-        if noAdvice, patch.folder != nil { throw ValidationError("--patch writes the advice: leave out --no-advice") }
+        if noAdvice, patch.folder != nil { throw ValidationError("--patch needs the fixes: remove --no-advice") }
     }
 
     func run() throws {
@@ -60,7 +60,7 @@ struct AvailabilityCommand: ParsableCommand {
         let state = ClusterState(try gate.withCountedRates(loaded.modelWithWorkload), isStrict: gate.strict)
         guard state.hasYear else {
             Console.error(
-                "no forecast for a year: \(AvailabilityGate.obstacle(state)). Run rehearse CLUSTER for the repair.")
+                "no forecast for a year: \(AvailabilityGate.obstacle(state)). Run rehearse CLUSTER to see the fix.")
             if options.output.output.format == .junit { writeFailure(of: state) }
             throw ExitCode(conditions.isEmpty ? ExpectationStatus.undecided : ExpectationStatus.missed)
         }
@@ -70,7 +70,7 @@ struct AvailabilityCommand: ParsableCommand {
             try? self.report(loaded, Assessment(state, effort), conditions, options)
         }
         guard let report else {
-            Console.error("interrupted before the year was known")
+            Console.error("interrupted before the forecast was complete")
             throw ExitCode(Interruption.exitStatus)
         }
         var result = report.result

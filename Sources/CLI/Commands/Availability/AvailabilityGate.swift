@@ -39,9 +39,10 @@ struct AvailabilityGate {
         case .dependsOnZones: undecided([evidence.gap(.zones)])
         case .dependsOnRates(let cause):
             let setting = "--set environment.rates.\(cause.rawValue)=N/year"
-            undecided([EvidenceGap(id: "rates", text: "your own rates, above all \(cause.rawValue)", command: setting)])
+            undecided([EvidenceGap(id: "rates", text: "your own rates, especially \(cause.rawValue)", command: setting)]
+            )
         case .tooClose:
-            let text = "on which side of the target the mean is"
+            let text = "whether the mean is above or below the target"
             undecided([
                 EvidenceGap(id: "moreYears", text: text, command: "rehearse availability CLUSTER --years 100000")
             ])

@@ -1,6 +1,6 @@
 /// An availability objective as users write it.
 enum AvailabilityTarget {
-    static let expectation = "a percentage from 50% to just below 100% is needed"
+    static let expectation = "expected a percentage of at least 50% and below 100%"
 
     /// `99.95%`, `99,95 %`, `99.95` or `0.9995`.
     static func fraction(_ text: String) -> Double? {

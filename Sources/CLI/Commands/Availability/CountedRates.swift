@@ -13,8 +13,8 @@ extension EventCounts {
         _ = FileManager.default.fileExists(atPath: path, isDirectory: &isFolder)
         let file = isFolder.boolValue ? "\(path)/\(Self.fileName)" : path
         func refusal(_ why: String) -> ModelError {
-            let instead = "name the folder in which rehearse watch keeps its recordings, or its \(Self.fileName)"
-            return ModelError([Diagnostic(at: .start(of: file), "no counts of events", why, instead: instead)])
+            let instead = "pass the recordings folder of rehearse watch, or its \(Self.fileName)"
+            return ModelError([Diagnostic(at: .start(of: file), "no event counts", why, instead: instead)])
         }
         guard let source = try? SourceFile.read(named: file) else { throw refusal("the file can't be read") }
         guard let counts = try? JSONDecoder().decode(EventCounts.self, from: Data(source.text.utf8)),

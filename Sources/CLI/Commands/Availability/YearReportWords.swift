@@ -25,7 +25,7 @@ struct YearReportWords {
                 "The loss of a \(worker) is fatal today, \(isExposed ? "and" : "but")"
             case .fails, .undecided: "Today's state is not fully known. As simulated,"
             }
-        let zone = study.expected.zoneExposure.map { "For a zone it is \(YearWords.percent($0.value))." }
+        let zone = study.expected.zoneExposure.map { "For a zone, that figure is \(YearWords.percent($0.value))." }
         return "\(today) for \(YearWords.percent(exposure)) of the year the loss of one \(worker) would stop writes "
             + "until it is back or an operator acts. "
             + (zone ?? "Zones are unknown, so \(worker)s without one are assumed to share a zone.")
@@ -34,18 +34,18 @@ struct YearReportWords {
     func name(of cause: DowntimeCause) -> String {
         switch cause {
         case .brief(.workerFailure): "\(worker) fails, replicas take over"
-        case .lasting(.workerFailure): "\(worker) fails, and that is fatal"
+        case .lasting(.workerFailure): "\(worker) fails (fatal)"
         case .brief(.zoneFailure): "zone fails, replicas take over"
-        case .lasting(.zoneFailure): "zone fails, and that is fatal"
+        case .lasting(.zoneFailure): "zone fails (fatal)"
         case .brief(.workerUpgrade): "\(worker) is upgraded"
-        case .lasting(.workerUpgrade): "\(worker) is upgraded, no takeover"
+        case .lasting(.workerUpgrade): "\(worker) is upgraded, no failover"
         case .brief(.rollingRestart): "rolling restart"
         case .lasting(.rollingRestart): "rolling restart does not recover"
         case .brief(.serverCrash): "master crashes"
-        case .lasting(.serverCrash): "server crashes, and that is fatal"
+        case .lasting(.serverCrash): "server crashes (fatal)"
         case .brief(.spotInterruption): "spot \(worker) is reclaimed"
-        case .lasting(.spotInterruption): "spot \(worker) is reclaimed, no takeover"
-        case .secondFault: "second fault in a repair or upgrade"
+        case .lasting(.spotInterruption): "spot \(worker) is reclaimed, no failover"
+        case .secondFault: "second fault during a repair or upgrade"
         case .failback: "failback job moves a master"
         }
     }
@@ -88,7 +88,7 @@ struct YearReportWords {
         if study.leavesDamage {
             notes.append(
                 "\(YearWords.count(study.expected.damagingEvents)) events a year lose keys, leave a server outside "
-                    + "the cluster, or never finish. The time to repair that is not counted.")
+                    + "the cluster, or never finish. Their repair time is not counted.")
         }
         if !isKubernetes, !operations.failoverFirst, state.model.rate(of: .workerUpgrade).high > 0 {
             notes.append(
