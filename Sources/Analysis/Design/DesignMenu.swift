@@ -63,7 +63,7 @@ package struct DesignMenu {
             return "a server's thread would be over \(Digits.fixed(SizeBounds.thread * 100, 0)) % busy"
         }
         guard sizes.memoryRequest > SizeBounds.serverMemory else { return nil }
-        return "a server would peak at \(Phrase.bytes(sizes.memoryRequest)), and the most is "
+        return "a server would peak at \(Phrase.bytes(sizes.memoryRequest)), and the maximum is "
             + Phrase.bytes(SizeBounds.serverMemory)
     }
 

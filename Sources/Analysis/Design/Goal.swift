@@ -24,15 +24,15 @@ package struct Goal: Sendable {
         for (kind, place, safety) in losses(of: design) where !safety.isSurvived {
             let (subject, reason): (String, String)
             if place == .zone, layout.zones == 1 {
-                (subject, reason) = ("in 1 zone", "all servers are lost with it")
+                (subject, reason) = ("in 1 zone", "losing that zone loses all servers")
             } else if layout.replicas == 0 {
-                (subject, reason) = ("without replicas", "a lost \(place) takes its shards with it")
+                (subject, reason) = ("without replicas", "losing a \(place) loses its shards")
             } else {
                 let places = place == .zone ? "in \(layout.zones) zones" : "on \(layout.workers) workers"
                 subject = "\(layout.shards) shards \(places)"
                 reason =
                     safety == .losesShard
-                    ? "one \(place) has every server of a shard" : "one \(place) can keep half of the masters"
+                    ? "one \(place) has every server of a shard" : "one \(place) can end up with half of the masters"
             }
             return Rejection(subject, reason, condition: kind.rawValue)
         }

@@ -34,7 +34,7 @@ struct ChartForm: DesignForm {
         guard var release = NewRelease(of: sample) else {
             throw ModelError([
                 Diagnostic(
-                    at: .start(of: chart.chart), "a chart whose keys are not known",
+                    at: .start(of: chart.chart), "unsupported chart",
                     "a design needs Bitnami's redis-cluster or valkey-cluster, or CloudPirates' redis",
                     instead: "leave out --chart to get plain manifests")
             ])
@@ -62,7 +62,9 @@ struct ChartForm: DesignForm {
         // Patches of the chart's objects would not last, so the gate judges the design without them.
         if !changed.patches.isEmpty || !changed.omissions.isEmpty {
             let missing = changed.beyondChart.filter { $0 != "the new objects" } + changed.omissions.map(\.what)
-            deployment.notes = ["The chart has no key for \(Phrase.list(missing)), so the gate ran without that."]
+            deployment.notes = [
+                "The chart has no key for \(Phrase.list(missing)), so the goal was checked without that."
+            ]
         }
         return deployment
     }

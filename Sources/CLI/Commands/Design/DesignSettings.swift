@@ -38,7 +38,8 @@ struct DesignSettings {
             }
             guard let value = Int(text.dropFirst(choice.key.count + 1)), choice.range.contains(value) else {
                 let range = "\(choice.range.lowerBound) to \(choice.range.upperBound)"
-                throw Self.error(at: .option(text), "a whole number from \(range) is needed", instead: "write one")
+                throw Self.error(
+                    at: .option(text), "expected a whole number from \(range)", instead: "use a value in that range")
             }
             fixed[keyPath: choice.field] = value
         }
@@ -52,7 +53,7 @@ struct DesignSettings {
             throw ModelError([
                 Diagnostic(
                     at: .start(of: "--goal"), "no workload", "a new cluster is sized for its keys and writes",
-                    instead: "add --set demand.keys=40M --set demand.writes=20k, or name a file with --demand")
+                    instead: "add --set demand.keys=40M --set demand.writes=20k, or pass a file with --demand")
             ])
         }
         let menu = Self.choices.map(\.key).joined(separator: ", ")
@@ -61,15 +62,15 @@ struct DesignSettings {
                 // The option may hold a password, so it is not repeated.
                 throw Self.error(
                     at: .start(of: "--set \(name)"), "the design sets \(name) itself",
-                    instead: "edit the written files, and run their gate again")
+                    instead: "edit the generated files, then check them again with --policy")
             }
             if value.contains(where: \.isNewline) {
-                throw Self.error(at: place, "a directive has one line", instead: "give each its own --set")
+                throw Self.error(at: place, "a directive must be one line", instead: "use one --set for each")
             }
         }
         for (path, _, place) in inputs.environment {
             if path.first == "cluster" || path.starts(with: ["kubernetes", "placement"]) {
-                throw Self.error(at: place, "the design decides the layout", instead: "fix a choice with \(menu)")
+                throw Self.error(at: place, "the design decides the layout", instead: "constrain it with \(menu)")
             }
             if hasChart, path == ["engine"] {
                 throw Self.error(at: place, "the chart's image decides the engine", instead: "set it with --values")
@@ -99,8 +100,8 @@ struct DesignSettings {
     private static func label(_ text: String, option: String) throws -> String {
         guard text.wholeMatch(of: /[a-z]([-a-z0-9]{0,38}[a-z0-9])?/) != nil else {
             throw ValidationError(
-                "\(option) \(PrintableText.line(of: text)): write a letter, then up to 39 lower-case letters, digits "
-                    + "and hyphens")
+                "\(option) \(PrintableText.line(of: text)): expected a letter followed by up to 39 lower-case "
+                    + "letters, digits and hyphens")
         }
         return text
     }

@@ -75,7 +75,7 @@ struct DesignWriter {
     /// They are in a subfolder, where `kubectl apply -f FOLDER` does not see the Node objects.
     private func plan(_ site: PlannedSite) -> [PatchFolder.File] {
         let set = ClusterState(form.sample.model).kubernetes?.roster.sets.first?.name ?? settings.name
-        let comment = "The planned places and roles. commands.sh brings them about, whichever pod lands where."
+        let comment = "The planned placement and roles. commands.sh assigns the roles wherever the pods land."
         let environment = settings.inputs.environmentText(
             named: settings.name, spec: site.environment(statefulSet: set), comments: [comment])
         return [

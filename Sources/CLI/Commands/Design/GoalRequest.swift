@@ -8,8 +8,9 @@ import Wording
 /// `capacity --goal`: a design for a new cluster, or the smallest change of an existing one.
 struct GoalRequest {
     static let help = ArgumentHelp(
-        "Find the cheapest new cluster that meets these conditions of --fail-on, as in "
-            + "lose-zone:15s,availability:99.95%. With a model: its smallest change. See rehearse man design.",
+        "Find the cheapest new cluster that meets these --fail-on conditions, such as "
+            + "lose-zone:15s,availability:99.95%. With a model, find the smallest change that meets them. "
+            + "See rehearse man design.",
         valueName: "conditions")
 
     let text: String
@@ -102,7 +103,9 @@ extension Gate {
     static let policyName = "rehearse.policy"
 
     var policyFile: PatchFolder.File {
-        let lines = ["# The goal of these files, for --policy."] + texts.map { $0.replacing(":", with: ": ") }
+        let lines =
+            ["# The goal that these files were designed for. Pass this file to --policy."]
+            + texts.map { $0.replacing(":", with: ": ") }
         return PatchFolder.File(path: Self.policyName, text: lines.joined(separator: "\n") + "\n")
     }
 }
@@ -115,7 +118,7 @@ extension PatchFolder {
             try FileManager.default.createDirectory(
                 at: parent, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
         } catch {
-            Console.error("\(parent.path): no temporary folder can be made: set TMPDIR to a writable folder")
+            Console.error("\(parent.path): can't create a temporary folder: set TMPDIR to a writable folder")
             throw ExitCode(ResultStream.writeFailure)
         }
         defer { try? FileManager.default.removeItem(at: parent) }

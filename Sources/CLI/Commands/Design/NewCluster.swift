@@ -34,8 +34,8 @@ struct NewCluster {
             like: sample.model, directives: try sample.sizingDirectives(), demand: demand, fixed: settings.fixed)
         if menu.designs.isEmpty, menu.tooSmall.isEmpty {
             throw ValidationError(
-                "--goal: no layout has these numbers. The workers must be a multiple of the zones or one for each "
-                    + "server, and there can't be more of either than servers")
+                "--goal: no layout matches these numbers. The worker count must be a multiple of the zone count or "
+                    + "equal the server count, and there can't be more workers or zones than servers")
         }
         var judge = FileJudge(writer: writer, gate: gate)
         defer { judge.bar.clear() }
@@ -56,7 +56,7 @@ struct NewCluster {
         }
         if search.skipped > 0 {
             answer.result.notes.append(
-                "To save time, \(Phrase.count(search.skipped, "design")) that the rules allow were not simulated. "
+                "To save time, \(Phrase.count(search.skipped, "design")) that might also qualify were not simulated. "
                     + "Choose one with --set cluster.masters, cluster.replicas-per-master and cluster.workers.")
         }
         answer.result.provenance = provenance(judge.proofs.first?.written)
@@ -65,10 +65,10 @@ struct NewCluster {
 
     private static func refusal(_ obstacle: Rejection) -> String {
         guard let condition = obstacle.condition else {
-            return "No design holds the workload. With \(obstacle.subject), \(obstacle.reason)."
+            return "No design can handle the workload. With \(obstacle.subject), \(obstacle.reason)."
         }
         let verb = obstacle.isUndecided ? "is known to meet" : "meets"
-        return "No design on the menu \(verb) \(condition). Not \(obstacle.subject): \(obstacle.reason)."
+        return "No candidate design \(verb) \(condition). Not \(obstacle.subject): \(obstacle.reason)."
     }
 
     // MARK: The answer
@@ -97,7 +97,7 @@ struct NewCluster {
         answer.files = best.written.files
         answer.instructions = [
             "\(folder): \(answer.files.map(\.path).joined(separator: ", "))",
-            "To keep the goal in CI: \(ResultEnvelope.command("overview", check, []))",
+            "To check the goal in CI: \(ResultEnvelope.command("overview", check, []))",
             "To create the cluster: sh \(Phrase.shellQuoted(folder + "/commands.sh"))",
         ]
     }

@@ -23,8 +23,8 @@ struct SmallestChange {
         try request.system.validate()
         guard request.later == nil, request.demandFile == nil else {
             throw ValidationError(
-                "--goal on an existing cluster changes no sizes, so it takes neither --in nor --demand. Run capacity "
-                    + "without --goal for the sizes, or without the model for a new cluster")
+                "--goal on an existing cluster does not change sizes, so --in and --demand don't apply. Run capacity "
+                    + "without --goal to get sizes, or without the model to design a new cluster")
         }
         loaded = try request.system.loadToRun()
         envelope = ResultEnvelope(
@@ -40,7 +40,7 @@ struct SmallestChange {
         answer.result.header = envelope.header
         answer.result.header.format = DesignResult.format
         answer.result.provenance = envelope.provenance
-        answer.result.notes = ["The goal says nothing of sizes: run capacity without --goal for these."]
+        answer.result.notes = ["The goal does not cover sizes: run capacity without --goal to check them."]
         let today = try gate.judge(model, by: gate.gate, seed: gate.seed)
         guard let shortfall = today.shortfall else {
             answer.accept(today)
@@ -66,7 +66,7 @@ struct SmallestChange {
         answer.refuse(because: obstacle)
         answer.result.answer =
             lacksInput
-            ? "The input can't decide \(shortfall.condition) for \(model.name)."
+            ? "The input is not enough to decide \(shortfall.condition) for \(model.name)."
             : "No advised change makes \(model.name) meet \(obstacle.condition ?? shortfall.condition). "
                 + "Leave out the model to design a new cluster."
         answer.result.gate = OverviewResult.Gate(passed: false, conditions: today.conditions)
