@@ -30,13 +30,13 @@ struct AdviceReport {
     private var answer: String {
         let first = onlyIf.map { "If \($0), first" } ?? "First"
         let advice = best.map { " \(first): \(lowered($0.proposal.title))\(price($0))." } ?? ""
-        guard let losses = study.losses else { return "Interrupted before every machine was lost once." }
+        guard let losses = study.losses else { return "Interrupted before every worker or host failure was simulated." }
         let text = MachineLossesText(losses: losses, table: table)
         return strangers + (PresentOutage(state)?.sentence ?? text.verdict) + advice
     }
 
     private func price(_ judged: JudgedProposal) -> String {
-        judged.tradeOff.map { ", though \($0)" } ?? judged.prices.first.map { ", at the price of \($0.asPrice)" } ?? ""
+        judged.tradeOff.map { ", though \($0)" } ?? judged.prices.first.map { ", at the cost of \($0.asPrice)" } ?? ""
     }
 
     /// Describes servers that come back with a new identity: the other results hold only until one of them restarts.
@@ -175,8 +175,8 @@ extension AdviceReport {
         }
         guard let decisive, let section = decisive.restsOn else { return nil }
         return
-            "The verdict on \(lowered(judged.proposal.title)) depends on the \(decisive.name). These rest "
-            + "on guesses (environment.\(section)), and their interval covers only the simulation's noise."
+            "The verdict on \(lowered(judged.proposal.title)) depends on the \(decisive.name). This figure is "
+            + "based on estimates (environment.\(section)), and its interval covers only simulation noise."
     }
 
     private func isGuessed(_ section: String?) -> Bool {

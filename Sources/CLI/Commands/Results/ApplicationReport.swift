@@ -15,16 +15,17 @@ enum ApplicationReport {
             let usual = "\(Phrase.duration(Double(longest.usual))) at most before the fault"
             parts.append(
                 longest.isOpen
-                    ? "no answer for the keys of process \(longest.master) since \(length), to the end (\(usual))"
-                    : "for \(length) no answer for the keys of process \(longest.master) (\(usual))")
+                    ? "no reply for the keys of server \(longest.master) for the last \(length) (\(usual))"
+                    : "no reply for the keys of server \(longest.master) for \(length) (\(usual))")
         }
         let failed = outcome.failures.reduce(0) { $0 + $1.count }
         let reasons = outcome.failures.map { "\(Digits.grouped($0.count)) \($0.reason)" }.joined(separator: ", ")
         let asked = Digits.grouped(outcome.answered + failed)
         let toll = failed == 0 ? "none" : Digits.grouped(failed)
         parts.append(
-            "\(toll) of \(asked) requests failed" + (failed == 0 ? "" : ": \(reasons) (refused connections are none)"))
-        if outcome.hasEnded { parts.insert("the command ended by itself, so that no outage can be told", at: 0) }
+            "\(toll) of \(asked) requests failed"
+                + (failed == 0 ? "" : ": \(reasons) (not counting refused connections)"))
+        if outcome.hasEnded { parts.insert("the command exited early, so downtime can't be measured", at: 0) }
         return parts.joined(separator: "; ")
     }
 
@@ -44,7 +45,7 @@ enum ApplicationReport {
         func time(_ value: Double) -> String { value.isFinite ? Phrase.duration(value) : "longer than the scenario" }
         let (median, late) = (time(outage.p50.value), time(outage.p90.value))
         return
-            "Forecast for the servers alone (\(engine.rawValue)): some slot takes no writes for \(median) in half of "
-            + "the cases (p50), \(late) in 9 of 10 (p90)"
+            "Forecast for the servers alone (\(engine.rawValue)): write downtime is \(median) at p50 "
+            + "and \(late) at p90"
     }
 }

@@ -30,8 +30,8 @@ struct ClientsReport {
 
     private var notes: [String] {
         [
-            "An application is back at its first successful write after the last failed one, on every slot. "
-                + "A client that can't reach the servers' own addresses only ever works for the slots of one master."
+            "An application has recovered once writes to every slot succeed again and no longer fail. "
+                + "A client that can't reach the servers' own addresses can only use the slots of one master."
         ]
     }
 
@@ -40,12 +40,12 @@ struct ClientsReport {
         guard let servers = answer.study.servers,
             let best = answer.study.rows.min(by: { $0.back.p50.value < $1.back.p50.value }),
             let worst = answer.study.rows.max(by: { rank($0) < rank($1) })
-        else { return "Nothing is known yet." }
-        let lead = answers.count == 1 ? "The servers" : "After \(name) the servers"
+        else { return "No results yet." }
+        let lead = answers.count == 1 ? "The servers" : "After \(name), the servers"
         let horizon = horizon(answer)
         guard servers.p50.value.isFinite else {
             let why = answer.study.remains.map { " \($0.sentence)" } ?? ""
-            return "\(lead) are not back within \(horizon) for every slot, so no application is either.\(why)"
+            return "\(lead) don't recover all slots within \(horizon), so no application recovers.\(why)"
         }
         func back(_ row: ClientStudy.Row) -> String {
             row.back.p50.value.isFinite ? Phrase.duration(row.back.p50.value) : "more than \(horizon)"
@@ -55,8 +55,8 @@ struct ClientsReport {
             isOneClient && best.access != worst.access ? "\(row.client.name), \(row.access.words)" : row.client.name
         }
         let isSame = back(best) == back(worst) && isOneClient
-        let others = isSame ? "" : ", after \(back(worst)) with \(called(worst))"
-        return "\(lead) are back after \(Phrase.duration(servers.p50.value)) (p50); the application after "
+        let others = isSame ? "" : " and after \(back(worst)) with \(called(worst))"
+        return "\(lead) are back after \(Phrase.duration(servers.p50.value)) (p50). The application is back after "
             + "\(back(best)) with \(isSame ? best.client.name : called(best))\(others)."
     }
 

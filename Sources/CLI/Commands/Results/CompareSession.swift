@@ -62,7 +62,7 @@ struct CompareSession: Sendable {
     private func show(_ comparison: LiveComparison) {
         if !comparison.differences.isEmpty {
             let settings = comparison.differences.map { "--set \($0)" }.joined(separator: " ")
-            Console.error("the forecast is not of this cluster, which has other settings; begin again with \(settings)")
+            Console.error("this cluster's settings differ from those of the forecast; start again with \(settings)")
         }
         let stream = ResultStream()
         stream.line("\(Console.heading(scenario.name)): \(scenario.question)")
@@ -79,7 +79,7 @@ struct CompareSession: Sendable {
         let table = Report.Table(header: ["forecast, after the fault", "p5", "p50", "p95", "happens in"], rows: rows)
         for line in table.lines(width: Console.width) { stream.line(line) }
         stream.line()
-        stream.line("Recording to \(output); Ctrl-C ends it.")
+        stream.line("Recording to \(output). Press Ctrl-C to stop.")
         stream.flush()
     }
 

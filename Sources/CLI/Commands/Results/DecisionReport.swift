@@ -11,9 +11,10 @@ struct SchedulerRules {
     static func nearest(to nodes: [KubernetesNode]) -> SchedulerRules {
         guard let release = KubernetesVersion.release(of: nodes) else {
             return SchedulerRules(
-                version: .v117, reason: "because no node says its version (--set kubernetes=current for the other)")
+                version: .v117,
+                reason: "because no node reports its version (for the current rules, use --set kubernetes=current)")
         }
-        return SchedulerRules(version: release.rules, reason: "the nearest to the nodes' \(release)")
+        return SchedulerRules(version: release.rules, reason: "the closest match for the nodes' version \(release)")
     }
 }
 

@@ -14,24 +14,24 @@ struct FaultCommand {
     var client = "redis-cli"
 
     var lines: [String] {
-        guard let step = scenario.timeline.first else { return ["The scenario does nothing; wait."] }
+        guard let step = scenario.timeline.first else { return ["The scenario has no steps; just wait."] }
         guard let (verb, target) = described(step.action), isOneServer(target) else {
-            return ["Now do what the scenario's first step says, and note when; see its file."]
+            return ["Now carry out the first step in the scenario file, and note the time."]
         }
         guard let victim = victim(target) else {
-            return ["No node that the scenario's first step could hit was found."]
+            return ["No server matches the target of the scenario's first step."]
         }
-        let others = isAnyOfItsRole(target) ? " (another one of its role does as well)" : ""
+        let others = isAnyOfItsRole(target) ? " (or any other server with the same role)" : ""
         return ["Now \(verb) \(victim.spoken)\(others):", ""] + victim.commands(step.action).map { "    " + $0 }
     }
 
     private func described(_ action: Action) -> (String, Target)? {
         switch action {
         case .kill(let target, _, _), .outOfMemory(let target, .now, _, _): ("kill", target)
-        case .terminate(let target, _, _): ("end", target)
+        case .terminate(let target, _, _): ("stop", target)
         case .freeze(let target, _): ("freeze", target)
         case .deletePod(let target, _): ("delete", target)
-        case .failover(let target, _): ("order a failover to", target)
+        case .failover(let target, _): ("fail over to", target)
         default: nil
         }
     }

@@ -72,7 +72,7 @@ struct PodVictim: FaultVictim {
             }
         let containers = Set(deployment.containers.map(\.name)).sorted().joined(separator: "|")
         return [
-            "kubectl get pods \(pods)\(namespace) --output wide     # says \(told); there, as root:",
+            "kubectl get pods \(pods)\(namespace) --output wide     # shows \(told); on that worker, as root:",
             "c=$(crictl ps --quiet --name '^(\(containers))$' --label io.kubernetes.pod.name=\(label))",
             "p=$(crictl inspect --output go-template --template '{{.info.pid}}' $c)",
             action.signals { "pkill -\($0) --ns $p '(redis|valkey)-server'" },

@@ -34,7 +34,7 @@ extension ForecastReport {
         }
     }
 
-    // MARK: Cases
+    // MARK: Example runs
 
     func example(_ example: ExampleCase) -> RunResult.Example {
         let row = table[example.replication]
@@ -49,7 +49,7 @@ extension ForecastReport {
             })
     }
 
-    // MARK: What to ask next
+    // MARK: Related questions
 
     /// Likely follow-up questions, with the commands that answer them.
     var related: [RunResult.RelatedQuestion] {
@@ -57,7 +57,7 @@ extension ForecastReport {
         guard deletesPods else { return [] }
         return [
             RunResult.RelatedQuestion(
-                question: "What if only the server's process crashes, and its container is started again?",
+                question: "What if only the server process crashes and its container restarts?",
                 command: ResultEnvelope.next("restart", modelPath, modelOverrides))
         ]
     }

@@ -61,7 +61,7 @@ extension ForecastReport {
         scenario.timeline.contains { $0.action.hitsServers } ? nil : scenario.timeline.first?.action.meaningOfStages
     }
 
-    // MARK: The end
+    // MARK: Final state
 
     private func summary(of remains: EndState) -> RunResult.Remains {
         let wrong = (0..<table.count).count { !table[$0].recovered || !table[$0].missing.isEmpty }

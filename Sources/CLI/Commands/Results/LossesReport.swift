@@ -16,7 +16,7 @@ struct LossesReport {
 
     private var notes: [String] {
         [
-            "Load: \(Phrase.amount(study.load)) writes per second and master. WAIT 1 adds "
+            "Load: \(Phrase.amount(study.load)) writes per second per master. WAIT 1 adds "
                 + "\(Phrase.duration(study.waitLatency.p50)) (p50) to "
                 + "\(Phrase.duration(study.waitLatency.p99)) (p99) to each write in a healthy cluster.",
             "Write downtime: at least one slot refuses writes, or WAIT does not confirm them. With WAIT, a "
@@ -30,23 +30,23 @@ struct LossesReport {
         let rows = study.rows.filter { $0.protection == .none && $0.wholeShard.count > 0 }
         guard let worst = rows.max(by: { $0.wholeShard.value < $1.wholeShard.value }) else { return nil }
         return "Not counted: a whole shard's data is lost if all its servers and volumes were on the lost "
-            + "machine. \(worst.fault.prefix(1).uppercased() + worst.fault.dropFirst()): in "
-            + "\(Phrase.percent(worst.wholeShard.value)) of the cases; neither WAIT nor min-replicas-to-write "
+            + "worker or host. \(worst.fault.prefix(1).uppercased() + worst.fault.dropFirst()): in "
+            + "\(Phrase.percent(worst.wholeShard.value)) of runs; neither WAIT nor min-replicas-to-write "
             + "prevents that."
     }
 
     private var answer: String {
         let plain = study.rows.filter { $0.protection == .none }
-        guard let worst = plain.max(by: { $0.lost.value < $1.lost.value }) else { return "Nothing is known yet." }
-        guard worst.lost.value > 0 else { return "None of these faults costs an acknowledged write." }
+        guard let worst = plain.max(by: { $0.lost.value < $1.lost.value }) else { return "No results yet." }
+        guard worst.lost.value > 0 else { return "None of these faults loses an acknowledged write." }
         func with(_ protection: WriteLossStudy.Protection) -> String {
             let row = study.rows.first { $0.fault == worst.fault && $0.protection == protection }
             return row.map { Phrase.small($0.lost.value) } ?? "unknown"
         }
         return
             "The worst of these faults (\(worst.fault)) loses \(Phrase.small(worst.lost.value)) acknowledged writes on "
-            + "average. With min-replicas-to-write set to 1 it loses \(with(.minReplicas)), with min-replicas-max-lag "
-            + "set to 2 as well \(with(.minReplicasSoon)), and with WAIT 1 after each write \(with(.wait))."
+            + "average. It loses \(with(.minReplicas)) with min-replicas-to-write 1, \(with(.minReplicasSoon)) if "
+            + "min-replicas-max-lag is also set to 2, and \(with(.wait)) with WAIT 1 after each write."
     }
 
     var result: LossesResult {

@@ -17,17 +17,17 @@ struct MachineLossesText {
         guard let survived = losses.anyDomainSurvived else { return ofMachines }
         let kind = losses.state.kindsOfDomain
         guard fatal.isEmpty else {
-            let told = fatal.prefix(Self.mostTold).map { "if \($0.name) dies \(fate($0))" }
+            let told = fatal.prefix(Self.mostTold).map { "if \($0.name) dies, \(fate($0))" }
             let rest = fatal.count - told.count
             let more = rest > 0 ? "; and \(rest) more are fatal" : ""
             let zone = ofMachines.hasPrefix("Losing") ? "Losing a whole \(kind)" : "The loss of a whole \(kind)"
-            let start = losses.fatal.isEmpty ? "\(zone) is not" : "Other fatal losses"
+            let start = losses.fatal.isEmpty ? "\(zone) is fatal" : "Other fatal losses"
             return "\(ofMachines) \(start): \(told.joined(separator: "; "))\(more)."
         }
         // If a worker's loss is fatal, its zone's loss adds nothing.
         guard losses.fatal.isEmpty else { return ofMachines }
         if isProven {
-            return ofMachines.replacing("any one machine", with: "any one machine, or of a whole \(kind),")
+            return ofMachines.replacing("any one \(worker)", with: "any one \(worker), or of a whole \(kind),")
         }
         return survived >= losses.anySurvived
             ? ofMachines
@@ -40,9 +40,9 @@ struct MachineLossesText {
         if let surprise = worst.surprise, fatal.count > 1, fatal.count == losses.losses.count,
             fatal.allSatisfy({ $0.surprise == surprise })
         {
-            return "The loss of any machine is fatal: \(surprise) (simulated)."
+            return "The loss of any \(worker) is fatal: \(surprise) (simulated)."
         }
-        let told = fatal.prefix(Self.mostTold).map { "if \($0.name) dies \(fate($0))" }
+        let told = fatal.prefix(Self.mostTold).map { "if \($0.name) dies, \(fate($0))" }
         let others = fatal.dropFirst(Self.mostTold).map(\.name)
         let more =
             others.isEmpty ? "" : "; \(others.joined(separator: ", ")) \(others.count == 1 ? "is" : "are") fatal too"
@@ -61,25 +61,27 @@ struct MachineLossesText {
         if let condition = RoleCondition(losses.state).sentence { return condition }
         if risk <= Self.nothing, let undecided { return undecided }
         guard risk > Self.nothing else {
-            return "The loss of any one machine is survived"
+            return "The loss of any one \(worker) is survived"
                 + (losses.isPlaced ? "." : ", wherever the scheduler places the pods.")
         }
         return risk > 0.5
-            ? "The loss of some machine is fatal in \(Phrase.percent(risk)) of the \(cases)."
-            : "The loss of any one machine is survived in \(Phrase.percent(1 - risk)) of the \(cases); in "
-                + "the others, one machine is a single point of failure."
+            ? "The loss of at least one \(worker) is fatal in \(Phrase.percent(risk)) of the \(cases)."
+            : "The loss of any one \(worker) is survived in \(Phrase.percent(1 - risk)) of the \(cases); in "
+                + "the others, one \(worker) is a single point of failure."
     }
 
     /// The simulation found no fatal worker, but the input does not show enough to rule one out.
     private var undecided: String? {
         guard let verdict = Verdict.worst(of: losses.losses.map(\.verdict)), !verdict.isSurvival else { return nil }
-        if let harm = verdict.harm { return "The loss of some machine is not survived: \(harm.words)." }
+        if let harm = verdict.harm { return "The loss of at least one \(worker) is not survived: \(harm.words)." }
         let words = EvidenceWords(state: losses.state, rolesCommand: nil)
         let unknown = verdict.needs.map { words.gap($0).text }.joined(separator: "; ")
-        return "It is undecided whether the loss of any one machine is survived. Unknown: \(unknown)."
+        return "It is undecided whether the loss of any one \(worker) is survived. Unknown: \(unknown)."
     }
 
-    private var cases: String { losses.isPlaced ? "cases simulated" : "placements that the scheduler may choose" }
+    private var worker: String { losses.state.kubernetes == nil ? "host" : "worker" }
+
+    private var cases: String { losses.isPlaced ? "simulated runs" : "placements that the scheduler may choose" }
 
     /// The same for a proposal's model.
     static func outlook(_ losses: MachineLosses) -> String {
@@ -87,16 +89,17 @@ struct MachineLossesText {
         guard fatal.isEmpty else { return "Single points of failure afterwards: \(fatal.joined(separator: ", "))." }
         let (zones, kind) = (losses.anyDomainSurvived ?? 1, losses.state.kindsOfDomain)
         let risk = 1 - min(losses.anySurvived, zones)
-        let noun = kind.isEmpty ? "machine" : "machine or \(kind)"
+        let worker = losses.state.kubernetes == nil ? "host" : "worker"
+        let noun = kind.isEmpty ? worker : "\(worker) or \(kind)"
         guard risk > Self.nothing else { return "No \(noun) is a single point of failure afterwards." }
-        return "Afterwards some \(noun) is a single point of failure in \(Phrase.percent(risk)) of the "
-            + (losses.isPlaced ? "cases simulated." : "placements that the scheduler may choose.")
+        return "Afterwards, a \(noun) is a single point of failure in \(Phrase.percent(risk)) of the "
+            + (losses.isPlaced ? "simulated runs." : "placements that the scheduler may choose.")
     }
 
     private func fate(_ loss: MachineLosses.Loss) -> String {
         if let surprise = loss.surprise { return "\(surprise) (simulated)" }
         guard losses.isPlaced else {
-            let what = loss.harm == .noQuorum ? "you lose the quorum, and nobody is promoted," : "slots are lost"
+            let what = loss.harm == .noQuorum ? "you lose the quorum (no replica is promoted)" : "slots are lost"
             return "\(what) in \(Phrase.percent(1 - loss.survived.value)) of the \(cases)"
         }
         guard loss.harm == .noQuorum || loss.harm == .shardLost,
@@ -105,7 +108,7 @@ struct MachineLossesText {
         else { return loss.harm?.words ?? "writes stop" }
         let lost = verdict.shardsWithoutCopy.isEmpty ? nil : shards(verdict)
         guard !verdict.hasMajority else { return "you keep the quorum but lose \(lost ?? "nothing")" }
-        return "you lose the quorum (nobody is promoted)" + (lost.map { " and \($0)" } ?? "")
+        return "you lose the quorum (no replica is promoted)" + (lost.map { " and \($0)" } ?? "")
     }
 
     private func shards(_ verdict: Situation.Loss) -> String {

@@ -21,9 +21,9 @@ struct MaintenanceReport {
             "Downtime is summed over all pods of an operation. A rolling restart ends when the last pod is "
                 + "Ready, a drain when the worker is empty.",
             deployment?.handsOver == true
-                ? "The pods' own preStop hook hands over to a replica first."
-                : "CLUSTER FAILOVER first: a preStop hook sends it to a replica in sync and waits until that has taken "
-                    + "over.",
+                ? "The pods' own preStop hook fails over to a replica first."
+                : "CLUSTER FAILOVER first: a preStop hook sends this command to an in-sync replica and waits for the "
+                    + "failover to complete.",
             isBudgeted
                 ? "Drains respect your PodDisruptionBudget; rolling restarts ignore it."
                 : "A PodDisruptionBudget with maxUnavailable 1 lets a drain evict one pod at a time; "
@@ -31,13 +31,14 @@ struct MaintenanceReport {
         ]
         if study.rows.contains(where: { $0.end == .never }) {
             notes.append(
-                "Hangs: nothing moves any more. A rollout waits for each pod to be Ready, a drain for its budget to "
-                    + "allow the next eviction.")
+                "Hangs: the operation makes no more progress. A rollout waits for each pod to be Ready, and a drain "
+                    + "waits for the PDB to allow the next eviction.")
         }
         if let (plain, slower) = handOverInVain {
             notes.append(
-                "CLUSTER FAILOVER first makes \(words(plain)) no shorter (\(Phrase.duration(slower.anySlot.p50.value)) "
-                    + "for \(Phrase.duration(plain.anySlot.p50.value))): without a budget all pods of the worker stop "
+                "CLUSTER FAILOVER first does not reduce the downtime of \(words(plain)) "
+                    + "(\(Phrase.duration(slower.anySlot.p50.value)) instead of "
+                    + "\(Phrase.duration(plain.anySlot.p50.value))): without a PDB, all pods on the worker stop "
                     + "at once, so the replica that takes over may be stopping too"
                     + (isOrdered
                         ? ", and the StatefulSet recreates it only after the pods with lower ordinals." : "."))
@@ -69,7 +70,7 @@ struct MaintenanceReport {
 
     private var answer: String {
         guard let plain = study.rows.first(where: { $0.work.work == .rollingRestart && !$0.work.failoverFirst }) else {
-            return "Nothing is known yet."
+            return "No results yet."
         }
         return ([restart(plain)] + [drains, drift].compactMap(\.self)).joined(separator: " ")
     }
@@ -86,10 +87,11 @@ struct MaintenanceReport {
         case .never:
             let why = plain.remains.map { " \($0.sentence)" } ?? ""
             return "A rolling restart hangs: it waits for a pod that does not become Ready.\(why)"
-        case .underWay: return "A rolling restart takes longer than was simulated: it is still running at the end."
+        case .underWay: return "A rolling restart is still running at the end of the simulated time."
         case .nobodyReplaced:
             let hangs = deployment?.roster.sets.contains { $0.controller == .deployment } == true
-            let why = hangs ? "each new pod waits for the files of the old one" : "the updateStrategy updates no pod"
+            let why =
+                hangs ? "each new pod waits for the old pod to release its files" : "the updateStrategy updates no pod"
             return "A rolling restart replaces no pod: \(why)."
         case .done: break
         }
@@ -99,16 +101,16 @@ struct MaintenanceReport {
         let better = best.flatMap { isShorter ? "; \(ways($0)) it is \(figures($0, [$0.anySlot.p50])[0])" : nil }
         let missing = plain.aftermath.withoutReplica.value
         let stranded =
-            missing >= 0.05 ? ", and in \(Phrase.percent(missing)) some master has no replica afterwards" : ""
+            missing >= 0.05 ? ", and \(Phrase.percent(missing)) of runs leave a master without a replica" : ""
         let outage = plain.anySlot.p50
-        let unserved = outage.value.isFinite ? Phrase.estimate(ofDuration: outage) : "without end"
+        let unserved = outage.value.isFinite ? Phrase.estimate(ofDuration: outage) : "unbounded"
         return
             "A rolling restart \(length(plain)). Its write downtime, summed over all pods, is \(unserved) in the "
-            + "median case\(stranded)\(better ?? "")."
+            + "median run\(stranded)\(better ?? "")."
     }
 
     private func length(_ row: MaintenanceStudy.Row) -> String {
-        guard let length = row.length?.p50.value, length.isFinite else { return "is not always done" }
+        guard let length = row.length?.p50.value, length.isFinite else { return "does not always complete" }
         return "takes about \(Phrase.workingTime(length))"
     }
 
@@ -158,9 +160,10 @@ struct MaintenanceReport {
         let example = short.dropFirst().reduce(first) { missing($1) > missing($0) ? $1 : $0 }
         let sentence = (example.remains ?? remains).sentence
         let share = missing(example)
-        let often = share < 0.95 ? ", in \(Phrase.percent(share)) of the cases" : ""
+        let often = share < 0.95 ? ", in \(Phrase.percent(share)) of runs," : ","
         let many =
-            short.count == plain.count && plain.count > 1 ? "Every drain leaves something missing; after" : "After"
+            short.count == plain.count && plain.count > 1
+            ? "Every drain leaves a pod or replica missing. After" : "After"
         let isWord = sentence.hasPrefix("Slots") || sentence.hasPrefix("The")
         let initial = isWord ? sentence.prefix(1).lowercased() : "\(sentence.prefix(1))"
         return "\(many) \(words(example))\(often) \(initial)\(sentence.dropFirst())"
@@ -173,7 +176,7 @@ struct MaintenanceReport {
         }
         return row.end == .never
             ? " kubectl drain hangs on some workers: the PodDisruptionBudget blocks an eviction."
-            : " Not every drain ends: \(words(row)) hangs in \(Phrase.percent(1 - row.done.value)) of the cases, "
+            : " Not every drain completes: \(words(row)) hangs in \(Phrase.percent(1 - row.done.value)) of runs, "
                 + "because the PodDisruptionBudget blocks an eviction."
     }
 

@@ -29,8 +29,8 @@ struct PlacementReport {
     /// The statements about Redis. The pods' ordinals at creation decide which are masters.
     private var claims: [Claim] {
         var claims = [
-            claim("masterBesideOwnReplica", "a master shares a node with its own replica", masterBesideOwnReplica),
-            claim("majorityOnOneNode", "one node holds so many masters that its loss leaves no quorum") {
+            claim("masterBesideOwnReplica", "a master shares a worker with its own replica", masterBesideOwnReplica),
+            claim("majorityOnOneNode", "one worker holds so many masters that its loss leaves no quorum") {
                 split($0).contains { !Quorum(of: shape.masters).isKept(losing: $0) }
             },
             claim("somePodPending", "a pod stays Pending") { $0.contains { $0.node == nil } },
@@ -84,9 +84,9 @@ struct PlacementReport {
             ", and \(claim.text) in \(Phrase.percent(claim.probability))"
         }
         let future =
-            "a master shares a node with its own replica in \(Phrase.percent(anew)) of the cases" + (ofZones ?? "")
-            + (quorum > 0 ? ", and the loss of one node leaves no quorum in \(Phrase.percent(quorum))" : "")
-            + (isPairingAssumed ? ", if replicas follow masters as assumed" : "")
+            "a master shares a worker with its own replica in \(Phrase.percent(anew)) of placements" + (ofZones ?? "")
+            + (quorum > 0 ? ", and the loss of one worker leaves no quorum in \(Phrase.percent(quorum))" : "")
+            + (isPairingAssumed ? ", if the master-replica pairs are as assumed" : "")
         guard let situation = model.placedPods else { return "When the pods are created, \(future)." }
         let today = [PlacementReport.spoken(situation, name), zones?.present, otherHarms(situation)].compactMap(\.self)
         return "\(today.joined(separator: " ")) If the pods are recreated, \(future)."
@@ -102,7 +102,9 @@ struct PlacementReport {
         }
         guard let needs = Verdict.worst(of: verdicts.map(\.verdict))?.needs, !needs.isEmpty else { return nil }
         let words = EvidenceWords(state: state, rolesCommand: nil)
-        return "That is no proof, because this is unknown: \(needs.map { words.gap($0).text }.joined(separator: "; "))."
+        return
+            "This does not prove that the cluster is safe. Unknown: "
+            + "\(needs.map { words.gap($0).text }.joined(separator: "; "))."
     }
 
     /// The pods' placement according to the files.
@@ -132,14 +134,14 @@ struct PlacementReport {
             "\(node) holds \(masters.count { $0 == node }) of \(count) masters"
                 + (masters.count < count ? ", with \(count - masters.count) down already" : "")
         }
-        var facts = together.count > 3 ? ["\(together.count) masters share a node with all their replicas"] : together
+        var facts = together.count > 3 ? ["\(together.count) masters share a worker with all their replicas"] : together
         if !alone.isEmpty {
             facts.append(
                 "no replica can take over from \(alone.count > 3 ? "\(alone.count) masters" : Phrase.list(alone, "or"))"
             )
         }
         facts += majority.map { [$0] } ?? []
-        if facts.isEmpty { return "Right now, no shard and no majority is on one node." }
+        if facts.isEmpty { return "Right now, no worker holds a whole shard or a majority of the masters." }
         return "Right now, \(facts.joined(separator: "; "))."
     }
 
@@ -149,7 +151,7 @@ struct PlacementReport {
             && envelope.assumptions.contains { $0.kind == .reader && $0.subject == "cluster" }
     }
 
-    // MARK: For programs
+    // MARK: Machine-readable result
 
     var result: PlaceResult {
         let claims = claims.map { ($0.name, probability($0.probability, $0.fraction, words: $0.text)) }

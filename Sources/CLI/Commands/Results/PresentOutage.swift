@@ -15,7 +15,7 @@ struct PresentOutage {
         let silent = state.silentMasters.map { state.servers[$0].id }
         switch state.presentHarm {
         case _ where state.model.evidence.hasStaleAddresses:
-            clause = "all writes are refused now: the servers look for each other at their pods' old addresses"
+            clause = "all writes are refused now: the servers still try to reach each other at their old pod IPs"
         case .noQuorum, .shardLost:
             clause =
                 condition + Self.unreplacedMasters(state, mayBeCutOff: 2 * silent.count >= state.model.shape.masters)
@@ -32,7 +32,7 @@ struct PresentOutage {
         let down = state.situations.likeliest.losing { _ in false }.mastersLost.map { state.servers[$0].id }
         let isAll = state.model.conf.requireFullCoverage || state.presentHarm == .noQuorum
         return "\(isAll ? "all writes are refused" : "some slots refuse writes") now: \(masters(down)) down, "
-            + "and no replica takes over" + (mayBeCutOff ? " (as one node sees it: ask another too)" : "")
+            + "and no replica takes over" + (mayBeCutOff ? " (according to one server: check another one too)" : "")
     }
 
     private static func refusal(_ state: ClusterState) -> String {

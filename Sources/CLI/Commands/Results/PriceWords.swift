@@ -21,13 +21,13 @@ extension Measure {
                 drainedWorkers.count > 4 ? "any of \(drainedWorkers.count) workers" : Phrase.list(drainedWorkers, "or")
             return "a drain of \(workers) that hangs"
         case .share where isOfPendingPod: return "drained pods that stay Pending until their worker is back"
-        case .share: return "a worse chance (\(what): \(then) instead of \(now))"
+        case .share: return "worse odds (\(what): \(then) instead of \(now))"
         }
     }
 
     private func words(_ value: Double) -> String {
         switch unit {
-        case .duration: value.isFinite ? Phrase.duration(value) : "without end"
+        case .duration: value.isFinite ? Phrase.duration(value) : "unbounded"
         case .amount: Phrase.small(value)
         case .share: Phrase.percent(value)
         }

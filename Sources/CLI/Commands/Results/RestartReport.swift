@@ -28,7 +28,7 @@ struct RestartReport {
     private var answerWithoutReplicas: String {
         let lead = "No master has a replica: while a master is down, its slots refuse writes."
         guard let deleted = race.asModelled, let crashed = race.crashed else { return lead }
-        return "\(lead) That is \(Phrase.duration(deleted.outage.p50.value)) after its pod is deleted (p50), and "
+        return "\(lead) This lasts \(Phrase.duration(deleted.outage.p50.value)) after its pod is deleted (p50), and "
             + "\(Phrase.duration(crashed.outage.p50.value)) after its process crashes."
     }
 
@@ -37,11 +37,11 @@ struct RestartReport {
         // A single point, as after Ctrl-C, does not describe a curve.
         let curves = race.curves.filter { $0.points.count > 1 }
         let races = curves.map(RestartReport.race)
-        guard let first = races.first else { return "Nothing is known yet." }
+        guard let first = races.first else { return "No results yet." }
         let timeout = Phrase.setting(Double(loaded.model.conf.nodeTimeout) * 1e6)
         let isAlike = races.allSatisfy { $0 == first }
-        let sentences = isAlike ? [first] : zip(curves, races).map { "\(words($0.how)) \($1)" }
-        return "With a node timeout of \(timeout)\(isAlike ? "" : ":") \(sentences.joined(separator: "; "))."
+        let sentences = isAlike ? [first] : zip(curves, races).map { "\(words($0.how)), \($1)" }
+        return "With a node timeout of \(timeout)\(isAlike ? "," : ":") \(sentences.joined(separator: "; "))."
             + (asModelled.map { " \($0)" } ?? "")
     }
 
@@ -56,13 +56,13 @@ struct RestartReport {
         switch (safe, lost) {
         case (let safe?, let lost?):
             return
-                "a master that is back within \(time(safe)) keeps its slots, one that is away for \(time(lost)) loses "
-                + "them to its replica (in between either may happen)"
+                "a master that is back within \(time(safe)) keeps its slots, and one that is down for \(time(lost)) "
+                + "loses them to its replica (in between, either may happen)"
         case (let safe?, nil):
             return "a master that is back within \(time(safe)) keeps its slots; later it may lose them to its replica"
         case (nil, let lost?):
             return
-                "a master that is away for \(time(lost)) loses its slots to its replica; before that it may keep them"
+                "a master that is down for \(time(lost)) loses its slots to its replica; before that it may keep them"
         case (nil, nil): return "a master may lose its slots to its replica after any of these times"
         }
     }
@@ -71,9 +71,8 @@ struct RestartReport {
     private var asModelled: String? {
         guard let deleted = race.asModelled, let crashed = race.crashed else { return nil }
         return
-            "Deleting a master's pod causes a failover in \(Phrase.share(deleted.promoted)) of the cases, a "
-            + "crash of its "
-            + "process alone in \(Phrase.share(crashed.promoted))."
+            "Deleting a master's pod causes a failover in \(Phrase.share(deleted.promoted)) of runs, and a "
+            + "server crash in \(Phrase.share(crashed.promoted))."
     }
 
     private var notes: [String] {
@@ -81,13 +80,13 @@ struct RestartReport {
         let returns =
             isKubernetes
             ? "A deleted pod comes back with a new address; a restarted container keeps its address."
-            : "A process that is started again on its host keeps its address; on another it has a new one."
+            : "A server that restarts on the same host keeps its address; on another host it gets a new one."
         return [
             returns,
             "Without a failover, the downtime is 2 s longer than the time away: a master refuses writes for "
-                + "2 s after its start (CLUSTER_WRITABLE_DELAY of cluster.c).",
-            "Away is the time from a server's exit to its next start, without loading. Keeps and loses "
-                + "mean: in at least 95 % of the cases.",
+                + "2 s after its start (CLUSTER_WRITABLE_DELAY in cluster.c).",
+            "\"Away\" is the time from a server's exit to its next start, excluding loading. \"Keeps\" and "
+                + "\"loses\" mean in at least 95 % of runs.",
         ]
     }
 

@@ -71,14 +71,14 @@ struct RoleNotice {
         return "Roles are assumed: \(masters) "
             + "\(model.shape.masters == 1 ? "is master" : "are the masters"), as redis-cli --cluster create "
             + "assigns them."
-            + (assumesReplicasOfManifests ? " Nothing says that the other pods are their replicas." : "")
+            + (assumesReplicasOfManifests ? " The files don't confirm that the other pods are their replicas." : "")
     }
 
     /// A command that queries any server and then repeats the analysis.
     private var command: String {
         let paths = Array(arguments.prefix { !$0.hasPrefix("--") })
         guard !paths.contains("-") else {
-            return "\(query) > nodes.txt    # and name nodes.txt beside the model"
+            return "\(query) > nodes.txt    # then pass nodes.txt along with the model"
         }
         // Leave the run count and the seed out of the suggested command.
         var options: [String] = []
@@ -114,14 +114,14 @@ struct RoleCondition {
         let crowded = risks.filter(\.risk.mayLoseQuorum).map(\.worker)
         guard !mayLackReplicas else {
             // Without replicas any worker with a master on it is fatal.
-            let first = "Losing any one machine is survived only if every master has a replica on another one"
+            let first = "Losing any one worker is survived only if every master has a replica on another worker"
             return (crowded.isEmpty ? "\(first)." : "\(first), and losing \(names(crowded)) only if \(majority), too.")
                 + certain
         }
         let doubtful = risks.filter { $0.risk.mayLoseQuorum || $0.risk.mayLoseShard }.map(\.worker)
         let conditions =
             (crowded.isEmpty ? [] : [majority])
-            + (risks.contains(where: \.risk.mayLoseShard) ? ["no master is on it together with all its replicas"] : [])
+            + (risks.contains(where: \.risk.mayLoseShard) ? ["it does not hold a master and all its replicas"] : [])
         guard !doubtful.isEmpty else { return nil }
         return "Losing \(names(doubtful)) is survived only if \(conditions.joined(separator: ", and ")).\(certain)"
     }

@@ -14,21 +14,21 @@ extension Action {
     var meaningOfStages: String {
         switch kind {
         case .creation:
-            "No server fails here. The stages say when the new cluster is ok, and when its replicas are in sync."
+            "No server fails here. The stages show when the new cluster is ok, and when its replicas are in sync."
         case .maintenance, .preparation:
-            "Each \(isOfBareServers ? "server" : "pod") is restarted in turn. The stages are those of the "
-                + "first master that reaches them; cluster_state:ok, in sync and the last suspicion are "
-                + "those of the last one."
+            "Each \(isOfBareServers ? "server" : "pod") is restarted in turn. The stages refer to the "
+                + "first master that reaches them, except for cluster_state:ok, in sync and the last PFAIL, "
+                + "which refer to the last one."
         case .order:
             isFailover
-                ? "No server fails here: the replica asks for votes because it was told to, and the old "
-                    + "master follows it."
-                : "No server fails here: they carry out the command, and a replica with a new master is in sync last."
+                ? "No server fails here: the replica starts an election on command, and the old "
+                    + "master becomes its replica."
+                : "No server fails here: the servers run the command, and a reassigned replica syncs last."
         case .storageFault:
-            "The fault hits all servers. Any that are marked as failed are counted above, as healthy ones."
+            "The fault affects all servers. Any that are flagged FAIL are counted above as healthy servers."
         case .serverFault, .machineFault, .networkFault:
-            "No server is hit: all of them run, and whoever is suspected or declared failed was only out of reach. The "
-                + "stages are the first of any node's."
+            "No server fails: a server that is flagged PFAIL or FAIL was only unreachable. Each stage shows "
+                + "the first time that any server reaches it."
         }
     }
 

@@ -22,7 +22,7 @@ struct TradeoffReport {
     private var notes: [String] {
         var notes = [
             "The best trade-off is the knee of the curve: a shorter timeout saves little downtime and "
-                + "causes many more false failovers, a longer one the other way round. Your current timeout "
+                + "causes many more false failovers, and a longer one does the opposite. Your current timeout "
                 + "is kept if it is nearly as good. Fewer than \(TimeoutTradeoff.negligible) false "
                 + "failovers a month count as none.",
             StandardFaults(loaded.model).isKubernetes
@@ -30,12 +30,12 @@ struct TradeoffReport {
                     + "timeout: see rehearse restart."
                 : "The downtime is that of a master that is killed and stays down.",
             "A false failover replaces a master that was only slow.",
-            "Rates of disturbances and their lengths: environment.disturbances; rehearse check --verbose lists them.",
+            "Set the rates and durations of pauses in environment.disturbances; rehearse check --verbose lists them.",
         ]
         if loaded.model.environment.load == 0, StandardFaults(loaded.model).hasNFS {
             notes.append(
-                "Idle servers don't notice storage that stalls: --set environment.load=60 gives each master 60 writes "
-                    + "a second."
+                "Idle servers are not affected by storage stalls: --set environment.load=60 gives each master 60 "
+                    + "writes a second."
             )
         }
         return notes
@@ -49,25 +49,27 @@ struct TradeoffReport {
     private var answer: String {
         let now = Phrase.setting(Double(loaded.model.conf.nodeTimeout) * 1e6)
         guard tradeoff.points.count >= 3 else {
-            return "\(Phrase.count(tradeoff.points.count, "timeout")) can't have a knee: ask for three or more with "
+            return "Can't find the best trade-off with \(Phrase.count(tradeoff.points.count, "timeout")): pass at "
+                + "least 3 with "
                 + "--timeouts (the model has \(now))."
         }
         guard let index = tradeoff.knee else {
             let ends = [tradeoff.points[0], tradeoff.points[tradeoff.points.count - 1]].map { point in
-                "\(seconds(point)) means an outage of \(Phrase.duration(point.outage.p50.value)) (p50) and "
+                "\(seconds(point)) means \(Phrase.duration(point.outage.p50.value)) of downtime (p50) and "
                     + "\(Phrase.small(point.falseFailovers.total.value)) false failovers a month"
             }
-            return "There is no knee, no timeout at which the curve bends: \(ends.joined(separator: ", ")) "
+            return "No timeout is a clear best trade-off: \(ends.joined(separator: ", ")) "
                 + "(the model has \(now))."
         }
         let point = tradeoff.points[index]
         guard let present else {
             return
-                "\(seconds(point)) is where the curve bends: an outage of \(Phrase.duration(point.outage.p50.value)) "
-                + "(p50) for \(Phrase.small(point.falseFailovers.total.value)) false failovers a month; the model's "
-                + "\(now) is not among the timeouts."
+                "\(seconds(point)) is the best trade-off: \(Phrase.duration(point.outage.p50.value)) of downtime "
+                + "(p50) and \(Phrase.small(point.falseFailovers.total.value)) false failovers a month; the model's "
+                + "\(now) was not simulated."
         }
-        let rare = quiet.map { " \(seconds($0)) is the shortest with less than one false failover a month." } ?? ""
+        let rare =
+            quiet.map { " \(seconds($0)) is the shortest timeout with less than one false failover a month." } ?? ""
         return move(from: present, to: point) + rare
     }
 
@@ -132,7 +134,7 @@ extension Disturbance {
         case .fork: "fork pauses"
         case .copyOnWrite: "copy-on-write pauses"
         case .storage: "storage stalls"
-        case .network: "network losses"
+        case .network: "network interruptions"
         }
     }
 }

@@ -57,7 +57,7 @@ struct ZonePlacement {
             if !verdict.hasMajority, !verdict.mastersLost.isEmpty, alone.allSatisfy(\.hasMajority) {
                 facts.append("\(verdict.mastersLost.count) of \(model.shape.masters) masters")
             }
-            return facts.isEmpty ? nil : "\(domain.name) takes \(facts.joined(separator: ", and "))"
+            return facts.isEmpty ? nil : "\(domain.name) holds \(facts.joined(separator: ", and "))"
         }
         guard !facts.isEmpty else { return nil }
         let told = facts.prefix(4).joined(separator: "; ") + (facts.count > 4 ? "; and \(facts.count - 4) more" : "")

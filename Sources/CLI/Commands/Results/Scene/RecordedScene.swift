@@ -91,7 +91,7 @@ struct RecordedScene {
         if life.isOk[observer] != wasOk {
             let state: Scene.ClusterState = life.isOk[observer] ? .ok : .fail
             note(.clusterState(server: name(observer), state), at: time)
-            tell(time, observer, "turns to cluster_state:\(state.rawValue)", [])
+            tell(time, observer, "changes to cluster_state:\(state.rawValue)", [])
         }
         for reply in life.replies(views, at: time) {
             note(.slots(reply.slots, master: reply.master.map(name), reply: reply.text), at: time)

@@ -138,7 +138,7 @@ struct SceneWitness: WorldObserver {
 
     private static let silence = "no answer"
 
-    // MARK: What clients notice
+    // MARK: Client-visible state
 
     /// A reply within this time (1 s, in ns) counts as late rather than missing.
     private static let patience: Int64 = 1_000_000_000

@@ -135,7 +135,7 @@ extension StoryScene {
 
     private func master(of reply: SceneWitness.Reply) -> String? { reply.master < 0 ? nil : name(reply.master) }
 
-    // MARK: From the fault on
+    // MARK: After the fault
 
     private var lives: [Change] {
         watch.answers.filter { $0.time >= 0 }.map { answer in
