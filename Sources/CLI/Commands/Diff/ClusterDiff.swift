@@ -38,7 +38,7 @@ struct ClusterDiff {
         changes = events.changes
         year = YearChange.figures(from: old, to: new)
         guard let before = old.loaded, let after = new.loaded else {
-            unknown.append("A saved overview has no findings, so they are not compared: name the cluster's files.")
+            unknown.append("A saved overview has no findings, so they are not compared: pass the cluster's files.")
             return
         }
         findings = FindingChanges(from: before, to: after, more: (old.findings, new.findings))

@@ -7,18 +7,18 @@ import SavedText
 struct DiffCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "diff",
-        abstract: "Say what a change of files does to a cluster: what gets worse, what gets better.",
+        abstract: "Compare two versions of a cluster's files and show what gets worse or better.",
         usage: "rehearse diff <old> <new> [--on <file> ...] [<options>]",
         discussion: """
             Lists new and resolved findings, events that get worse or better, and the change over a year, as Markdown
-            for a pull request. With --on, both versions of the manifests are laid over a dump of the running cluster,
+            for a pull request. With --on, both versions of the manifests are applied to a dump of the running cluster,
             and the cluster is simulated after the rollout. With --chart, OLD and NEW are values files.
 
               rehearse diff main.yaml pr.yaml --on dump.yaml --on nodes.txt --fail-on worse
               rehearse diff --chart charts/redis old-values.yaml new-values.yaml --on dump.yaml --on nodes.txt
               rehearse diff dump.yaml pr.yaml --on nodes.txt     # can't see deleted objects
               rehearse diff before/ after/
-              rehearse diff cluster.yaml fix                     # a folder of --patch
+              rehearse diff cluster.yaml fix                     # a folder written by --patch
               rehearse main.yaml -o json > main.json && rehearse diff main.json mine.yaml
             """.flowing)
 
@@ -35,7 +35,7 @@ struct DiffCommand: ParsableCommand {
     @Option(
         name: .customLong("fail-on"),
         help: ArgumentHelp(
-            "Exit with 2 if anything gets worse, and with 3 if the input can't decide it.", valueName: "worse"))
+            "Exit with 2 if anything gets worse, and with 3 if that is undecided.", valueName: "worse"))
     var failOn: Threshold?
 
     @Flag(help: "Assume nothing: if a side does not show the servers' health and settings, its verdicts are undecided.")
@@ -47,7 +47,8 @@ struct DiffCommand: ParsableCommand {
     func validate() throws {
         let words = options.system.words
         guard words.count == 2 || words.count == 1 && !on.isEmpty else {
-            throw ValidationError("name two clusters: rehearse diff OLD NEW, and the files of a dump with --on FILE")
+            throw ValidationError(
+                "expected two clusters: rehearse diff OLD NEW. Pass the files of a dump with --on FILE")
         }
         guard (words + on + options.system.values).count(where: { $0 == "-" }) < 2 else {
             throw ValidationError("standard input can be read only once")

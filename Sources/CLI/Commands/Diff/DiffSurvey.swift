@@ -131,7 +131,7 @@ struct DiffSurvey {
         throw ModelError([
             Diagnostic(
                 at: .start(of: path), "not an overview", problem,
-                instead: "give what rehearse CLUSTER -o json printed, unchanged")
+                instead: "pass the unmodified output of rehearse CLUSTER -o json")
         ])
     }
 }

@@ -79,7 +79,7 @@ struct RolloutSurvey {
                 "The rollout restarts \(Phrase.count(rollout.restarted, "pod")), \(moves) to another worker, and roles "
                     + "may change. Both sides show the cluster after such a restart.")
         } else if change.changesConfiguration || deployment.roster.sets.contains(where: change.changesTemplate) {
-            diff.notes.append("No pod restarts by itself. The new side shows each server after its next restart.")
+            diff.notes.append("No pod restarts automatically. The new side shows each server after its next restart.")
         }
         guard change.old.isEmpty else { return }
         diff.notes.append("Without the old manifests, objects that the change deletes are unknown.")
@@ -98,7 +98,7 @@ struct RolloutSurvey {
         for (kind, place) in [(FaultKind.loseWorker, "worker"), (.loseZone, "zone")] {
             guard now.verdict(of: kind).isSurvival, !diff.isWorse(kind.rawValue) else { continue }
             let verdict = then.verdict(of: kind)
-            let rollouts = "\(Int((100 * rollout.probability).rounded())) % of the rollouts"
+            let rollouts = "\(Int((100 * rollout.probability).rounded())) % of rollouts"
             if let harm = verdict.harm, rollout.probability >= 0.5 {
                 diff.changes.append(
                     DiffResult.Change(
@@ -107,8 +107,8 @@ struct RolloutSurvey {
             } else if !verdict.isSurvival {
                 let doubt = verdict.harm == nil ? "that depends on the new roles" : "it is fatal in \(rollouts)"
                 diff.unknown.append(
-                    "The loss of a \(place) is survived today. After the restart \(doubt): run rehearse CLUSTER on a "
-                        + "new dump then.")
+                    "The loss of a \(place) is survived today. After the restart, \(doubt). Run rehearse CLUSTER on "
+                        + "a new dump after the rollout.")
             }
         }
     }
