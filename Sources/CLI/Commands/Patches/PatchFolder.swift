@@ -20,7 +20,7 @@ struct PatchFolder {
             try FileManager.default.moveItem(atPath: partial, toPath: path)
         } catch {
             try? FileManager.default.removeItem(atPath: partial)
-            Console.error("--patch \(path): it can't be written: \(error.localizedDescription)")
+            Console.error("--patch \(path): can't write the folder: \(error.localizedDescription)")
             throw ExitCode(ResultStream.writeFailure)
         }
     }

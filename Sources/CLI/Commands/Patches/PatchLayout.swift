@@ -31,7 +31,7 @@ struct PatchLayout {
         if let values = changed.values {
             let comments = [
                 "Values for \(changed.owner.displayName). Pass this file after your own values, or merge it into them.",
-                "Lists and texts here replace yours, and include what you had.",
+                "Lists and strings here replace yours, and include your existing content.",
             ]
             add(Fragment.file(of: [values], comments: comments), at: PatchIndex.valuesName)
             index.hasValues = true

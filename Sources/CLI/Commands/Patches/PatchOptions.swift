@@ -23,7 +23,7 @@ struct PatchOptions: ParsableArguments {
     func validate() throws {
         guard let folder else { return }
         if FileManager.default.fileExists(atPath: folder) {
-            throw ValidationError("--patch \(Phrase.shellQuoted(folder)): it exists already; name a new folder")
+            throw ValidationError("--patch \(Phrase.shellQuoted(folder)): already exists; choose a new folder")
         }
     }
 
@@ -87,16 +87,16 @@ struct PatchOptions: ParsableArguments {
                     + "for a post-renderer."
                     + (system.chartOptions.chart == nil ? " With --chart, Rehearse tries the usual keys." : ""))
         }
-        lines += files.omissions.map { "Left to you: \($0.what), because \($0.why)." }
+        lines += files.omissions.map { "Set by hand: \($0.what), because \($0.why)." }
         lines += [proposals.lazy.compactMap(\.caution).first].compactMap(\.self).map { caution in
             caution.hasPrefix("WARNING") ? "\(caution)." : "Note: \(caution)."
         }
         let forecast =
             system.paths.contains("-")
-            ? "name \(Phrase.shellQuoted(folder)) after the same input"
+            ? "run the same command with \(Phrase.shellQuoted(folder)) after the input"
             : ResultEnvelope.command(preview.command, system.paths + [folder] + preview.options, system.overrides)
         return lines + [
-            "To see the result first: \(forecast)", "To apply it: sh \(Phrase.shellQuoted(folder + "/commands.sh"))",
+            "To preview the result: \(forecast)", "To apply it: sh \(Phrase.shellQuoted(folder + "/commands.sh"))",
         ]
     }
 }

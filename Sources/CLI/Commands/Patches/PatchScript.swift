@@ -85,7 +85,7 @@ struct PatchScript {
 
     private func application(reaching proposal: Proposal) -> [Step] {
         var steps = files.omissions.map {
-            Step.manual("\($0.what) is left to you, because \($0.why)", details: $0.lines)
+            Step.manual("set \($0.what) by hand, because \($0.why)", details: $0.lines)
         }
         if let name = layout.configuration {
             steps.append(
@@ -179,8 +179,8 @@ struct PatchScript {
             let name = Self.resource(set)
             guard set.rollsOutByItself else {
                 return .manual(
-                    "\(name) does not replace its pods by itself (updateStrategy): lower its partition or delete the "
-                        + "pods, one at a time, and wait each time until all replicas are in sync")
+                    "\(name) does not replace its pods automatically (updateStrategy): lower its partition or delete "
+                        + "the pods, one at a time, and wait each time until all replicas are in sync")
             }
             return Step(script: ["await_rollout \(Phrase.shellQuoted(name)) \(max(1, set.replicas))"])
         }
