@@ -13,10 +13,10 @@ package struct Gnuplot: Sendable {
         package var description: String {
             switch self {
             case .absent:
-                "gnuplot: not found: charts are drawn by it; install it (Debian: apt-get install gnuplot-nox), "
+                "gnuplot: not found: it is needed to draw charts; install it (Debian: apt-get install gnuplot-nox), "
                     + "write FILE.md, or add --no-figures"
             case .failed(let reason):
-                "gnuplot: it drew nothing: \(reason); install 5.4 or later (Debian: gnuplot-nox), or add --no-figures"
+                "gnuplot: drawing failed: \(reason); install 5.4 or later (Debian: gnuplot-nox), or add --no-figures"
             }
         }
     }
@@ -65,7 +65,7 @@ package struct Gnuplot: Sendable {
             defer { try? FileManager.default.removeItem(at: file) }
             return try FileHandle(forReadingFrom: file)
         } catch {
-            throw .failed("its commands can't be kept in \(file.deletingLastPathComponent().path)")
+            throw .failed("its script can't be written to \(file.deletingLastPathComponent().path)")
         }
     }
 

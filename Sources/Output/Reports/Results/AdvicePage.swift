@@ -8,6 +8,7 @@ struct AdvicePage {
     private var placement: AssumedPlacement { result.placement }
     private var zoneLosses: [ZoneLoss] { result.zones ?? [] }
     private var envelope: Envelope { Envelope(result.header, result.provenance) }
+    private var worker: String { envelope.isKubernetes ? "worker" : "host" }
 
     var report: Report {
         let map = PlacementMap(servers: placement).figure
@@ -18,7 +19,7 @@ struct AdvicePage {
             "advice", question: "Which single failure is fatal, and what should be changed?", subject: "Advice for",
             details: anyMachine,
             sections: [
-                Report.Section("Where the servers are", [map].compact, isInDrawing: true), machines, zones, servers,
+                Report.Section("Server placement", [map].compact, isInDrawing: true), machines, zones, servers,
                 faults, rescue,
             ] + helpful.enumerated().map { proposal($0.element, number: $0.offset + 1) } + [dismissed(others)])
         report.drawing = pictures.isEmpty ? nil : .pictures(pictures)
@@ -33,7 +34,7 @@ struct AdvicePage {
             let (name, machines) = worstLoss
         else { return [] }
         let lost = now.losing(machines)
-        let title = isPlaced ? "As it is" : shown.capitalizedFirst
+        let title = isPlaced ? "Current state" : shown.capitalizedFirst
         var pictures = [
             ScenePicture(title: title, text: now.verdict, scene: now.scene),
             ScenePicture(title: "\(name) is lost", text: lost.verdict, scene: lost.scene),
@@ -43,7 +44,7 @@ struct AdvicePage {
         if let changed, let change = result.proposed?.title, changed.scene.unserved.count < lost.scene.unserved.count {
             pictures.append(
                 ScenePicture(
-                    title: "\(name) is lost, but with a change", text: "\(change). \(changed.verdict)",
+                    title: "\(name) is lost, after the fix", text: "\(change). \(changed.verdict)",
                     scene: changed.scene))
         }
         return pictures
@@ -62,7 +63,7 @@ struct AdvicePage {
     private var anyMachine: [String] {
         guard !isPlaced, let share = result.survivesAnyMachine else { return [] }
         return [
-            "Over all placements of the scheduler the loss of any one machine is survived with a probability of "
+            "Across all possible placements, the probability of surviving the loss of any one \(worker) is "
                 + "\(Phrase.percent(share))."
         ]
     }
@@ -70,26 +71,26 @@ struct AdvicePage {
     /// The files give the pods' placement, so it is not sampled.
     private var isPlaced: Bool { placement.known }
 
-    private var server: String { envelope.isKubernetes ? "pod" : "process" }
+    private var server: String { envelope.isKubernetes ? "pod" : "server" }
 
     // MARK: By the rules
 
     private var machines: Report.Section {
-        let servers = server == "pod" ? "pods" : "processes"
+        let servers = server == "pod" ? "pods" : "servers"
         let text =
             isPlaced
-            ? "With the \(servers) where they are now, by the rules of the protocol:"
+            ? "According to the protocol's rules, with the \(servers) where they are now:"
             : "The scheduler decides where the pods go. This is \(shown), "
                 + "\(Phrase.percent(placement.probability)) likely"
-                + (placement.trials.map { " (of \($0) drawn)" } ?? "") + ":"
+                + (placement.trials.map { " (of \($0) sampled)" } ?? "") + ":"
         return Report.Section(
-            "A machine is lost permanently", [.paragraph(text), .table(places(result.machines, "machine lost"))])
+            "Permanent loss of a \(worker)", [.paragraph(text), .table(places(result.machines, "\(worker) lost"))])
     }
 
     /// One of many equally likely placements is not informative.
     private var shown: String {
-        placement.alike.map { "one of \($0) placements that are about as likely" }
-            ?? "the likeliest placement"
+        placement.alike.map { "one of \($0) about equally likely placements" }
+            ?? "the most likely placement"
     }
 
     /// Zones and other fault domains, with all their workers.
@@ -97,7 +98,7 @@ struct AdvicePage {
         let kind = zoneLosses.first?.kind ?? "zone"
         let article = kind.first.map("aeiou".contains) == true ? "An" : "A"
         return Report.Section(
-            "\(article) \(kind) is lost permanently, with all its machines",
+            "Permanent loss of \(article.lowercased()) \(kind), with all its \(worker)s",
             [.table(places(zoneLosses.map(\.loss), "lost"))])
     }
 
@@ -120,7 +121,7 @@ struct AdvicePage {
     private var servers: Report.Section {
         let rows = result.servers.map(safety)
         return Report.Section(
-            "A \(server) is lost permanently", [.table(AdvicePage.safety(server), rows, left: Set(0..<5))])
+            "Permanent loss of a \(server)", [.table(AdvicePage.safety(server), rows, left: Set(0..<5))])
     }
 
     private static func safety(_ noun: String) -> [String] {
@@ -131,7 +132,7 @@ struct AdvicePage {
         let (left, quorum) = (row.votersLeft, row.quorum)
         return [
             row.name, names(row.mastersLost), "\(left) left, \(quorum) needed: \(left >= quorum ? "yes" : "no")",
-            names(row.shardsWithoutCopy), row.recovers ? "yes" : "only by hand",
+            names(row.shardsWithoutCopy), row.recovers ? "yes" : "only manually",
         ]
     }
 
@@ -161,7 +162,7 @@ struct AdvicePage {
                 "fault", "recovered", "write downtime, p50", "p99", "usual cause if not", "still missing",
             ], rows: rows, left: [0, 4, 5]
         ).withoutEmptyLastColumn
-        return Report.Section("The same faults, simulated", [figure(table).map(Report.Block.figure) ?? .table(table)])
+        return Report.Section("Simulated faults", [figure(table).map(Report.Block.figure) ?? .table(table)])
     }
 
     /// A chart of each fault's downtime, if it is finite.
@@ -178,20 +179,21 @@ struct AdvicePage {
             bars += row.bar.map { [Chart.Bar(at: place, value: $0.value, low: $0.low, high: $0.high)] } ?? []
         }
         let marks: [Chart.Mark] =
-            [.boxes(boxes, .first, faint: true, name: "median outage with its 95 % interval")]
-            + (endless.isEmpty ? [] : [.boxes(endless, .alert, faint: true, name: "it does not end by itself")])
+            [.boxes(boxes, .first, faint: true, name: "median downtime with its 95 % interval")]
+            + (endless.isEmpty ? [] : [.boxes(endless, .alert, faint: true, name: "no automatic recovery")])
             + (bars.isEmpty ? [] : [.horizontalBars(bars, .first, name: nil)])
         return Report.Picture(
             title: "Write downtime after each fault",
-            description: "Simulated. The table says how often the cluster recovers, and why it does not.",
+            description:
+                "Simulated. The table shows how often the cluster recovers, and the usual cause if it doesn't.",
             chart: .rows(
                 rows.map(\.name), x: Chart.Axis("write downtime, s", low: 0, high: longest), marks: marks),
             numbers: numbers, standIn: [.table(numbers)])
     }
 
     private var rescue: Report.Section {
-        let machine = result.rescue?.machine ?? "a machine"
-        return InterventionSection(action: result.rescue?.intervention).section("Once \(machine) is lost")
+        let machine = result.rescue?.machine ?? "a \(worker)"
+        return InterventionSection(action: result.rescue?.intervention).section("Recovery after the loss of \(machine)")
     }
 
     // MARK: Proposals
@@ -238,9 +240,9 @@ struct AdvicePage {
             return [proposal.title, verdict(proposal), (problems + worse).joined(separator: "; ")]
         }
         return Report.Section(
-            "Tried, but not advised",
+            "Changes tested but not recommended",
             proposals.compactMap(\.reservation).map { .paragraph($0) }
-                + [.table(["change", "verdict", "what gets worse"], rows, left: [0, 1, 2])])
+                + [.table(["change", "verdict", "regressions"], rows, left: [0, 1, 2])])
     }
 
     private func verdict(_ proposal: ChangeTrial) -> String {

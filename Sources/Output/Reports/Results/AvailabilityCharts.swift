@@ -18,7 +18,7 @@ struct AvailabilityCharts {
         let total = result.downtimeMinutes.value
         var marks: [Chart.Mark] = [
             .boxes(boxes(lasting: true), .alert, faint: false, name: "until an operator acts or a worker is back"),
-            .boxes(boxes(lasting: false), .first, faint: false, name: "writes resume by themselves"),
+            .boxes(boxes(lasting: false), .first, faint: false, name: "writes resume automatically"),
             .boxes([box(row: causes.count, total)], .muted, faint: false, name: nil),
         ]
         marks += (causes.map(\.minutes) + [total]).enumerated().map { row, minutes in
@@ -28,12 +28,12 @@ struct AvailabilityCharts {
         }
         let budget = result.slo?.budgetMinutes
         if let budget { marks.append(.verticalRule(budget, "budget", .text)) }
-        let axis = Chart.Axis("write downtime, minutes a year", low: 0, high: 1.35 * max(total, budget ?? 0))
+        let axis = Chart.Axis("write downtime, minutes per year", low: 0, high: 1.35 * max(total, budget ?? 0))
         let comparison = budget.map { " The dashed line is the error budget of \(YearWords.time(minutes: $0))." } ?? ""
         return .figure(
             Report.Picture(
                 title: "Write downtime in a year, by cause",
-                description: "The mean at the expected rates: \(YearWords.time(minutes: total)) in all.\(comparison)",
+                description: "The mean at the expected rates: \(YearWords.time(minutes: total)) in total.\(comparison)",
                 chart: .rows(causes.map(\.words) + ["all causes"], x: axis, marks: marks), numbers: table,
                 standIn: [.table(table)]))
     }

@@ -39,10 +39,10 @@ struct AvailabilityPage {
         let availability = [result.availability.value, result.availability.low, result.availability.high]
             .map(YearWords.availability)
         var sentences = [
-            "Outages a year: \(ranged(outages.perYear, YearWords.count)). Of these, "
+            "Outages per year: \(ranged(outages.perYear, YearWords.count)). Of these, "
                 + "\(ranged(outages.lastingPerYear, YearWords.count)) don't end by themselves; "
                 + "\(ranged(outages.yearsWithLasting, YearWords.percent)) of years have such an outage.",
-            "Write downtime a year: \(ranged(result.downtimeMinutes, YearWords.time)). "
+            "Write downtime per year: \(ranged(result.downtimeMinutes, YearWords.time)). "
                 + "Availability: \(availability[0]) (\(availability[1]) to \(availability[2])).",
         ]
         if let slo = result.slo {
@@ -65,7 +65,7 @@ struct AvailabilityPage {
                 + (hasFixes ? [YearWords.time(minutes: cause.minutesWithFixes ?? 0)] : [])
         }
         let header =
-            ["cause", "a year", "each", "in all"] + (hasBudget ? ["of budget"] : []) + (hasFixes ? ["with fixes"] : [])
+            ["cause", "per year", "each", "total"] + (hasBudget ? ["of budget"] : []) + (hasFixes ? ["with fixes"] : [])
         return Report.Table(header: header, rows: rows)
     }
 
@@ -78,12 +78,12 @@ struct AvailabilityPage {
             let slo = after.sloYear.map { " The SLO is met in \(YearWords.percent($0)) of years." } ?? ""
             blocks.append(
                 .paragraph(
-                    "With the fixes, a \(place) is fatal for \(YearWords.percent(after.workerExposure)) of the "
+                    "With the fixes, losing a \(place) is fatal for \(YearWords.percent(after.workerExposure)) of the "
                         + "year\(zone), and the downtime is \(YearWords.time(minutes: after.downtimeMinutes))."
                         + "\(slo) \(OverviewScreen.whereFilesAre(result.patch))"))
         }
         blocks += [safeLayout].compactMap(\.self).map(Report.Block.paragraph)
-        return Report.Section("What to do", blocks)
+        return Report.Section("Fixes", blocks)
     }
 
     private var place: String { result.header.platform == .processes ? "host" : "worker" }
@@ -94,13 +94,13 @@ struct AvailabilityPage {
         let exposed = exposures.filter { $1.value ?? 0 >= 0.01 }.map(\.0)
         guard !exposed.isEmpty else { return nil }
         guard let layout = result.safeLayout else {
-            return "No layout is safe under all roles: that takes three masters or more, each with a replica."
+            return "No layout is safe for all role assignments: that needs at least 3 masters, each with a replica."
         }
         let places = Phrase.list(exposed.map { Phrase.count(layout.places, $0) })
         let limit =
             layout.serversEach == 1
             ? "one server in each" : "at most \(layout.serversEach) servers in each, all of different shards"
-        return "A layout that is safe under all roles takes \(places), with \(limit)."
+        return "A layout that is safe for all role assignments needs \(places), with \(limit)."
     }
 
     private var rates: Report.Section {

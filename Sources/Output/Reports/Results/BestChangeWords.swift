@@ -9,7 +9,7 @@ struct BestChangeWords {
 
     init(_ change: AdvisedChange) {
         func figure(_ estimate: EstimateValue) -> String {
-            guard let value = estimate.value else { return "without end" }
+            guard let value = estimate.value else { return "indefinite" }
             return switch change.unit {
             case .ms: Amounts.duration(value)
             case .share: Phrase.percent(value)
@@ -18,9 +18,9 @@ struct BestChangeWords {
         }
         let condition = change.onlyIf.map { " if \($0)" } ?? ""
         sentence =
-            "What helps most\(condition): \(change.title). "
+            "Best fix\(condition): \(change.title). "
             + "\(MeasureWords.of(change.measure).capitalizedFirst): \(figure(change.before)) before, "
-            + "\(figure(change.after)) after." + (change.command.map { " More: \($0)" } ?? "")
+            + "\(figure(change.after)) after." + (change.command.map { " Details: \($0)" } ?? "")
         let code = change.command == nil ? change.apply : []
         blocks = [.paragraph(sentence)] + (code.isEmpty ? [] : [.code(code)])
     }

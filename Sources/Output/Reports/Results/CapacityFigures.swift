@@ -27,19 +27,19 @@ struct CapacityFigures {
             }
         }
         return Report.Picture(
-            title: "At how many times today's workload each limit is reached",
+            title: "Limits as multiples of today's workload",
             description:
-                "The nearest first; 1 is today. \(first.name) is reached at \(Phrase.factor(first.factor)) times "
-                + "today's keys, reads and writes.",
+                "The nearest limit is first; 1 is today's workload. \(first.name) is reached at "
+                + "\(Phrase.factor(first.factor)) times today's keys, reads and writes.",
             chart: .rows(
                 rows.map(\.name),
                 x: Chart.Axis(
-                    "times today's workload", low: low, high: high, isLogarithmic: true,
+                    "multiple of today's workload", low: low, high: high, isLogarithmic: true,
                     ticks: [0.01, 0.1, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1e3, 1e4, 1e5, 1e6].filter {
                         (low...high).contains($0)
                     }.map { Chart.Tick($0, Digits.shortest($0, 2)) }),
                 marks: [
-                    .boxes(boxes(exceeded: false), .first, faint: false, name: "still free"),
+                    .boxes(boxes(exceeded: false), .first, faint: false, name: "headroom"),
                     .boxes(boxes(exceeded: true), .alert, faint: false, name: "exceeded"),
                 ].filter { $0 != .boxes([], .alert, faint: false, name: "exceeded") }, rightMargin: 0.05),
             numbers: numbers, standIn: [.table(numbers)])
@@ -53,8 +53,8 @@ struct CapacityFigures {
                 name: server.name, parts: largest.parts.map { ($0.name, $0.bytes) }, limit: server.memory.limit)
         }
         return stacked(
-            stacks, title: "Memory of each server at its largest",
-            description: "Resident memory in the state that needs most, part on part", mark: "the pod's limit")
+            stacks, title: "Peak memory per server",
+            description: "Resident memory at its peak, by component", mark: "the pod's limit")
     }
 
     /// The files on each volume at its peak.
@@ -69,12 +69,12 @@ struct CapacityFigures {
             let peak = max(files.rewritePeak ?? 0, files.snapshotPeak ?? 0)
             return Stack(
                 name: server.name,
-                parts: parts + (peak > sum ? [("while one is being written", peak - sum)] : []),
+                parts: parts + (peak > sum ? [("temporary file", peak - sum)] : []),
                 limit: files.volume)
         }
         return stacked(
-            stacks, title: "Files of each server at their peak",
-            description: "What lies on each volume at most, part on part", mark: "the volume's size")
+            stacks, title: "Peak disk usage per server",
+            description: "The peak usage of each volume, by file type", mark: "the volume's size")
     }
 
     private struct Stack {

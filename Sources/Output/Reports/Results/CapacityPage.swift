@@ -28,7 +28,7 @@ package struct CapacityPage {
             // Results of earlier releases have no sizes, and show their nearest limits instead.
             report.sections = [sizes.table, result.sizes == nil ? reached : unsolved].filter { !$0.isEmpty }
             if result.sizes != nil { report.change = [] }
-            report.closing = (patchHint + ["All limits, and each server in detail: -o wide"]).map {
+            report.closing = (patchHint + ["Use -o wide for all limits and per-server details."]).map {
                 .line($0)
             }
             return report
@@ -55,15 +55,15 @@ package struct CapacityPage {
         let shards = Set(servers.map(\.shard)).count
         return "The workload\(demand.asOf.map { " as of \($0)" } ?? ""): \(Phrase.amount(demand.keys)) keys, "
             + "\(Phrase.amount(demand.readsPerSecond)) reads and \(Phrase.amount(demand.writesPerSecond)) writes "
-            + "a second over \(shards) shards, \(Phrase.amount(demand.connectionsPerServer)) connections to each of "
-            + "\(servers.count) servers."
+            + "per second across \(shards) shards, \(Phrase.amount(demand.connectionsPerServer)) "
+            + "connections to each of \(servers.count) servers."
     }
 
     private var unsolved: Report.Section {
         let lines = limits.filter { result.unsolved?.contains($0.name) == true }.map { limit in
             "\(limit.subject.capitalizedFirst): reached \(when(limit)). Then \(limit.consequence)."
         }
-        return Report.Section("Limits that these sizes don't lift", lines.isEmpty ? [] : [.list(lines)])
+        return Report.Section("Limits that resizing doesn't remove", lines.isEmpty ? [] : [.list(lines)])
     }
 
     // MARK: Limits
@@ -93,17 +93,17 @@ package struct CapacityPage {
         let numbers = Report.Table(
             header: room == .narrow
                 ? ["limit", "used", "of", "at x load", "when"]
-                : ["limit", "used", "of", "headroom", "at x load", "that is", "when"], rows: rows)
+                : ["limit", "used", "of", "headroom", "at x load", "workload", "when"], rows: rows)
         let isAgreed = shown.contains { $0.kind == .agreed }
         let meaning =
             "x load multiplies keys, reads and writes"
             + (room == .narrow
                 ? "." : ". For response times it multiplies only reads and writes, and is simulated (95 % interval).")
         return Report.Section(
-            "Limits, the nearest first",
+            "Limits, nearest first",
             [
                 CapacityFigures(result: result).headroom(numbers: numbers).map { .figure($0) } ?? .table(numbers),
-                .paragraph(meaning + (isAgreed ? " * Nothing enforces it." : "")),
+                .paragraph(meaning + (isAgreed ? " * Not enforced." : "")),
             ])
     }
 
@@ -142,7 +142,7 @@ package struct CapacityPage {
             return [server.name, role, Phrase.amount(server.keys)] + resident
         }
         return Report.Section(
-            "Memory of each server (resident)",
+            "Resident memory per server",
             [CapacityFigures(result: result).memory].compact + [
                 .table(["server", "role", "keys"] + CapacityPage.states, rows, left: [0, 1])
             ])
@@ -157,16 +157,16 @@ package struct CapacityPage {
         guard let (server, state) = most else { return Report.Section("", []) }
         let rows = state.parts.map { [$0.name, bytes($0.bytes), Phrase.use($0.bytes / state.resident)] }
         let backlog = server.backlogSeconds.map {
-            " The backlog covers \(Amounts.duration($0 * 1e3)) without a link; after a longer break a replica needs a "
-                + "full copy."
+            " The backlog covers \(Amounts.duration($0 * 1e3)) of disconnection. After that, a "
+                + "replica needs a full resync."
         }
         let name = server.name
         return Report.Section(
-            "Peak memory in parts: \(name), \(state.state)",
+            "Peak memory by component: \(name), \(state.state)",
             [
-                .table(["part", "bytes", "share"], rows),
+                .table(["part", "bytes", "of total"], rows),
                 .paragraph(
-                    "A fork stops \(name) for \(Amounts.duration((server.forkPause ?? 0) * 1e3))."
+                    "A fork pauses \(name) for \(Amounts.duration((server.forkPause ?? 0) * 1e3))."
                         + (backlog ?? "")),
             ])
     }
@@ -178,9 +178,9 @@ package struct CapacityPage {
                 rows.append(cells(of: situation, on: worker))
             }
         }
-        let names = isBare ? ["host", "hosts", "processes (masters)"] : ["worker", "workers", "pods (masters)"]
+        let names = isBare ? ["host", "hosts", "servers (masters)"] : ["worker", "workers", "pods (masters)"]
         let header =
-            names + ["at rest", "all at their largest"] + (isBare ? [] : ["with the lost worker's pods"])
+            names + ["steady", "all at peak"] + (isBare ? [] : ["with the lost worker's pods"])
             + ["memory", "threads", "cores", "sent"]
         return Report.Section(isBare ? "Hosts" : "Workers", [.table(header, rows, left: [0, 1])])
     }
@@ -189,7 +189,7 @@ package struct CapacityPage {
         let shards = situation.shardsLost
         let gone = shards > 0 ? ", \(Phrase.count(shards, "shard")) gone" : ""
         return [
-            worker.name, situation.lost.map { "\($0) lost\(gone)" } ?? "all there",
+            worker.name, situation.lost.map { "\($0) lost\(gone)" } ?? "none lost",
             "\(situation.pods) (\(situation.masters))",
             bytes(situation.steady), bytes(situation.largest),
             // Bare processes are never restarted on another host.
@@ -211,16 +211,17 @@ package struct CapacityPage {
             ]
         }
         let header = [
-            "server", "snapshot", "AOF a day", "rewrites a day", "AOF at most", "rewrite peak", "snapshot peak",
+            "server", "snapshot", "AOF/day", "rewrites/day", "max AOF", "rewrite peak", "snapshot peak",
             "volume",
         ]
         let commits = Digits.shortest(result.storage.commitsPerSecond ?? 0, 2)
         let export = Report.Block.paragraph(
-            "All servers together ask the NFS server for \(commits) commits and "
-                + "\(bytes(result.storage.writtenPerSecond)) a second, rewrites and snapshots included. It does "
-                + "not enforce a volume's size: the files grow on the export's own disk.")
+            "Together, the servers send the NFS server \(commits) commits and "
+                + "\(bytes(result.storage.writtenPerSecond)) per second, including rewrites and snapshots. NFS "
+                + "does not enforce volume sizes: the files grow on the export's own disk."
+        )
         return Report.Section(
-            "Files of each server",
+            "Disk usage per server",
             [CapacityFigures(result: result).files].compact + [.table(header, rows)]
                 + (result.storage.nfs ? [export] : []))
     }
@@ -250,7 +251,7 @@ package struct CapacityPage {
         let quota = result.coreLimit.map { limit in
             Report.Block.paragraph(
                 "The CPU limit lets a server and its child run for \(Phrase.duration(limit * 100e6)) together in each "
-                    + "100 ms; then both stand still until the next.")
+                    + "100 ms period. Then both are throttled until the next period.")
         }
         return Report.Section(
             "Response times of the busiest master, at its socket",
@@ -271,8 +272,8 @@ package struct CapacityPage {
             ]
         }
         return Report.Section(
-            "Network of each server",
-            [.table(["server, in / out a second", "clients", "replication", "cluster bus", "to storage"], rows)])
+            "Network traffic per server",
+            [.table(["server, in / out per second", "clients", "replication", "cluster bus", "to storage"], rows)])
     }
 
     // MARK: Scheduling
@@ -281,10 +282,10 @@ package struct CapacityPage {
         func text(_ count: CapacityResult.PodFit.Count) -> String {
             let range = count.least == count.most ? "\(count.most)" : "\(count.least) to \(count.most)"
             // Without a reason, no limit was hit, so more pods may fit.
-            return range + (count.reason == nil ? " and more" : "")
+            return range + (count.reason == nil ? " or more" : "")
         }
         let rows = pods.map { fit in
-            [fit.lost.map { "\($0) lost" } ?? "all there", text(fit.asTheyAre), text(fit.withVolumes)]
+            [fit.lost.map { "\($0) lost" } ?? "none lost", text(fit.asTheyAre), text(fit.withVolumes)]
         }
         let subjects = [
             ("The next pod", pods.first?.asTheyAre), ("With volumes for all, the next pod", pods.first?.withVolumes),
@@ -294,10 +295,10 @@ package struct CapacityPage {
             guard let lost = fit.lost, let reason = fit.asTheyAre.reason,
                 fit.asTheyAre.most < min(servers.count, pods.first?.asTheyAre.most ?? 0)
             else { return nil }
-            return "Without \(lost) the first pod that does not fit stays Pending: \(reason)"
+            return "Without \(lost), the first pod that does not fit stays Pending: \(reason)"
         }
         return Report.Section(
-            "How many such pods the scheduler can place",
+            "Schedulable pods of this size",
             [.table(["workers", "pods", "with volumes for all"], rows)] + (next + without).map { .paragraph($0) })
     }
 
@@ -308,7 +309,7 @@ package struct CapacityPage {
             return [check.formula, check.case] + amounts + ["\(error > 0 ? "+" : "")\(Digits.fixed(error, 1)) %"]
         }
         return Report.Section(
-            "Checked against \(result.checkedAgainst): error of each formula",
-            [.table(["formula", "case", "measured", "formula says", "error"], rows, left: [0, 1])])
+            "Formula errors, validated against \(result.checkedAgainst)",
+            [.table(["formula", "case", "measured", "predicted", "error"], rows, left: [0, 1])])
     }
 }

@@ -11,19 +11,20 @@ struct CheckPage {
     var report: Report {
         let model = result.model
         var report = Report(
-            title: "\(model): its files", question: "How were the files understood, and what looks wrong?",
+            title: "\(model): file check", question: "How were the files interpreted, and are there problems?",
             answer: ["\(model): \(counts)"])
         Envelope(version: result.header.version, roles: result.header.roles, command: result.command).fill(&report)
         report.validation = []
         let listed = [
-            section("Assumed, because the files leave it open", result.assumed),
-            section("Guessed: numbers of the environment without a better source", result.guessed),
+            section("Assumptions (not specified in the files)", result.assumed),
+            section("Estimates (environment values that were not measured)", result.guessed),
             Report.Section(
-                "Ignored, because nothing in the model depends on it",
+                "Ignored fields (no effect on the model)",
                 [.table([], result.ignored.map(ignored), left: [0, 2])]),
         ]
         report.sections =
-            ([Report.Section("Findings", findings), section("Understood", result.understood)] + (isBrief ? [] : listed))
+            ([Report.Section("Findings", findings), section("Configuration", result.understood)]
+            + (isBrief ? [] : listed))
             .filter { !$0.isEmpty }
         let scenarios = result.scenarios.map(\.name)
         report.closing =
@@ -39,7 +40,7 @@ struct CheckPage {
             let count = result.findings.count { $0.severity == severity }
             return count > 0 ? Phrase.count(count, severity.rawValue) : nil
         }
-        return counts.isEmpty ? "nothing looks wrong" : counts.joined(separator: ", ")
+        return counts.isEmpty ? "no problems found" : counts.joined(separator: ", ")
     }
 
     private var findings: [Report.Block] {
@@ -78,10 +79,10 @@ struct CheckPage {
 
     private var unlisted: String {
         let parts = [
-            Phrase.count(result.assumed.count, "assumption"), "\(result.guessed.count) guessed",
+            Phrase.count(result.assumed.count, "assumption"), Phrase.count(result.guessed.count, "estimate"),
             "\(Phrase.count(result.ignored.count, "kind")) of fields ignored",
         ]
-        return "Not listed: \(parts.joined(separator: ", ")). See them: "
+        return "Not listed: \(parts.joined(separator: ", ")). To list them: "
             + "\(result.command ?? "rehearse check MODEL") --verbose"
     }
 }

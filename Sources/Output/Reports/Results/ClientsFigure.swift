@@ -37,16 +37,16 @@ struct ClientsFigure {
             }
         }
         let boxes: [([Chart.Box], Chart.Ink, String)] = [
-            (halves, .first, "the median case"), (most, .second, "nine of ten cases"),
-            (endless, .alert, "not back within the scenario"),
+            (halves, .first, "median"), (most, .second, "p90"),
+            (endless, .alert, "not recovered by the end"),
         ]
         let served = servers.flatMap { seconds($0, .p50) }
         let rule = served.map { [Chart.Mark.verticalRule($0, "", .text)] } ?? []
         let line = served.map {
-            "The line is when the servers are back in their median case, \(Amounts.duration($0 * 1e3)). "
+            "The line marks the median recovery time of the servers, \(Amounts.duration($0 * 1e3)). "
         }
         return Report.Picture(
-            title: "When the application writes to every slot again",
+            title: "Application recovery time by client",
             description: (line ?? "") + words(rows),
             chart: .rows(
                 rows.map(name), x: Chart.Axis("time after the fault, s", low: 0, high: edge),
@@ -63,6 +63,6 @@ struct ClientsFigure {
             seconds(row.back, .p50).map { (name: row.client, seconds: $0) }
         }
         guard let first = known.min(by: { $0.seconds < $1.seconds }) else { return "" }
-        return "\(first.name) is back first, after \(Amounts.duration(first.seconds * 1e3)) in the median case."
+        return "\(first.name) recovers first, after \(Amounts.duration(first.seconds * 1e3)) (median)."
     }
 }

@@ -57,7 +57,7 @@ struct ClientsPage {
         let faults = faults
         let names = faults.map(\.name).joined(separator: ", ")
         return StudyFrame(result.header, result.study, result.advice, result.provenance).report(
-            "clients", question: "When does the application write to every slot again, by client library?",
+            "clients", question: "How soon can each client library write to every slot again?",
             subject: "\(faults.count == 1 ? "Fault" : "Faults"): \(names). Clients of",
             sections: faults.map { section($0, isOnly: faults.count == 1) } + (room == .narrow ? [] : [presets]))
     }
@@ -126,10 +126,10 @@ struct ClientsPage {
             rows.append([client.client, client.summary, trial(client)] + (room == .narrow ? [] : [client.source]))
         }
         return Report.Section(
-            "The clients",
+            "Client libraries",
             [
                 .table(
-                    ["client", "what it does", "measured with the real library (kill)"]
+                    ["client", "behavior", "measured with the real library (kill)"]
                         + (room == .narrow ? [] : ["source"]), rows,
                     left: [0, 1, 2, 3])
             ])

@@ -12,13 +12,13 @@ struct DecisionPage {
     var report: Report {
         let pod = result.pod
         var report = Report(
-            title: "\(pod): its node", question: "Where does the scheduler put \(pod)?", answer: [answer(pod)])
+            title: "\(pod): scheduling", question: "Where does the scheduler put \(pod)?", answer: [answer(pod)])
         report.opening = [Report.Section("", [.line(answer(pod))])]
         guard room != .narrow else { return report }
         report.sections = nodes.map(section)
         if nodes.contains(where: { !$0.feasible && !$0.scores.entries.isEmpty }) {
             report.closing = [
-                .line("Scores of a node that is out show what it would have had; the scheduler never computes them.")
+                .line("Scores of filtered-out nodes are hypothetical: the scheduler never computes them.")
             ]
         }
         return report
@@ -32,13 +32,14 @@ struct DecisionPage {
         let tied = result.tied
         let why =
             tied.count > 1
-            ? "by a coin flip among \(tied.joined(separator: ", "))"
-            : nodes.count(where: \.feasible) > 1 ? "by its score" : "the only node that passes the filters"
+            ? "chosen at random among \(tied.joined(separator: ", "))"
+            : nodes.count(where: \.feasible) > 1
+                ? "the node with the highest score" : "the only node that passes the filters"
         return "\(pod) goes to \(chosen), \(why) \(rules)"
     }
 
     private func section(_ node: PodPlacementResult.Node) -> Report.Section {
-        let state = node.feasible ? "total \(node.total)" : "out"
+        let state = node.feasible ? "total \(node.total)" : "filtered out"
         let filters = node.filters.entries.map { [$0.key, $0.value] }
         let scores = node.scores.entries.map { name, score in [name, "\(score)", "x \(result.weights[name] ?? 1)"] }
         return Report.Section(

@@ -12,7 +12,8 @@ struct DesignPage {
     var report: Report {
         let goal = result.goal.joined(separator: ", ")
         var report = Report(
-            title: "A design for \(goal)", question: "What is the least that meets \(goal)?", answer: [result.answer])
+            title: "A design for \(goal)", question: "What is the smallest design that meets \(goal)?",
+            answer: [result.answer])
         Envelope(result.header, result.provenance, seed: result.seed).fill(&report)
         report.sections = [designs, changes, gate, rejected].filter { !$0.isEmpty }
         report.closing = result.notes.map { .paragraph($0) }
@@ -55,13 +56,14 @@ struct DesignPage {
         }
         let commands = (result.gate?.conditions ?? []).flatMap { $0.needs ?? [] }.compactMap(\.command)
         let distinct = commands.enumerated().filter { commands.firstIndex(of: $0.element) == $0.offset }.map(\.element)
-        let heading = result.proofSeed.map { "The gate on the files, with seed \($0)" } ?? "The gate today"
+        let heading = result.proofSeed.map { "Gate results for the files, with seed \($0)" } ?? "Current gate results"
         let help: [Report.Block] = distinct.isEmpty ? [] : [.paragraph("To add the missing input:"), .code(distinct)]
         return Report.Section(heading, lines.isEmpty ? [] : [.list(lines)] + help)
     }
 
     private var rejected: Report.Section {
         let lines = result.rejected.map { "Not \($0.subject): \($0.reason)." }
-        return Report.Section(result.outcome == .met ? "Why not less" : "Tried", lines.isEmpty ? [] : [.list(lines)])
+        return Report.Section(
+            result.outcome == .met ? "Rejected smaller designs" : "Designs tested", lines.isEmpty ? [] : [.list(lines)])
     }
 }

@@ -55,10 +55,10 @@ struct EndSection {
         guard !masters.isEmpty, masters.count <= most else { return [] }
         let rows = masters.map { master in
             [
-                master.slots, master.master ?? "nobody takes writes",
+                master.slots, master.master ?? "no writable master",
                 master.machine ?? "-", master.share.value.map(Phrase.percent) ?? "-",
             ]
         }
-        return [.table(["Slots at the end", "master", "machine", "cases"], rows, left: [0, 1, 2])]
+        return [.table(["Slots at the end", "master", "location", "runs"], rows, left: [0, 1, 2])]
     }
 }

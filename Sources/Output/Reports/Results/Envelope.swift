@@ -56,7 +56,7 @@ struct Envelope {
         let settings = settings.filter { !$0.hasPrefix("scenario.") }
         let words = settings.map { " --set \(Phrase.shellQuoted($0))" }.joined()
         let listing = path.map { ": rehearse check \($0) --verbose\(words)\(PipedModel.explanation(of: $0))" } ?? ""
-        return "\(Phrase.count(count, "number")) behind this \(count == 1 ? "is a guess" : "are guesses")\(listing)"
+        return "\(Phrase.count(count, "input")) \(count == 1 ? "is an estimate" : "are estimates")\(listing)"
     }
 
     private static let chartOptions = ["--chart", "--values", "--release", "--namespace"]
@@ -89,11 +89,11 @@ struct Envelope {
         var facts: [Report.Fact] = []
         if let command { facts.append(Report.Fact("Command", command, isCode: true)) }
         if let seed { facts.append(Report.Fact("Seed", "\(seed)")) }
-        if let replications { facts.append(Report.Fact("Replications", Amounts.grouped(Double(replications)))) }
+        if let replications { facts.append(Report.Fact("Runs", Amounts.grouped(Double(replications)))) }
         if let version { facts.append(Report.Fact("Version", "rehearse \(version)")) }
         if let engine { facts.append(Report.Fact("Servers", engine)) }
         if let digest = provenance?.inputs.digest {
-            facts.append(Report.Fact("Digest of the inputs", digest, isCode: true))
+            facts.append(Report.Fact("Input digest", digest, isCode: true))
         }
         if !settings.isEmpty {
             facts.append(Report.Fact("Settings", settings.map { "--set \($0)" }.joined(separator: " "), isCode: true))

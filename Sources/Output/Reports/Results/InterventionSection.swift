@@ -11,13 +11,13 @@ struct InterventionSection {
         guard let action else { return Report.Section("", []) }
         let outage = action.outage.p50.map { ", \(Amounts.duration($0)) after the fault" } ?? ""
         let share = action.recovered.value ?? 0
-        let often = share > 0.995 ? "" : " in \(Phrase.percent(share)) of the cases"
+        let often = share > 0.995 ? "" : " in \(Phrase.percent(share)) of runs"
         let risk = action.risk.map { " \($0)" } ?? ""
         return Report.Section(
             heading,
             [
                 .paragraph(
-                    "\(action.title). If you do that one minute after the fault, all slots take writes "
+                    "\(action.title). If you do that one minute after the fault, all slots accept writes "
                         + "again\(often)\(outage).\(risk)"),
                 .code(action.commands),
             ])

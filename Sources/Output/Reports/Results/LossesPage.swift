@@ -18,7 +18,7 @@ struct LossesPage {
             rows: rows,
             left: [0, 1])
         return StudyFrame(result.header, result.study, result.advice, result.provenance).report(
-            "acknowledged writes", question: "How many acknowledged writes does a fault cost, and what saves them?",
+            "acknowledged writes", question: "How many acknowledged writes does a fault lose, and what protects them?",
             subject: "Acknowledged writes of",
             sections: [Report.Section("Data loss, by fault and protection", [.table(table)])])
     }

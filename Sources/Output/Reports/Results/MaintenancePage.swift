@@ -36,7 +36,7 @@ struct MaintenancePage {
                 "operation", "any slot, p50", "p99", "worst shard, p50", "p99", "duration, p50",
                 "done, all "
                     + "slots served",
-                "but then",
+                "remaining issue",
             ], rows: rows, left: [0, 7]
         ).withoutEmptyLastColumn
         return Report.Section("Write downtime", [figure(table)])
@@ -46,7 +46,7 @@ struct MaintenancePage {
         let longest = doneWorks.compactMap { Amounts.medianBar($0.anySlot)?.high }.max() ?? 0
         let bars = works.compactMap { work -> (String, Chart.Bar)? in
             // Shorten the names for phone screens.
-            let name = work.name.replacing("PodDisruptionBudget", with: "budget")
+            let name = work.name.replacing("PodDisruptionBudget", with: "PDB")
                 .replacing("CLUSTER FAILOVER", with: "failover")
             if work.end == .done { return Amounts.medianBar(work.anySlot).map { (name, $0) } }
             // An endless bar spans the full width of the chart.
@@ -59,7 +59,7 @@ struct MaintenancePage {
                 title: "Write downtime of each operation",
                 description: "Summed over the whole operation: the median of each variant, with its 95 % interval."
                     + (works.contains { $0.end == .hangs }
-                        ? " What hangs has a bar without end." : ""),
+                        ? " Operations that hang have a full-width bar." : ""),
                 chart: .horizontal(Array(bars.reversed()), axis: Chart.Axis("write downtime, s", low: 0)),
                 numbers: numbers, standIn: [.table(numbers)]))
     }
@@ -70,7 +70,7 @@ struct MaintenancePage {
             return sentences.isEmpty ? nil : [work.name, sentences.joined(separator: " ")]
         }
         return Report.Section(
-            "What is still wrong at the end", [.table(["operation", "most often"], rows, left: [0, 1])])
+            "Remaining problems", [.table(["operation", "most often"], rows, left: [0, 1])])
     }
 
     private var pods: Report.Section {
@@ -80,7 +80,7 @@ struct MaintenancePage {
             return means.isEmpty ? nil : [work.name] + means.map(Amounts.duration)
         }
         return Report.Section(
-            "Write downtime that each pod causes, mean",
+            "Mean write downtime caused by each pod",
             [
                 .paragraph(
                     "Downtime is counted for the pod whose slots are down longest. Other masters may refuse "

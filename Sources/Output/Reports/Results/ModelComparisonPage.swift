@@ -21,7 +21,7 @@ struct ModelComparisonPage {
         let differences = differences(result.differences)
         let alike = Report.Block.line("Topology, deployment, redis.conf and environment are the same.")
         report.sections = [
-            Report.Section(room == .file ? "What differs" : names, differences.isEmpty ? [alike] : differences)
+            Report.Section(room == .file ? "Differences" : names, differences.isEmpty ? [alike] : differences)
         ]
         report.sections += scenarios.map(section)
         if scenarios.isEmpty { report.closing = [.line(ModelComparisonPage.nothing)] }
@@ -47,7 +47,7 @@ struct ModelComparisonPage {
     private func differences(_ differences: [ModelComparisonResult.Difference]) -> [Report.Block] {
         let rows = differences.map { [$0.section, $0.name] + [$0.first, $0.second].map(ModelComparisonPage.shown) }
         guard !rows.isEmpty else { return [] }
-        return [.table(["", "what differs"] + names, rows, left: [0, 1, 2, 3])]
+        return [.table(["", "setting"] + names, rows, left: [0, 1, 2, 3])]
     }
 
     /// The text for a table cell. The result has the full text.
@@ -60,7 +60,7 @@ struct ModelComparisonPage {
         let counts = scenario.replications.map(Digits.grouped)
         let replications =
             Set(counts).count == 1
-            ? "\(counts[0]) replications each" : "\(counts.joined(separator: " and ")) replications"
+            ? "\(counts[0]) runs each" : "\(counts.joined(separator: " and ")) runs"
         let rows = scenario.statistics.entries.map { name, value in
             let sides = [value.first, value.second].map { StatisticValue($0, unit: value.unit).value }
             return [label(of: name)] + sides + [StatisticValue.difference(value.difference, value.unit)]

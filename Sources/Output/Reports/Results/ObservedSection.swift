@@ -17,10 +17,11 @@ struct ObservedSection {
             header: ["", "observed", "range", "p5", "p50", "p95", "middle 98 %", "fits the forecast"],
             rows: values.map(cells), left: [0, 7])
         let notes = values.filter { !$0.note.isEmpty }.map { Report.Block.paragraph("\(name(of: $0)): \($0.note)") }
-        let changed = Report.Block.line("It was seen under the files' own settings, which --set has changed here.")
+        let changed = Report.Block.line(
+            "The incident happened with the settings in the files. This forecast changes them with --set.")
         return Report.Section(
             "Observed in a real incident",
-            [.line("Observed (\(observed.source)), beside the forecast"), .table(table)]
+            [.line("Observed (\(observed.source)), compared with the forecast"), .table(table)]
                 + (room == .narrow ? [] : notes)
                 + (isChanged ? [changed] : []), isPlain: true)
     }

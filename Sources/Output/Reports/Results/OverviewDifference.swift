@@ -135,7 +135,7 @@ package struct OverviewDifference {
         if event.ends == .alone, event.verdict.verdict == .fails { return "\(time); \(event.thenColumn)" }
         let fraction = event.withoutReplica.value ?? 0
         let runs = fraction > 0.95 ? "" : "in \(Int((10 * fraction).rounded())) of 10 runs "
-        let text = fraction > 0.05 ? "\(time); \(runs)a shard has no replica then" : time
+        let text = fraction > 0.05 ? "\(time); \(runs)a shard is left without a replica" : time
         return event.verdict.verdict == .undecided ? "\(text); undecided" : text
     }
 }

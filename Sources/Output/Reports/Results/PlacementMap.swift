@@ -65,21 +65,23 @@ struct PlacementMap {
         let ticks = workers.enumerated().map { Chart.Tick(Double($0), $1.name) }
         return Report.Picture(
             title: title,
-            description: "One column for each machine; M is a master, R a replica, the number its shard. \(remarks)",
+            description:
+                "Each column is a worker or host. M is a master, R is a replica, and the number is "
+                + "the shard. \(remarks)",
             chart: Chart(
                 height: 100 + 34 * tallest,
                 x: Chart.Axis("", low: -0.6, high: Double(workers.count) - 0.4, ticks: ticks),
                 y: Chart.Axis("", low: -0.7, high: Double(tallest) - 0.3, ticks: []), marks: marks),
             numbers: Report.Table(
-                header: ["Machine", "Server", "Role", "Shard"],
+                header: ["Location", "Server", "Role", "Shard"],
                 rows: workers.flatMap { worker in
                     worker.servers.map { [worker.name, $0.name, $0.isMaster ? "master" : "replica", "\($0.shard)"] }
                 }, left: [0, 1, 2]))
     }
 
     private var title: String {
-        guard let probability = probability, probability < 1 else { return "Machines and shards" }
-        return "Machines and shards: the likeliest placement, \(Phrase.percent(probability)) of the cases"
+        guard let probability = probability, probability < 1 else { return "Shard placement" }
+        return "Most likely shard placement (\(Phrase.percent(probability)) of runs)"
     }
 
     /// The points that a reader should notice.
@@ -90,7 +92,7 @@ struct PlacementMap {
             let here = worker.servers.filter(\.isMaster)
             if !here.isEmpty, !Quorum(of: masters).isKept(losing: here.count) {
                 remarks.append(
-                    "\(worker.name) holds \(here.count) of \(masters) masters: without it nobody is elected.")
+                    "\(worker.name) holds \(here.count) of \(masters) masters: without it there is no quorum.")
             }
             for master in here where worker.servers.contains(where: { !$0.isMaster && $0.shard == master.shard }) {
                 remarks.append("Shard \(master.shard) has its master and a replica on \(worker.name).")

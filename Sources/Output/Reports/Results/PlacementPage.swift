@@ -18,11 +18,11 @@ struct PlacementPage {
         report.opening = [heading]
         let today = result.today.flatMap { PlacementMap(placement: $0).figure }
         report.sections = [
-            Report.Section("Where the pods are now", [today].compact, isInDrawing: true),
+            Report.Section("Current placement", [today].compact, isInDrawing: true),
             Report.Section(
                 "If the pods are recreated",
                 [.table([], result.probabilities.entries.map(claim), left: [0, 3])], isPlain: true),
-            Report.Section("Placements of \(span), the likeliest first", listing),
+            Report.Section("Placements of \(span), most likely first", listing),
         ].filter { !$0.isEmpty }
         report.drawing = result.today.flatMap(picture).map { .pictures([$0]) }
         return report
@@ -32,7 +32,7 @@ struct PlacementPage {
         let scene = ClusterScene(placement: today)
         guard !scene.servers.isEmpty else { return nil }
         return ScenePicture(
-            title: "Where the pods are now", text: PlacementMap(placement: today).remarks, scene: scene)
+            title: "Current placement", text: PlacementMap(placement: today).remarks, scene: scene)
     }
 
     private var heading: Report.Section {
@@ -46,7 +46,7 @@ struct PlacementPage {
                 .line(
                     lead: "\(result.model), \(sets)",
                     ": \(Phrase.count(pods.count, "pod")), scheduler of Kubernetes \(result.kubernetes)"),
-                .line(trials ?? "Exact: every random choice of the scheduler and the volume binder was followed"),
+                .line(trials ?? "Exact: covers every random choice of the scheduler and the volume binder"),
                 .paragraph(result.answer),
             ])
     }

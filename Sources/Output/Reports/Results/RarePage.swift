@@ -9,7 +9,8 @@ struct RarePage {
         let event = result.event
         let subject = "\(result.model), \(result.scenario)"
         var report = Report(
-            title: "\(subject): \(event)", question: "How likely is it: \(event)?", answer: ["\(event): \(probability)"]
+            title: "\(subject): \(event)", question: "How likely is this event: \(event)?",
+            answer: ["\(event): \(probability)"]
         )
         let settings = result.set
         let changes = settings.isEmpty ? "" : ", with \(settings.joined(separator: ", "))"
@@ -20,7 +21,7 @@ struct RarePage {
         let rows = result.causes.map { [$0.delay, $0.unusually.rawValue, number($0.draws, 2)] }
         report.sections = [
             Report.Section(
-                "Delays that are unusual when the event happens",
+                "Unusual delays in runs with the event",
                 [.table(["delay", "", "in an event"], rows, left: [0, 1])])
         ].filter { !$0.isEmpty }
         report.closing = [.line(ratios), .line(unseen)]
@@ -37,27 +38,27 @@ struct RarePage {
         let interval = high.map { "\(RarePage.share(low)) to \(RarePage.share($0))" } ?? "unknown"
         let cases = (1 / value).rounded()
         return "a probability of \(RarePage.share(value)) (95 %: \(interval))"
-            + (cases > 1 ? ", once in \(Phrase.amount(cases)) cases." : ".")
+            + (cases > 1 ? ", once in \(Phrase.amount(cases)) runs." : ".")
     }
 
     private var effort: String {
         let isVague = !result.trusted && hits > 0
-        return "\(Phrase.count(result.replications, "replication")) with tilted delays, "
-            + "\(Digits.grouped(hits)) of them with the event (worth "
-            + "\(Amounts.grouped(result.effectiveHits ?? 0)) of equal weight); "
-            + "\(Digits.grouped(result.searched)) in all, seed \(result.seed)."
+        return "\(Phrase.count(result.replications, "run")) with biased delays, "
+            + "\(Digits.grouped(hits)) of them with the event (effective sample size "
+            + "\(Amounts.grouped(result.effectiveHits ?? 0))); "
+            + "\(Digits.grouped(result.searched)) in total, seed \(result.seed)."
             + (isVague
-                ? " Too few cases for an interval that can be trusted: try --max-replications, or --round." : "")
+                ? " Too few events for a reliable interval: try --max-runs or --round." : "")
     }
 
     private var ratios: String {
         let interval = result.likelihoodRatioInterval.map { " (95 %: \(number($0.low, 3)) to \(number($0.high, 3)))" }
         return "Likelihood ratios are \(number(result.meanLikelihoodRatio, 3)) on average\(interval ?? ""); "
-            + "they must be 1."
+            + "the expected mean is 1."
     }
 
     private var unseen: String {
-        "Cases that need no unusual delay may have been missed. Their probability is at most "
+        "Events that need no unusual delay may have been missed. Their probability is at most "
             + "\(RarePage.share(result.unseenAtMost?.value ?? 1)) (95 %)."
     }
 

@@ -10,7 +10,7 @@ struct RecordedCase {
         let typed = (recording.typed ?? []).map { "typed at \(Amounts.duration($0.time)): \($0.text)" }
         let done =
             actions.isEmpty
-            ? "Nothing was done to it." : recording.noted ? "As noted:" : "Inferred from the nodes:"
+            ? "No actions were taken." : recording.noted ? "Recorded actions:" : "Actions inferred from the servers:"
         let notes =
             recording.caveats.map { "Note: \($0)." } + [beginning, acceptance].compactMap(\.self)
         let story = [servers, done] + (actions + typed).map { "  \($0)" } + notes
@@ -33,22 +33,22 @@ struct RecordedCase {
     private var nodeTimeout: String {
         let text = "\(recording.nodeTimeout) ms"
         switch recording.nodeTimeoutSource {
-        case .reckoned: return "\(text) by the suspicions"
-        case .assumed: return "not told"
+        case .reckoned: return "\(text) (inferred from PFAIL times)"
+        case .assumed: return "unknown"
         case .told, .set, nil: return text
         }
     }
 
     private var beginning: String? {
         recording.pingsKnown
-            ? "Replications begin with the ages of the pings that the first views show."
-            : "Replications begin at a random moment between pings."
+            ? "Runs start with the ping ages from the first CLUSTER NODES replies."
+            : "Runs start at a random moment between pings."
     }
 
     private var acceptance: String? {
-        guard isRepeatable else { return "So there is nothing to compare." }
+        guard isRepeatable else { return "There is nothing to compare." }
         if let violation = recording.violation {
-            return "Not accepted: \(violation.seen). Expected: \(violation.expected)."
+            return "Protocol violation: \(violation.seen). Expected: \(violation.expected)."
         }
         if let strange = recording.unpredicted {
             return "Never seen in the simulation: \(strange.seen), at "
@@ -107,7 +107,7 @@ struct RecordedCase {
         return [
             .figure(
                 Report.Picture(
-                    title: "Each stage beside its prediction",
+                    title: "Observed and predicted time of each stage",
                     description: "By chance alone, 1 observation in 10 falls outside its bar.",
                     chart: chart, numbers: numbers, standIn: [.table(numbers), .code(chart.inLetters)]))
         ]

@@ -16,9 +16,9 @@ struct ReplayPage {
     var report: Report {
         let engines = distinct(recordings.map(\.engine))
         var report = Report(
-            title: "Simulated against live: \(directory.map { "\($0), " } ?? "")"
+            title: "Simulation compared with real clusters: \(directory.map { "\($0), " } ?? "")"
                 + "\(Phrase.count(recordings.count, "recording")) of \(engines)",
-            question: "Does the simulation agree with what was recorded of real clusters?", answer: answer)
+            question: "Does the simulation match recordings of real clusters?", answer: answer)
         Envelope(result.header, result.provenance, seed: result.seed, replications: result.replications).fill(&report)
         let latencies = result.environment
         report.reproduction.append(Report.Fact("Latencies", latencies))
@@ -27,15 +27,15 @@ struct ReplayPage {
         let (isFew, isOne) = (recordings.count <= ReplayPage.mostShown, recordings.count == 1)
         report.sections =
             ((isFew ? recordings.flatMap { RecordedCase(recording: $0).sections } : [])
-            + (isFew && !isFile ? [] : [Report.Section("Stage by stage", stageBlocks)])
-            + (isOne && !isFile ? [] : [Report.Section("Does a predicted range hold what it should?", coverageBlocks)])
-            + [isFile ? Report.Section("Each recording", [.table(each)]) : strange])
+            + (isFew && !isFile ? [] : [Report.Section("Failover stages", stageBlocks)])
+            + (isOne && !isFile ? [] : [Report.Section("Accuracy of the predicted ranges", coverageBlocks)])
+            + [isFile ? Report.Section("Recordings", [.table(each)]) : strange])
             .filter { !$0.isEmpty }
         if isFile, isOne { draw(&report) }
         if !isFile {
-            let effort = Phrase.count(result.replications, "replication")
+            let effort = Phrase.count(result.replications, "run")
             report.closing = [
-                .line("Latencies: \(latencies). \(effort) a recording, seed \(result.seed).")
+                .line("Latencies: \(latencies). \(effort) per recording, seed \(result.seed).")
             ]
         }
         return report
@@ -54,7 +54,7 @@ struct ReplayPage {
         // The story's page has room for the first sentence of an answer.
         report.sections.insert(
             Report.Section(
-                "Could this have been the simulated cluster?", report.answer.dropFirst().map { .paragraph($0) }),
+                "Comparison with the simulation", report.answer.dropFirst().map { .paragraph($0) }),
             at: 0)
     }
 
@@ -74,25 +74,25 @@ struct ReplayPage {
         let verdict = result.verdict.rawValue
         let engines = distinct(recordings.map(\.engine))
         let what = directory.map { " (\($0))" } ?? ""
-        let reason = result.reasons.first.map { ", as \($0)" } ?? ""
-        return "Held against \(Phrase.count(recordings.count, "recording")) of \(engines)\(what): \(verdict)\(reason)."
+        let reason = result.reasons.first.map { ", because \($0)" } ?? ""
+        return "Compared with \(Phrase.count(recordings.count, "recording")) of \(engines)\(what): \(verdict)\(reason)."
     }
 
     /// The other reasons, and the likely cause of a disagreement.
     private var remarks: [String] {
         let others = result.reasons.dropFirst().map { "\($0)." }
         if let change = result.pointsTo?.ifOnly {
-            let gain = result.pointsTo?.gain.map { ": the misfit shrinks by \(Phrase.percent($0))" }
+            let gain = result.pointsTo?.gain.map { ": the error shrinks by \(Phrase.percent($0))" }
             return others + ["It would fit better if \(change)\(gain ?? "")."]
         }
         let isVain = result.verdict == .disagrees && result.complete
-        return others + (isVain ? ["No single change of the model that was tried would fit much better."] : [])
+        return others + (isVain ? ["None of the single changes to the model that were tested fits much better."] : [])
     }
 
     /// States the verdict's criterion, so that it is not confused with the coverage.
     private static let criterion =
-        "The verdict is disagrees in four cases: something happened that the protocol forbids; one time is "
-        + "more extreme than in all replications; a stage's times differ from the forecast at the 1 % "
+        "The verdict is \"disagrees\" in 4 cases: something happened that the protocol forbids; one time is "
+        + "more extreme than in any run; a stage's times differ from the forecast at the 1 % "
         + "level; or the 90 % ranges contain clearly more or less than 90 % of the transitions."
 
     private var coverage: [String] {
@@ -101,7 +101,7 @@ struct ReplayPage {
         else { return [] }
         let interval = band.interval.map { ", 95 %: \(Amounts.percents($0))" } ?? ""
         let count = Amounts.grouped(Double(band.count))
-        return ["Of \(count) transitions \(Phrase.percent(covered)) came within the predicted 90 % range\(interval)."]
+        return ["Of \(count) transitions, \(Phrase.percent(covered)) fell within the predicted 90 % range\(interval)."]
     }
 
     private var answer: [String] {
@@ -120,16 +120,17 @@ struct ReplayPage {
         if stageRows.isEmpty {
             return [
                 .paragraph(
-                    "No stage of a failover was reached, as predicted: whoever was hit was back before anybody "
-                        + "suspected it. What the others saw of it stands under the kinds of transitions.")
+                    "As predicted, no failover stage was reached: the affected servers were back before any "
+                        + "PFAIL. The table of transitions shows what the other servers saw."
+                )
             ]
         }
         return [stageFigure.map { .figure($0) } ?? .table(stages), .paragraph(ReplayPage.distances)]
     }
 
     private static let distances =
-        "Times are medians. A distance (of Kolmogorov and Smirnov) is 0 where what was seen is spread as predicted, "
-        + "and 1 at most; beyond the limit chance explains it in fewer than 1 of 100 cases."
+        "Times are medians. The Kolmogorov-Smirnov distance ranges from 0 (the distributions match) to 1. Chance "
+        + "alone exceeds the limit less than 1 % of the time."
 
     /// A chart of each stage's deviation from its prediction, with its interval.
     private var stageFigure: Report.Picture? {
@@ -146,8 +147,8 @@ struct ReplayPage {
         let (low, high) = (min(0, bars.map(\.low).min() ?? 0), max(0, bars.map(\.high).max() ?? 0))
         let margin = max(1, high - low) * 0.05
         return Report.Picture(
-            title: "How much later than predicted each stage came",
-            description: "The median over the recordings, with its 95 % interval; at zero the simulation is right.",
+            title: "Prediction error by stage",
+            description: "The median over the recordings, with its 95 % interval. Zero is an exact match.",
             chart: .rows(
                 known.reversed().map(\.0),
                 x: Chart.Axis("observed minus predicted, ms", low: low - margin, high: high + margin),
@@ -175,8 +176,7 @@ struct ReplayPage {
         [
             bandFigure.map { .figure($0) } ?? .table(transitions),
             .paragraph(
-                "With 95 % intervals: transitions of one recording depend on each other, and count for what they are "
-                    + "worth."),
+                "The 95 % intervals account for the correlation between transitions of the same recording."),
         ]
     }
 
@@ -185,13 +185,14 @@ struct ReplayPage {
         guard !bars.isEmpty else { return nil }
         return Report.Picture(
             title: "Coverage of the predicted ranges",
-            description: "How many of the observed transitions came within the middle so many percent of what was "
-                + "predicted. On the line the ranges are right, above it too wide, below it too narrow.",
+            description:
+                "The percentage of observed transitions within each predicted range. Ranges on the line are "
+                + "accurate, those above it are too wide, and those below it are too narrow.",
             chart: Chart(
                 x: Chart.Axis("predicted range, middle % of the prediction", low: 0, high: 100),
                 y: Chart.Axis("% observed within it", low: 0, high: 105),
                 marks: [
-                    .line([Chart.Point(0, 0), Chart.Point(100, 100)], .muted, dashed: true, name: "as it should be"),
+                    .line([Chart.Point(0, 0), Chart.Point(100, 100)], .muted, dashed: true, name: "ideal"),
                     .verticalBars(bars, .first, name: "observed, with 95 % intervals"),
                 ]),
             numbers: transitions, standIn: [.table(transitions)])
@@ -221,7 +222,7 @@ struct ReplayPage {
 
     private var each: Report.Table {
         Report.Table(
-            header: ["Recording", "Servers", "node timeout", "What was done", "Never simulated", "timing"],
+            header: ["Recording", "Servers", "node timeout", "Actions", "Never simulated", "timing"],
             rows: recordings.map { recording in
                 [
                     recording.path, recording.engine, Amounts.setting(Double(recording.nodeTimeout)),

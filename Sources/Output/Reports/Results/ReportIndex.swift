@@ -19,11 +19,11 @@ package struct ReportIndex {
 
             \(subject)
 
-            Each page opens with the question, then the answer with its interval, then what repeats it, what was
-            assumed, guesses first, what is not modelled, and what it was held against; charts follow. The pages need
-            nothing else: open them in any browser. They, and this list, are made of the results beside them.
+            Each page has the question, the answer with its interval, and charts. It also lists the command that
+            reproduces it, the assumptions, the limitations and the validation. The pages are self-contained:
+            open them in any browser. The pages and this list are generated from the JSON results in this folder.
 
-            | Question | Its answer | Result |
+            | Question | Answer | Result |
             | --- | --- | --- |
             \(rows.joined(separator: "\n"))
 

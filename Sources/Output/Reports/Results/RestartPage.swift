@@ -9,10 +9,10 @@ struct RestartPage {
 
     var report: Report {
         StudyFrame(result.header, result.study, result.advice, result.provenance).report(
-            "a restart against the failover",
-            question: "For how long may a master be away before its replica is promoted?",
+            "restart time and failover",
+            question: "How long can a master be down before its replica is promoted?",
             subject: "Restarts of",
-            sections: [Report.Section("The race", [figure].compact)] + curves.map(section) + [own])
+            sections: [Report.Section("Probability of a failover", [figure].compact)] + curves.map(section) + [own])
     }
 
     private static func cells(_ outcome: RestartResult.Outcome) -> [String] {
@@ -25,14 +25,14 @@ struct RestartPage {
         let rows = curve.points.map { [Amounts.duration($0.away)] + RestartPage.cells($0.outcome) }
         return Report.Section(
             "The master comes back \(address(curve))",
-            [.table(["away", "promoted", "write downtime, p50", "p99"], rows)])
+            [.table(["down for", "promoted", "write downtime, p50", "p99"], rows)])
     }
 
     private var own: Report.Section {
         let faults = [("a master's pod is deleted", result.asModelled), ("only its process crashes", result.crashed)]
         let rows = faults.compactMap { fault, outcome in outcome.map { [fault] + RestartPage.cells($0) } }
         return Report.Section(
-            "With the times that environment.yaml gives for starts and stops",
+            "Results with the start and stop times from environment.yaml",
             [.table(["fault", "promoted", "write downtime, p50", "p99"], rows)])
     }
 
@@ -47,15 +47,15 @@ struct RestartPage {
         }
         guard !marks.isEmpty else { return nil }
         return Report.Picture(
-            title: "Probability that the replica is promoted, by how long the master is away",
+            title: "Probability that the replica is promoted, by how long the master is down",
             description: "With 95 % intervals. "
                 + curves.compactMap { curve in
                     curve.crossing?.value.map {
-                        "Back \(address(curve)): one half at \(Amounts.duration($0))."
+                        "Back \(address(curve)): 50 % at \(Amounts.duration($0))."
                     }
                 }.joined(separator: " "),
             chart: Chart(
-                x: Chart.Axis("the master is away for, s"), y: Chart.Axis("% promoted", low: 0, high: 105),
+                x: Chart.Axis("time the master is down, s"), y: Chart.Axis("% promoted", low: 0, high: 105),
                 marks: marks),
             numbers: nil)
     }

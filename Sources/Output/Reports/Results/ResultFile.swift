@@ -27,15 +27,15 @@ package struct ResultFile: Sendable {
         } catch {
             let (line, column) = ResultFile.position(ofByte: error.column - 1, in: bytes)
             throw Fault(
-                line: line, column: column, what: "no JSON", why: error.what,
-                instead: "give what a command printed with -o json")
+                line: line, column: column, what: "not JSON", why: error.what,
+                instead: "pass the output of a command run with -o json")
         }
         guard let common = try? root.decoded(as: UnknownResult.self), let format = common.format,
             format.hasPrefix("rehearse.")
         else {
             throw Fault(
-                line: 1, column: 1, what: "no result", why: "its \"format\" does not begin with rehearse.",
-                instead: "give what a command printed with -o json")
+                line: 1, column: 1, what: "not a result file", why: "its \"format\" does not begin with rehearse.",
+                instead: "pass the output of a command run with -o json")
         }
         model = common.model
         do throws(FieldError) {
@@ -43,7 +43,7 @@ package struct ResultFile: Sendable {
         } catch {
             throw Fault(
                 line: 1, column: 1, what: "damaged \(format) result", why: error.description,
-                instead: "give what a command printed with -o json, unchanged")
+                instead: "pass the unmodified output of a command run with -o json")
         }
     }
 

@@ -10,7 +10,7 @@ struct RunCosts {
 
     var section: Report.Section {
         let lines = [dataLoss, emptyDataset, minReplicas, stalls, reads, elections, falseFailovers]
-        return Report.Section("What else it costs", lines.compactMap { $0.map { .line($0) } }, isPlain: true)
+        return Report.Section("Other effects", lines.compactMap { $0.map { .line($0) } }, isPlain: true)
     }
 
     private func amount(_ value: Double?) -> String { value.map(Phrase.amount) ?? "-" }
@@ -24,10 +24,10 @@ struct RunCosts {
     private var dataLoss: String {
         if let lost = figures[.shardsEmptied]?.mean, lost > 0 { return keysLost(lost) }
         guard assumed("environment.load").flatMap(Double.init) ?? 0 > 0 || occurs(.writesLost) else {
-            return "Data loss: not counted, because no write load is stated (--set environment.load=\(load))"
+            return "Data loss: not counted, because no write load is set (--set environment.load=\(load))"
         }
         return "Data loss: \(amount(figures[.writesLost]?.mean)) acknowledged writes on average, "
-            + "\(amount(figures[.writesLost]?.p99)) at most in 99 cases of 100"
+            + "\(amount(figures[.writesLost]?.p99)) at p99"
     }
 
     /// - Parameter lost: the mean number of shards that lose all their keys.
@@ -63,21 +63,21 @@ struct RunCosts {
         guard occurs(.stalledServers) else { return nil }
         let longest = figures[.longestStall]
         return "Servers frozen by storage: \(amount(figures[.stalledServers]?.mean)) on average, the longest for "
-            + "\(duration(longest?.p50)) in half of the cases (p50), \(duration(longest?.p90)) in 9 of 10 (p90)"
+            + "\(duration(longest?.p50)) (p50), \(duration(longest?.p90)) (p90)"
     }
 
     private var reads: String? {
         guard let outage = figures[.readOutage]?.p50, outage > 0 else { return nil }
         let replicas =
             occurs(.readOutageWithReplicas)
-            ? "for \(duration(figures[.readOutageWithReplicas]?.p50)) from its replicas either"
-            : "but from its replicas all the time"
+            ? "and for \(duration(figures[.readOutageWithReplicas]?.p50)) not from its replicas either"
+            : "but its replicas stay readable"
         return "Reads: for \(duration(outage)) some slot can't be read from its master, \(replicas) (p50)"
     }
 
     private var elections: String {
         let most = (figures[.elections]?.p99 ?? 0).rounded(.up)
-        return "Elections: \(amount(figures[.elections]?.mean)) on average, \(amount(most)) at most in 99 cases of 100"
+        return "Elections: \(amount(figures[.elections]?.mean)) on average, \(amount(most)) at p99"
     }
 
     private var falseFailovers: String? {

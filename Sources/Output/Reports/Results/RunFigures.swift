@@ -31,7 +31,7 @@ struct RunFigures {
         var marks = [
             Chart.Mark.line(
                 points(anySlot).map { Chart.Point($0.seconds, $0.share * 100) }, .first,
-                dashed: false, name: "some slot")
+                dashed: false, name: "any slot")
         ]
         if worstDiffers {
             let worst = points(worstSlot).map { Chart.Point($0.seconds, $0.share * 100) }
@@ -40,12 +40,13 @@ struct RunFigures {
         let bars = bars(at: { $0 })
         marks.append(.horizontalBars(bars, .text, name: "p50, p90, p95, p99 with their 95 % intervals"))
         return Report.Picture(
-            title: "Share of cases in which the downtime is over, by time",
-            description: "A cumulative distribution: at each time, the share of cases in which every slot takes writes "
+            title: "Distribution of write downtime",
+            description:
+                "A cumulative distribution: at each time, the percentage of runs in which all slots accept writes "
                 + "again. \(quantilesInWords)",
             chart: Chart(
                 x: Chart.Axis("write downtime, s"),
-                y: Chart.Axis("% of the cases", low: 0, high: 100), marks: marks),
+                y: Chart.Axis("% of runs", low: 0, high: 100), marks: marks),
             numbers: numbers)
     }
 
@@ -60,11 +61,11 @@ struct RunFigures {
             (1e5, "99.999 %"), (1e6, "99.9999 %"),
         ].filter { $0.0 <= last.x * 1.01 }.map { Chart.Tick($0.0, $0.1) }
         return Report.Picture(
-            title: "The tail: write downtime by percentile",
-            description: "The outage at each percentile; the axis gives every further nine the same room. "
+            title: "Tail of the write downtime, by percentile",
+            description: "The downtime at each percentile. On this axis, p90, p99 and p99.9 are evenly spaced. "
                 + quantilesInWords,
             chart: Chart(
-                x: Chart.Axis("percentile of the cases", low: 1, high: last.x * 1.2, isLogarithmic: true, ticks: ticks),
+                x: Chart.Axis("percentile of runs", low: 1, high: last.x * 1.2, isLogarithmic: true, ticks: ticks),
                 y: Chart.Axis("write downtime, s", low: 0),
                 marks: [
                     .line(beyond, .first, dashed: false, name: nil), .verticalBars(bars, .text, name: "95 % intervals"),
@@ -81,8 +82,8 @@ struct RunFigures {
     }
 
     private var quantilesInWords: String {
-        let quantiles = [(anySlot.p50, "half of the cases are over"), (anySlot.p90, "90 %"), (anySlot.p99, "99 %")]
-        let known = quantiles.compactMap { time, words in time.map { "\(words) after \(Amounts.duration($0))" } }
+        let quantiles = [(anySlot.p50, "50 % of runs recover"), (anySlot.p90, "90 %"), (anySlot.p99, "99 %")]
+        let known = quantiles.compactMap { time, words in time.map { "\(words) within \(Amounts.duration($0))" } }
         return known.isEmpty ? "" : known.joined(separator: ", ").capitalizedFirst + "."
     }
 
@@ -94,20 +95,20 @@ struct RunFigures {
                 index < worst.count ? Amounts.duration(worst[index].seconds * 1e3) : "-",
             ]
         }
-        return Report.Table(header: ["Cases", "some slot, at most", "worst slots, at most"], rows: rows)
+        return Report.Table(header: ["Runs", "any slot, at most", "worst slots, at most"], rows: rows)
     }
 
     // MARK: Cases
 
     /// The phases between milestones, in order.
     private static let phases: [(from: Milestone?, to: Milestone, words: String)] = [
-        (nil, .firstSuspected, "nobody notices"), (.firstSuspected, .failed, "some suspect it"),
-        (.failed, .electionScheduled, "it is declared failed"),
-        (.electionScheduled, .electionStarted, "a replica waits before it asks for votes"),
-        (.electionStarted, .promoted, "votes"), (.promoted, .healed, "the news spreads"),
+        (nil, .firstSuspected, "not yet detected"), (.firstSuspected, .failed, "flagged PFAIL"),
+        (.failed, .electionScheduled, "flagged FAIL"),
+        (.electionScheduled, .electionStarted, "election delay"),
+        (.electionStarted, .promoted, "voting"), (.promoted, .healed, "propagation of the new master"),
     ]
-    private static let itself = "nobody replaces it: it is back, and takes writes again at the end"
-    private static let endless = "some slot takes no writes, to the end"
+    private static let itself = "no failover: the master returns and accepts writes again"
+    private static let endless = "downtime until the end of the run"
 
     var cases: Report.Picture? {
         let cases = result.cases
@@ -139,13 +140,14 @@ struct RunFigures {
             Chart.Mark.boxes(boxes[$0], inks[$0], faint: false, name: names[$0])
         }
         return Report.Picture(
-            title: "Two cases, stage by stage",
-            description: "The case whose outage is the median and the one at the 99th percentile, from the fault on: "
-                + "each stretch is the wait for the next stage. Beside each is how long some slot took no writes.",
+            title: "Stages of two example runs",
+            description:
+                "The runs with the median and the 99th percentile downtime, starting at the fault. Each segment "
+                + "is the wait for the next stage. The label beside each bar is its downtime.",
             chart: .rows(
                 cases.reversed().map(title), x: Chart.Axis("time after the fault, s", low: 0), marks: marks + ends,
                 rightMargin: 0.1),
-            numbers: Report.Table(header: ["Case", "Stage", "after the fault"], rows: rows, left: [0, 1]))
+            numbers: Report.Table(header: ["Run", "Stage", "after the fault"], rows: rows, left: [0, 1]))
     }
 
     /// The chart's right edge in seconds, to which endless phases extend. Showing the whole of a long scenario would
@@ -169,11 +171,11 @@ struct RunFigures {
     }
 
     private func title(of example: RunResult.Example) -> String {
-        "\(example.case), case \(example.replication)"
+        "\(example.case), run \(example.replication)"
     }
 
     private func outage(of example: RunResult.Example) -> String {
-        if example.unended { return "no end" }
+        if example.unended { return "no recovery" }
         return Amounts.duration(example.anySlotUnserved)
     }
 
@@ -182,10 +184,10 @@ struct RunFigures {
             [title(of: example), Amounts.words(for: name), Amounts.duration(value)]
         }
         let back = returned(example).map {
-            [[title(of: example), "every slot takes writes again", Amounts.duration($0 * 1e3)]]
+            [[title(of: example), "all slots accept writes again", Amounts.duration($0 * 1e3)]]
         }
         return milestones + (back ?? [])
-            + [[title(of: example), "some slot took no writes for", outage(of: example)]]
+            + [[title(of: example), "write downtime", outage(of: example)]]
     }
 
     // MARK: Placement

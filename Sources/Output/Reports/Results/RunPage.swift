@@ -25,18 +25,18 @@ struct RunPage {
         envelope.fill(&report)
         let settings = result.parameters.entries.map { "\($0.key) = \($0.value)" }
         if !settings.isEmpty {
-            report.reproduction.append(Report.Fact("The scenario's parameters", settings.joined(separator: ", ")))
+            report.reproduction.append(Report.Fact("Scenario parameters", settings.joined(separator: ", ")))
         }
         let figures = RunFigures(result: result)
         let verdicts = VerdictTable.sections((result.expectations ?? []).map(VerdictTable.cells))
         report.opening = verdicts.opening + [heading("\(model), \(scenario)")] + remains
-        let action = InterventionSection(action: result.intervention).section("What to do then")
+        let action = InterventionSection(action: result.intervention).section("Manual recovery")
         let details: [Report.Section?] = [
             result.shards.map { ShardsSection(shards: $0, figures: result.figures, room: room).section }, obstacles,
             result.end.map { EndSection(end: $0, room: room).section }, RunCosts(result: result).section,
             stages(figures),
             result.observed.map { ObservedSection(observed: $0, isChanged: !result.set.isEmpty, room: room).section },
-            Report.Section("Where the servers are", [figures.placement].compact), sensitivity(figures),
+            Report.Section("Server placement", [figures.placement].compact), sensitivity(figures),
         ]
         let sections = verdicts.sections + [ends, action, work] + outages(figures) + details.compactMap(\.self)
         report.sections = sections.filter { !$0.isEmpty }
@@ -54,7 +54,7 @@ struct RunPage {
         let settings =
             result.parameters.entries.map { "scenario.\($0.key)=\($0.value)" }
             + result.set.filter { !$0.hasPrefix("scenario.") }
-        let count = Phrase.count(replications, "replication")
+        let count = Phrase.count(replications, "run")
         return Report.Section(
             "",
             [
@@ -74,11 +74,11 @@ struct RunPage {
         guard let remains = result.remains else { return nil }
         let wrong = remains.wrong ?? replications
         let often =
-            wrong < replications ? "In \(Phrase.percent(Double(wrong) / Double(replications))) of the cases" : ""
+            wrong < replications ? "In \(Phrase.percent(Double(wrong) / Double(replications))) of runs" : ""
         // Random victims differ between runs, but the outcome hardly does.
         let isExample = remains.count < remains.of
         let something = often.isEmpty ? "Something" : " something"
-        let lead = often + (isExample ? "\(something) is wrong at the end, for instance" : "")
+        let lead = often + (isExample ? "\(something) is wrong at the end, for example" : "")
         return lead.isEmpty ? remains.sentence : "\(lead): \(remains.sentence)"
     }
 
@@ -105,26 +105,25 @@ struct RunPage {
         for (text, share) in outcomes + reservations {
             guard let value = share.value else { continue }
             let interval = share.interval.map { " (95 %: \(Amounts.percents($0)))" } ?? ""
-            statements.append("\(text) \(Phrase.percent(value)) of the cases\(interval).")
+            statements.append("\(text) \(Phrase.percent(value)) of runs\(interval).")
         }
         if let most = result.obstacles.first {
-            statements.append("Where the cluster does not recover, the most frequent reason is: \(most.why).")
+            statements.append("If the cluster does not recover, the most common reason is: \(most.why).")
         }
-        return statements + result.related.map { "\($0.question) Ask \($0.command)" }
+        return statements + result.related.map { "\($0.question) Run \($0.command)" }
     }
 
     private var outageInWords: String {
         let outage = result.outage.anySlot
         if outage.unended == 0, outage.p99 == 0, outage.mean == 0 {
-            return "No write downtime: every slot always has a master that takes writes."
+            return "No write downtime: every slot always has a master that accepts writes."
         }
         func quantile(_ quantile: SummaryStatistic) -> String {
             let ends = outage.intervals[quantile]
             let interval = ends?.low == nil ? "" : ends.map { " (95 %: \(Amounts.durations($0)))" } ?? ""
             return (outage[quantile].map(Amounts.duration) ?? "longer than \(horizon)") + interval
         }
-        return "Some slot takes no writes for \(quantile(.p50)) in the median case, and for \(quantile(.p99)) at the "
-            + "99th percentile."
+        return "Write downtime is \(quantile(.p50)) at the median and \(quantile(.p99)) at the 99th percentile."
     }
 
     // MARK: How it ends
@@ -151,7 +150,7 @@ struct RunPage {
                 share.interval.map { "(95 %: \(Amounts.percents($0)))" } ?? "",
             ]
         }
-        return plain("How it ends", [.table([], rows, left: [0, 2])])
+        return plain("Outcome", [.table([], rows, left: [0, 2])])
     }
 
     /// The section on a rolling restart or a drain.
@@ -159,11 +158,11 @@ struct RunPage {
         guard let work = result.work else { return Report.Section("", []) }
         let (name, takes) = (work.name.capitalizedFirst, work.takes)
         func time(_ value: Double?) -> String? { value.map { Phrase.workingTime($0 * 1e6) } }
-        let most = time(takes.p90).map { "\($0) in 9 of 10 (p90)" } ?? "not within \(limit) in 1 of 10"
+        let most = time(takes.p90).map { "\($0) (p90)" } ?? "not within \(limit) in 10 % of runs"
         let isNeverDone = takes.unended == takes.count
         let words =
-            time(takes.p50).map { "done after \($0) in half of the cases (p50), \(most)" }
-            ?? "not done within \(limit)\(isNeverDone ? "" : " in half of the cases")"
+            time(takes.p50).map { "done after \($0) (p50), \(most)" }
+            ?? "not done within \(limit)\(isNeverDone ? "" : " in half of the runs")"
         return plain("Duration", [.line("\(name): \(words)")])
     }
 
@@ -172,7 +171,7 @@ struct RunPage {
         let quantiles: [SummaryStatistic] = [.p50, .p90, .p95, .p99]
         func value(_ outage: Downtime, _ quantile: SummaryStatistic) -> Double { outage[quantile] ?? .infinity }
         guard any.unended != 0 || quantiles.contains(where: { value(any, $0) > 0 }) else {
-            let words = "No write downtime: every slot always has a master that takes writes."
+            let words = "No write downtime: every slot always has a master that accepts writes."
             return [plain("Write downtime", [.line(words)])]
         }
         let differs = quantiles.contains { abs(value(worst, $0) - value(any, $0)) > 0.05 * value(any, $0) }
@@ -187,7 +186,7 @@ struct RunPage {
 
     private func table(_ outage: Downtime) -> Report.Block {
         let quantiles: [(String, SummaryStatistic)] = [
-            ("half of the cases (p50)", .p50), ("9 cases of 10 (p90)", .p90), ("99 of 100 (p99)", .p99),
+            ("50 % of runs (p50)", .p50), ("90 % of runs (p90)", .p90), ("99 % of runs (p99)", .p99),
         ]
         let rows = quantiles.map { label, quantile in
             let value = outage[quantile].map { "at most \(Amounts.duration($0))" }
@@ -200,7 +199,7 @@ struct RunPage {
     private func interval(_ outage: Downtime, _ quantile: SummaryStatistic) -> String {
         guard let ends = outage.intervals[quantile], ends.low != nil || outage[quantile] != nil else { return "" }
         let isOpen = ends.low == nil || ends.high == nil && outage.unended == 0
-        return isOpen ? "(an interval needs more replications)" : "(95 %: \(Amounts.durations(ends)))"
+        return isOpen ? "(an interval needs more runs)" : "(95 %: \(Amounts.durations(ends)))"
     }
 
     private var obstacles: Report.Section {
@@ -210,7 +209,7 @@ struct RunPage {
         guard !rows.isEmpty else { return Report.Section("", []) }
         let lost = replications - probabilities.recovered.count
         return plain(
-            "Why it does not always recover",
+            "Causes of failed recovery",
             [
                 .line(
                     lead: "Not recovered within \(limit)",
@@ -237,9 +236,9 @@ struct RunPage {
         }
         let names = statistics.map(\.rawValue)
         let header =
-            ["After the fault", "cases"] + (isWide ? names.flatMap { [$0, "95 %"] } : names + ["95 % of the p50"])
+            ["After the fault", "runs"] + (isWide ? names.flatMap { [$0, "95 %"] } : names + ["95 % of the p50"])
         return plain(
-            "What happens when",
+            "Failover stages",
             [figures.cases].compact + [.table(header, rows)]
                 + remarks.map { .paragraph($0) })
     }
@@ -248,9 +247,9 @@ struct RunPage {
     private var remarks: [String] {
         let byTheHit = probabilities.promoted.count - (result.milestones[Milestone.promoted.name]?.count ?? 0)
         let others =
-            "The stages are those of the nodes that the fault did not hit. In \(Digits.grouped(byTheHit)) of "
-            + "\(Digits.grouped(replications)) only nodes that it hit promoted somebody, such as those of a host that "
-            + "is cut off with the majority."
+            "The stages are measured on the servers that the fault did not affect. In \(Digits.grouped(byTheHit)) of "
+            + "\(Digits.grouped(replications)) runs, only affected servers promoted a replica, for "
+            + "example on a host that is cut off with the majority."
         // A scenario's own explanation of its stages takes precedence.
         if let meaning = result.stagesMean, !meaning.isEmpty { return [meaning] }
         return byTheHit > 0 ? [others] : []
@@ -262,31 +261,30 @@ struct RunPage {
         var blocks: [Report.Block] = []
         if let figure = figures.sensitivity, let table = result.sensitivity {
             let how =
-                "Each guess alone is halved and doubled (a switch is turned), in "
-                + "\(table.replications) cases with the same random "
-                + "numbers; an outage "
-                + "that does not end counts up to \(horizon)."
+                "Each estimate is halved and doubled in turn (booleans are flipped), in "
+                + "\(table.replications) runs with the same random numbers. Downtime that does not end is "
+                + "counted up to \(horizon)."
             blocks = [.figure(figure)] + (room == .file ? [.paragraph(how)] : [])
         } else if room == .file {
             let words =
                 result.sensitivity != nil
-                ? "No number behind this is a guess that could be varied."
-                : "Not examined. Add --sensitivity to the command, and each guess is halved and doubled."
+                ? "There are no estimates to vary."
+                : "Not analyzed. Add --sensitivity to halve and double each estimate."
             blocks = [.paragraph(words)]
         }
-        return plain("What the answer depends on", blocks)
+        return plain("Sensitivity", blocks)
     }
 
     private var closing: [String] {
         let path = envelope.path ?? "MODEL"
         let settings = result.set.map { " --set \(Phrase.shellQuoted($0))" }.joined()
         let placed =
-            "The scheduler places the pods in each case (rehearse place \(path)). To use your real "
+            "The scheduler places the pods in each run (rehearse place \(path)). To use your real "
             + "placement, add the Pod objects"
         return [
             result.precision.map { StatisticValue.precision($0, replications: replications) }, envelope.guesses,
             result.drawn == true ? placed : nil,
-            "One case, step by step: rehearse timeline \(path) --scenario \(result.scenario) "
+            "One run, step by step: rehearse timeline \(path) --scenario \(result.scenario) "
                 + "--seed \(result.seed)\(settings)",
         ].compactMap(\.self)
     }

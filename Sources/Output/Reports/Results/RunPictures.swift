@@ -16,10 +16,10 @@ struct RunPictures {
         guard after != before else { return [] }
         let title =
             moment < horizon
-            ? "\(Amounts.duration(moment)) after it" : "What is left \(Amounts.setting(horizon)) after it"
+            ? "\(Amounts.duration(moment)) after the fault" : "Final state, \(Amounts.setting(horizon)) after the fault"
         return [
-            ScenePicture(title: "Before the fault", text: "Who is where, and which slots are whose.", scene: before),
-            ScenePicture(title: title, text: "The median case: \(RunPictures.toll(after)).", scene: after),
+            ScenePicture(title: "Before the fault", text: "Server placement and slot ownership.", scene: before),
+            ScenePicture(title: title, text: "The median run: \(RunPictures.toll(after)).", scene: after),
         ] + [changed(at: moment, without: after)].compactMap(\.self)
     }
 
@@ -31,9 +31,9 @@ struct RunPictures {
 
     private static func toll(_ scene: ClusterScene) -> String {
         let lost = scene.unserved.map { scene.slots[$0] }
-        guard !lost.isEmpty else { return "every slot takes writes" }
+        guard !lost.isEmpty else { return "every slot accepts writes" }
         return lost.count == scene.slots.count
-            ? "no slot takes writes" : "\(ClusterScene.spoken(lost).lowercasedFirst) no writes"
+            ? "no slot accepts writes" : "\(ClusterScene.spoken(lost).lowercasedFirst) no writes"
     }
 
     // MARK: With a change
@@ -42,9 +42,9 @@ struct RunPictures {
         guard let change = result.advice.change, let scene = change.picture.map(SceneCourse.init)?.scene(at: moment),
             scene.unserved.count <= without.unserved.count
         else { return nil }
-        let how = change.command.map { "How: \($0)" } ?? "The notes below say how."
+        let how = change.command.map { "How: \($0)" } ?? "See the notes below."
         return ScenePicture(
-            title: "The same with a change", text: "\(change.title). \(gain(change)). \(how)", scene: scene)
+            title: "The same fault after the fix", text: "\(change.title). \(gain(change)). \(how)", scene: scene)
     }
 
     /// The improved measure, beside its value without the change.
@@ -53,8 +53,8 @@ struct RunPictures {
         if let shorter = change.outage?.value, change.unit == .ms || outage == nil {
             let usual = outage.map(Amounts.duration) ?? "longer than \(Amounts.setting(horizon))"
             return shorter > 0
-                ? "Some slot takes no writes for \(Amounts.duration(shorter)) instead of \(usual)"
-                : "Every slot takes writes all the time; without it some takes none for \(usual)"
+                ? "Write downtime is \(Amounts.duration(shorter)) instead of \(usual)"
+                : "No write downtime, instead of \(usual)"
         }
         func share(_ side: EstimateValue) -> String { side.value.map(Phrase.percent) ?? "?" }
         let measure = MeasureWords.of(change.measure).capitalizedFirst

@@ -14,7 +14,7 @@ struct ScenariosPage {
             (result.scenarioErrors ?? []).isEmpty
             ? "\(path) has no scenario; add files to \(path)/scenarios/" : "No scenario of \(path) can be read."
         var report = Report(
-            title: "\(result.model): scenarios", question: "What can be asked of this model?",
+            title: "\(result.model): scenarios", question: "Which scenarios does this model have?",
             answer: [scenarios.isEmpty ? nothing : "\(Phrase.count(scenarios.count, "scenario")): \(names)"])
         envelope.fill(&report)
         report.validation = []

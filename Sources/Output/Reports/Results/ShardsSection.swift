@@ -19,7 +19,7 @@ struct ShardsSection {
     private var series: [Series] {
         [
             Series(
-                words: "Shards without a master that takes writes", recovery: shards.withoutWrites,
+                words: "Shards without a writable master", recovery: shards.withoutWrites,
                 counts: moments.map(\.withoutWrites)),
             Series(
                 words: "Shards whose master is gone and not replaced", recovery: shards.withoutMaster,
@@ -39,8 +39,8 @@ struct ShardsSection {
     var section: Report.Section {
         guard !moments.isEmpty, shards.of >= Self.many else { return Report.Section("", []) }
         return Report.Section(
-            "How many shards take no writes",
-            [.table(["In half of the cases (p50)", "most at once", "half of them back", "all back"], summary)]
+            "Shards that refuse writes",
+            [.table(["Median (p50)", "most at once", "half of them back", "all back"], summary)]
                 + (room == .file ? [.figure(figure)] : [])
                 + [.table(["After the fault", "without writes", "master gone"], rows), coverage, bus]
                 .compactMap(\.self),
@@ -93,7 +93,7 @@ struct ShardsSection {
             let busiest = bytes(figures[.busBusiest]?.mean), let highest = bytes(figures[.busHighest]?.p99)
         else { return nil }
         return .line(
-            "The cluster bus: a server sends \(rest) a second at rest (\(highestAtRest) at most), and \(busiest) in "
+            "Cluster bus: a server sends \(rest) per second when idle (\(highestAtRest) at most), and \(busiest) in "
                 + "the busiest second after the fault (\(highest) at most)")
     }
 
@@ -109,9 +109,9 @@ struct ShardsSection {
             ]
         }
         return Report.Picture(
-            title: "Shards without a master, from the fault on",
+            title: "Shards without a master over time",
             description:
-                "The median over the cases at each moment; the middle 90 % of the cases lie between the dashed "
+                "The median over all runs at each moment. The middle 90 % of runs lie between the dashed "
                 + "lines.",
             chart: Chart(
                 x: Chart.Axis("time after the fault, s", low: 0), y: Chart.Axis("shards", low: 0), marks: marks),

@@ -45,7 +45,7 @@ struct SizeSections {
             "Sizes for \(Self.span(months))" + (later.date.map { ", until \($0)" } ?? ""),
             [
                 .table(table),
-                .paragraph("By then: \(amounts[0]) keys, \(amounts[1]) reads and \(amounts[2]) writes a second."),
+                .paragraph("By then: \(amounts[0]) keys, \(amounts[1]) reads and \(amounts[2]) writes per second."),
             ])
     }
 
@@ -62,17 +62,17 @@ struct SizeSections {
         let pictures = (result.trends ?? []).compactMap { trend in
             sizes.first { $0.resource == trend.resource }.map { picture(of: trend, $0) }
         }
-        return Report.Section("Use over time, with today's sizes", pictures.map { .figure($0) })
+        return Report.Section("Usage over time, with today's sizes", pictures.map { .figure($0) })
     }
 
     private func title(of size: ResourceSize) -> String {
         let server = isBare ? "server" : "pod"
         return switch size.resource {
         case "memory.limit": "Peak memory of the largest \(server)"
-        case "maxmemory": "Used memory against maxmemory"
+        case "maxmemory": "Used memory and maxmemory"
         case "replica-buffer": "Replica buffer during a full resync"
-        case "cpu.request": "The thread of the busiest server"
-        case "volume": "Files of the largest \(server) at their peak"
+        case "cpu.request": "Main thread CPU of the busiest server"
+        case "volume": "Peak disk usage of the largest \(server)"
         default: size.name.capitalizedFirst
         }
     }
@@ -133,7 +133,7 @@ struct SizeSections {
         let pending = isBare ? "Servers that stay down: \(homeless)." : "Pods that stay Pending: \(homeless)."
         let sentences = [
             homeless > 0 ? pending : nil, shards > 0 ? "Shards that lose all their servers: \(shards)." : nil,
-            "This is only the load. To see whether writes resume, run rehearse with the same files.",
+            "This covers only the load. To see whether writes resume, run rehearse with the same files.",
         ]
         return sentences.compactMap(\.self).joined(separator: " ")
     }
@@ -157,7 +157,7 @@ struct SizeSections {
         let servers = isBare ? "servers" : "pods"
         let marks = [
             mark("its own \(servers)", .first) { (0, $0.largest) },
-            mark("the pods that it takes over", .second) { ($0.largest, $0.largestWithAll) },
+            mark("relocated pods", .second) { ($0.largest, $0.largestWithAll) },
             mark("its memory today", .alert) { $0.room.map { ($0, $0 + top * 0.005) } },
         ]
         let numbers = Report.Table(
@@ -170,7 +170,8 @@ struct SizeSections {
             })
         return Report.Picture(
             title: title,
-            description: "The peak memory of the \(servers) on each remaining machine, the fullest first.",
+            description:
+                "The peak memory of the \(servers) on each remaining \(isBare ? "host" : "worker"), fullest first.",
             chart: .rows(
                 workers.reversed().map(\.name), x: Chart.Axis(unit, low: 0), marks: marks.compactMap(\.self),
                 rightMargin: 0.05), numbers: numbers, standIn: [.table(numbers)])

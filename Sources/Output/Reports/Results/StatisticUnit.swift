@@ -30,7 +30,7 @@ extension StatisticUnit {
         let sign = value > 0 ? "+" : ""
         switch self {
         case .share: return sign + Digits.fixed(value * 100, 1) + " points"
-        case .ms: return value.isFinite ? sign + phrase(value) : value > 0 ? "endlessly more" : "endlessly less"
+        case .ms: return value.isFinite ? sign + phrase(value) : value > 0 ? "infinitely more" : "infinitely less"
         case .count: return sign + phrase(value)
         }
     }
@@ -71,11 +71,11 @@ struct StatisticValue {
 
     /// A paired difference, from runs with the same random numbers.
     static func difference(_ value: DifferenceValue?, _ unit: StatisticUnit) -> String {
-        guard let value else { return "both endless" }
+        guard let value else { return "both infinite" }
         let difference = StatisticValue(value, unit: unit)
-        if difference.number == 0, value.identical != false { return "the same in every replication" }
+        if difference.number == 0, value.identical != false { return "the same in every run" }
         let (ends, isVisible) = (value.interval, value.visible)
-        if !isVisible, ends?.low == nil || ends?.high == nil { return "unknown: too few replications" }
+        if !isVisible, ends?.low == nil || ends?.high == nil { return "unknown: too few runs" }
         let interval = unit.signed(
             low: (ends?.low ?? -.infinity) * difference.scale, high: (ends?.high ?? .infinity) * difference.scale)
         return "\(isVisible ? unit.signed(difference.number) : "no difference visible") (95 %: \(interval))"
@@ -89,10 +89,10 @@ struct StatisticValue {
                 unit == .share
                     ? "within \(Digits.fixed(width * 100, 2)) points"
                     : "within \(unit.phrase(width * (unit == .ms ? 1e6 : 1)))"
-            } ?? "the interval has no end yet"
+            } ?? "the interval is still unbounded"
         let share = unit == .share ? nil : precision.relative.map { " (\(Digits.fixed($0 * 100, 1)) %)" }
         return "Precision \(precision.reached ? "reached" : "not reached") after "
-            + "\(Phrase.count(replications, "replication")): \(statistic) \(half)\(share ?? ""); asked was \(goal)"
+            + "\(Phrase.count(replications, "run")): \(statistic) \(half)\(share ?? ""); the target was \(goal)"
     }
 }
 
@@ -120,6 +120,6 @@ package enum VerdictTable {
     static func sections(_ rows: [[String]]) -> (opening: [Report.Section], sections: [Report.Section]) {
         guard let width = rows.first?.count else { return ([], []) }
         let blocks = [Report.Block.table([], rows, left: Set(0..<width))]
-        return ([Report.Section("", blocks)], [Report.Section("What was expected", blocks, isInOpening: true)])
+        return ([Report.Section("", blocks)], [Report.Section("Expectations", blocks, isInOpening: true)])
     }
 }

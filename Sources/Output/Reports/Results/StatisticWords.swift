@@ -24,7 +24,7 @@ struct StatisticWords {
 
     /// The phrase for a nonzero value.
     func some(_ value: String) -> String {
-        let cases = measure == "p50" ? "in half of the cases" : measure == "mean" ? "on average" : "(\(measure))"
+        let cases = measure == "p50" ? "in half of the runs" : measure == "mean" ? "on average" : "(\(measure))"
         return quantity?.sentence(value, cases) ?? "\(name) is \(value)"
     }
 

@@ -21,7 +21,7 @@ struct SweepPage {
             title: "\(title), by \(varied)", question: result.question,
             answer: [answers.prefix(SweepPage.leading).joined(separator: " ")] + meanings
                 + answers.dropFirst(SweepPage.leading))
-        if answers.isEmpty { report.answer = ["The result names no statistic."] }
+        if answers.isEmpty { report.answer = ["The result contains no statistics."] }
         if !result.complete {
             report.answer.append(
                 "The sweep was stopped. These "
@@ -55,8 +55,8 @@ struct SweepPage {
         let (least, most) = (counts.min() ?? 0, counts.max() ?? 0)
         let replications =
             least == most
-            ? "\(Phrase.count(most, "replication")) each"
-            : "\(Digits.grouped(least)) to \(Phrase.count(most, "replication"))"
+            ? "\(Phrase.count(most, "run")) each"
+            : "\(Digits.grouped(least)) to \(Phrase.count(most, "run"))"
         let settings = result.set
         return Report.Section(
             "\(result.model), \(result.scenario): "
@@ -68,8 +68,7 @@ struct SweepPage {
                 .paragraph(result.question),
             ] + (settings.isEmpty ? [] : [.line("With " + settings.joined(separator: ", "))]) + [
                 .line(
-                    "Beside \(baseline): the difference of replications with the same random numbers, with its "
-                        + "95 % interval.")
+                    "Differences from \(baseline) compare runs with the same random numbers, and have 95 % intervals.")
             ])
     }
 
@@ -176,7 +175,7 @@ struct SweepPage {
         }
         let columns = factors.count
         return Report.Table(
-            header: factors + ["value", "95 %", "beside \(baseline)"], rows: rows,
+            header: factors + ["value", "95 %", "vs. \(baseline)"], rows: rows,
             left: Set(0..<columns).union([columns + 1, columns + 2]))
     }
 
@@ -198,9 +197,9 @@ struct SweepPage {
                 }
         }
         return [
-            .line("\(factors[0]) downwards, \(factors[1]) to the right"),
+            .line("Rows: \(factors[0]). Columns: \(factors[1])."),
             .table([""] + values[1], rows),
-        ] + (hasEqual ? [.line("~ no difference to \(baseline) is visible")] : [])
+        ] + (hasEqual ? [.line("~ no visible difference from \(baseline)")] : [])
     }
 
     // MARK: Charts
@@ -216,8 +215,8 @@ struct SweepPage {
         let (scale, label): (Double, String) =
             switch unit {
             case .ms: (1e-3, "time, s")
-            case .share: (100, "% of the cases")
-            case .count: (1, "in each case")
+            case .share: (100, "% of runs")
+            case .count: (1, "per run")
             }
         let places = alternatives.compactMap { alternative -> Row? in
             let bar = alternative.statistics[name].flatMap { Chart.Bar($0, scale: scale) }

@@ -16,9 +16,9 @@ struct TimelinePage {
 
     var report: Report {
         let subject = "\(result.model), \(result.scenario)"
-        let replication = "replication \(result.replication) of seed \(result.seed)"
+        let replication = "run \(result.replication) of seed \(result.seed)"
         var report = Report(
-            title: "\(subject): \(replication)", question: "What happens in one case, and who sees it?",
+            title: "\(subject): \(replication)", question: "What happens in one run, and what does each server see?",
             answer: [ending, nextLoss, served].compactMap(\.self))
         report.caption = "Times are after the fault."
         Envelope(result.header, result.provenance, seed: result.seed).fill(&report)
@@ -28,7 +28,7 @@ struct TimelinePage {
         report.sections = [
             Report.Section(
                 "Each server's own line of CLUSTER NODES before the fault", [.code(before)], isInDrawing: true),
-            Report.Section("What happens", [.code(story)], isInDrawing: true),
+            Report.Section("Timeline", [.code(story)], isInDrawing: true),
         ]
         if room == .file { report.drawing = drawing }
         // A terminal shows the end of a long text.
@@ -83,7 +83,7 @@ struct TimelinePage {
         guard result.recovered else {
             return "\(end) the cluster has not recovered\(result.obstacle.map { ": \($0)" } ?? "")."
         }
-        let state = "every slot takes writes and every running server says cluster_state:ok"
+        let state = "every slot accepts writes and every running server reports cluster_state:ok"
         let missing = result.missing
         guard missing.count > Self.mostMissing else {
             return missing.isEmpty
@@ -101,8 +101,8 @@ struct TimelinePage {
     }
 
     private var served: String {
-        "Some slot had no master that takes writes for "
-            + "\(result.anySlotUnserved.map(Amounts.duration) ?? "an unknown time") in all; "
+        "At least one slot refused writes for "
+            + "\(result.anySlotUnserved.map(Amounts.duration) ?? "an unknown time") in total; "
             + "\(Phrase.count(result.elections ?? 0, "election")), "
             + "\(Phrase.count(result.promotions ?? 0, "promotion"))."
     }

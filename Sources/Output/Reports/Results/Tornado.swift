@@ -54,17 +54,17 @@ struct Tornado {
             }
         }
         return Report.Picture(
-            title: "How far each guess moves the mean outage",
-            description: "The largest first. \(inWords(settings))",
+            title: "Effect of each estimate on the mean downtime",
+            description: "The largest effect is first. \(inWords(settings))",
             chart: .rows(
-                drawn.reversed().map { Tornado.short($0.name) }, x: Chart.Axis("change of the mean outage, s"),
+                drawn.reversed().map { Tornado.short($0.name) }, x: Chart.Axis("change in mean downtime, s"),
                 marks: [
-                    .boxes(low, .first, faint: false, name: "half, or the switch turned"),
+                    .boxes(low, .first, faint: false, name: "half, or boolean flipped"),
                     .boxes(high, .second, faint: false, name: "double"),
                     .horizontalBars(intervals, .text, name: "95 % intervals"),
                 ]),
             numbers: Report.Table(
-                header: ["Guess", "is", "lower", "changes the mean by", "higher", "changes the mean by"],
+                header: ["Estimate", "value", "lower", "changes the mean by", "higher", "changes the mean by"],
                 rows: settings.map(\.words), left: [0, 1, 2, 4]), standIn: standIn)
     }
 
@@ -79,11 +79,11 @@ struct Tornado {
                     return [end.value, (change < 0 ? "-" : "+") + Amounts.duration(change.magnitude)]
                 }
         }
-        let count = Phrase.count(sensitivity.replications, "replication")
+        let count = Phrase.count(sensitivity.replications, "run")
         return [
             .line(
-                lead: "Guesses that move the mean outage most",
-                " (each alone, in \(count) with the same "
+                lead: "Estimates that affect the mean downtime most",
+                " (one at a time, in \(count) with the same "
                     + "random numbers)"),
             .table([], rows, left: [0, 1, 3]),
         ]
@@ -98,8 +98,8 @@ struct Tornado {
         guard let first = settings.first else { return "" }
         let ends = [first.low, first.high].compactMap(\.self)
         guard let most = ends.max(by: { $0.value.magnitude < $1.value.magnitude }) else { return "" }
-        if most.low <= 0, most.high >= 0 { return "No guess moves it by more than chance does." }
+        if most.low <= 0, most.high >= 0 { return "No estimate has a significant effect." }
         let change = Amounts.duration(most.value.magnitude * 1e3)
-        return "\(first.name) moves it most: \(change) \(most.value > 0 ? "longer" : "shorter")."
+        return "\(first.name) has the largest effect: \(change) \(most.value > 0 ? "longer" : "shorter")."
     }
 }

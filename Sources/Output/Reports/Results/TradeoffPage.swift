@@ -27,7 +27,7 @@ struct TradeoffPage {
             subject: "cluster-node-timeout of", details: compared,
             sections: [
                 Report.Section(
-                    "Downtime after the loss of a master, against false failovers",
+                    "Failover downtime versus false failovers",
                     [curve.map(Report.Block.figure) ?? .table(numbers)] + [outages].compact),
                 causes,
             ])
@@ -36,8 +36,8 @@ struct TradeoffPage {
     /// The current timeout and the one at the knee, with their intervals.
     private var compared: [String] {
         result.points.filter { $0.timeout == result.modelTimeout || $0.timeout == result.knee }.map { point in
-            "With \(TradeoffPage.timeout(point)) the median outage is "
-                + "\(Amounts.estimate(point.outage.estimate(.p50))), and false failovers a month are "
+            "With \(TradeoffPage.timeout(point)) the median downtime is "
+                + "\(Amounts.estimate(point.outage.estimate(.p50))), and the monthly rate of false failovers is "
                 + "\(Amounts.amount(point.falseFailoversPerMonth))."
         }
     }
@@ -57,27 +57,26 @@ struct TradeoffPage {
         let axes = (
             Chart.Axis("median write downtime, s", low: (x.min() ?? 0) * 0.8, high: (x.max() ?? 1) * 1.05),
             Chart.Axis(
-                "false failovers a month", low: (y.min() ?? 1) / 2, high: (y.max() ?? 1) * 2, isLogarithmic: true)
+                "false failovers per month", low: (y.min() ?? 1) / 2, high: (y.max() ?? 1) * 2, isLogarithmic: true)
         )
         var marks: [Chart.Mark] = [.line(places, .first, dashed: false, name: nil), .points(places, .first, name: nil)]
         marks += CurveLabels(places, x: axes.0, y: axes.1).marks(
             points.map { point in
                 let text = Amounts.setting(point.timeout * 1e3)
-                if point.timeout == knee?.timeout { return ("\(text): the knee", .alert) }
-                return isPresent(point) ? ("\(text): as it is", .text) : (text, .muted)
+                if point.timeout == knee?.timeout { return ("\(text): best trade-off", .alert) }
+                return isPresent(point) ? ("\(text): current", .text) : (text, .muted)
             })
         if let index = points.firstIndex(where: { $0.timeout == knee?.timeout }) {
             marks.append(.points([places[index]], .alert, name: nil))
         }
         return Report.Picture(
-            title: "Downtime after the loss of a master, against false failovers",
+            title: "Failover downtime versus false failovers",
             description:
-                "Each point is a node timeout; fewer than a thousandth of a false failover a month are drawn as "
-                + "that. "
+                "Each point is a node timeout. Rates below 0.001 per month are drawn at 0.001. "
                 + (knee.map {
-                    "The knee is where the curve bends, at \(Amounts.setting($0.timeout * 1e3)): left of it little "
-                        + "outage is saved for many more false failovers."
-                } ?? "The curve has no knee."),
+                    "The best trade-off is \(Amounts.setting($0.timeout * 1e3)), where the curve bends: shorter "
+                        + "timeouts save little downtime and cause many more false failovers."
+                } ?? "The curve has no clear best trade-off."),
             chart: Chart(x: axes.0, y: axes.1, marks: marks, rightMargin: 0.08),
             numbers: numbers, standIn: [.table(numbers)])
     }
@@ -91,12 +90,12 @@ struct TradeoffPage {
         guard points.count > 1, let first = points.first, let last = points.last else { return nil }
         var marks: [Chart.Mark] = [
             .line(points.map { Chart.Point($0.timeout, $0.outage.value) }, .first, dashed: false, name: nil),
-            .verticalBars(points.map(\.outage), .first, name: "median outage with its 95 % interval"),
+            .verticalBars(points.map(\.outage), .first, name: "median downtime with its 95 % interval"),
         ]
-        if let knee { marks.append(.verticalRule(knee.timeout, "the knee", .alert)) }
+        if let knee { marks.append(.verticalRule(knee.timeout, "best trade-off", .alert)) }
         return Report.Picture(
             title: "Write downtime by cluster-node-timeout",
-            description: "The median outage after the loss of a master, by timeout.",
+            description: "The median downtime after the loss of a master, by timeout.",
             chart: Chart(
                 x: Chart.Axis(
                     "cluster-node-timeout, s", low: first.timeout * 0.95, high: last.timeout * 1.05,
@@ -118,7 +117,8 @@ struct TradeoffPage {
             ]
         }
         return Report.Table(
-            header: ["timeout", "downtime p50", "downtime p99", "promoted", "false failovers a month", ""], rows: rows,
+            header: ["timeout", "downtime p50", "downtime p99", "promoted", "false failovers per month", ""],
+            rows: rows,
             left: [0, 5])
     }
 
@@ -138,7 +138,7 @@ struct TradeoffPage {
                 [TradeoffPage.timeout(point)] + point.causes.map { TradeoffPage.rate($0) }
             }
         return Report.Section(
-            "False failovers a month, by cause",
+            "False failovers per month, by cause",
             [.table(["timeout"] + names, rows)])
     }
 }

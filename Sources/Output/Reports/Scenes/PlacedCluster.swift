@@ -87,15 +87,16 @@ struct PlacedCluster {
     var verdict: String {
         let left = scene.servers.filter { $0.isMaster && $0.state == .running }.count
         let gone = scene.slots.filter { $0.reply == "no copy is left" }
-        let copies = gone.isEmpty ? "" : "No copy is left of slots \(gone.map(\.range).joined(separator: ", ")). "
+        let copies = gone.isEmpty ? "" : "Slots \(gone.map(\.range).joined(separator: ", ")) have no copy left. "
         if left < quorum {
-            return "\(copies)\(Phrase.count(left, "master")) of \(scene.slots.count) left, but \(quorum) must agree: "
-                + "nobody is elected, and no slot takes writes."
+            return
+                "\(copies)\(Phrase.count(left, "master")) of \(scene.slots.count) left, but the quorum is "
+                + "\(quorum): no replica is promoted, and no slot accepts writes."
         }
         guard gone.isEmpty else {
             return needsEverySlot ? "\(copies)The others refuse writes, too (cluster-require-full-coverage)." : copies
         }
-        return "Every slot takes writes."
+        return "Every slot accepts writes."
     }
 }
 

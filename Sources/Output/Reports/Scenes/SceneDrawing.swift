@@ -45,7 +45,7 @@ struct SceneDrawing {
     private var nowhere: String {
         """
         <div class="machine nowhere"\(attributes(.nowhere))>
-        <p class="machine-name">On no machine</p>
+        <p class="machine-name">Not placed</p>
         \(servers { $0.machine == nil })
         </div>
         """
@@ -84,7 +84,7 @@ struct SceneDrawing {
                 """
         }
         return """
-            <p class="slots-name">Slots, who takes their writes, and what clients hear</p>
+            <p class="slots-name">Slots, their masters, and the reply that clients get</p>
             <ul class="slots\(size)">
             \(ranges.joined(separator: "\n"))
             </ul>

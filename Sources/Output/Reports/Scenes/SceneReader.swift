@@ -82,7 +82,7 @@ struct SceneReader {
     private static func outage(_ state: SceneChange.MachineState) -> String? {
         switch state {
         case .up: nil
-        case .off: "without power"
+        case .off: "powered off"
         case .cutOff: "cut off"
         }
     }

@@ -85,7 +85,9 @@ extension ClusterScene {
         return opinion ?? suspicion(of: index) ?? (server.saysOk ? "" : "cluster_state:fail")
     }
 
-    private static func suspected(by count: Int) -> String { count == 1 ? "1 suspects it" : "\(count) suspect it" }
+    private static func suspected(by count: Int) -> String {
+        count == 1 ? "PFAIL on 1 server" : "PFAIL on \(count) servers"
+    }
 
     private func suspicion(of observer: Int) -> String? {
         let suspects = servers.filter { $0.suspectedBy.contains(observer) }
@@ -104,9 +106,9 @@ extension ClusterScene {
 
     private var summary: String {
         let missing = unserved
-        guard !missing.isEmpty else { return "Every slot takes writes" }
+        guard !missing.isEmpty else { return "Every slot accepts writes" }
         return missing.count == slots.count
-            ? "No slot takes writes" : "\(ClusterScene.spoken(missing.map { slots[$0] }, most: 1)) no writes"
+            ? "No slot accepts writes" : "\(ClusterScene.spoken(missing.map { slots[$0] }, most: 1)) no writes"
     }
 
     /// "Slots 0-5460 take", "10,923 slots take".
@@ -114,7 +116,7 @@ extension ClusterScene {
     /// - Parameter most: the most ranges that are named.
     static func spoken(_ slots: [Slots], most: Int = 2) -> String {
         slots.count <= most
-            ? "Slots \(slots.map(\.range).joined(separator: " and ")) take"
-            : "\(Phrase.count(slots.reduce(0) { $0 + $1.count }, "slot")) take"
+            ? "Slots \(slots.map(\.range).joined(separator: " and ")) accept"
+            : "\(Phrase.count(slots.reduce(0) { $0 + $1.count }, "slot")) accept"
     }
 }

@@ -6,7 +6,7 @@ struct StoryDrawing {
 
     var markup: String {
         """
-        <section class="story" aria-label="The story">
+        <section class="story" aria-label="Replay">
         <div class="stage">
         <div class="now">
         <p class="clock">\(Markup.escaped(reel.moments[0].clock))</p>
@@ -20,7 +20,7 @@ struct StoryDrawing {
         \(chapters)
         </div>
         <div class="telling">
-        <ol class="moments" tabindex="0" aria-label="All that happens">
+        <ol class="moments" tabindex="0" aria-label="All events">
         \(reel.moments.indices.map(moment).joined(separator: "\n"))
         </ol>
         </div>
@@ -47,7 +47,7 @@ struct StoryDrawing {
         <option value="2">2 x</option>
         <option value="4">4 x</option>
         </select>
-        <p class="keys">Space plays and pauses, arrows step, Home and End jump.</p>
+        <p class="keys">Space: play or pause. Arrow keys: step. Home and End: first and last event.</p>
         </div>
         """
     }
@@ -58,7 +58,7 @@ struct StoryDrawing {
             return "<li><a href=\"#\(id(index))\"><time>\(Markup.escaped(chapter.clock))</time> "
                 + "\(Markup.escaped(chapter.title))</a></li>"
         }
-        return "<ol class=\"chapters\" aria-label=\"In short\">\n\(links.joined(separator: "\n"))\n</ol>"
+        return "<ol class=\"chapters\" aria-label=\"Key events\">\n\(links.joined(separator: "\n"))\n</ol>"
     }
 
     // MARK: The list

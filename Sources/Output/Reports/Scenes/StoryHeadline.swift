@@ -10,11 +10,11 @@ struct StoryHeadline {
 
     var text: String { "\(capitalised(cause)): \(effect)" }
 
-    // MARK: What was done
+    // MARK: Cause
 
     private var cause: String {
         let faults = reel.moments.flatMap(\.lines).filter(\.isFault).map { brief($0.text) }
-        guard let first = faults.first else { return "nothing is done" }
+        guard let first = faults.first else { return "no fault" }
         return faults.count < 2
             ? first : "\(first), then \(faults.count == 2 ? faults[1] : "\(faults.count - 1) more faults")"
     }
@@ -22,8 +22,9 @@ struct StoryHeadline {
     /// Omits the details that the picture shows.
     private func brief(_ fault: String) -> String {
         let names = reel.beginning.servers.map(\.name).joined(separator: ", ")
+        // Older results say "for good".
         let text = String(fault.dropFirst(StoryReel.Line.fault.count)).replacing(/, with .* on it/, with: "")
-            .replacing(", for good", with: "")
+            .replacing(", permanently", with: "").replacing(", for good", with: "")
         return reel.beginning.servers.count < 2 ? text : text.replacing(names, with: "every server")
     }
 
@@ -36,14 +37,14 @@ struct StoryHeadline {
         return isName ? text : text.prefix(1).uppercased() + text.dropFirst()
     }
 
-    // MARK: What that did
+    // MARK: Effect
 
     private var effect: String {
         guard isRecovered else { return remains }
-        guard downtime >= 0.5 else { return "every slot takes writes all the while" }
+        guard downtime >= 0.5 else { return "no write downtime" }
         return
-            "some slots take no writes for \(Amounts.duration(downtime))"
-            + (successor.map { ", until \($0) takes over" } ?? " in all")
+            "some slots refuse writes for \(Amounts.duration(downtime))"
+            + (successor.map { ", until \($0) takes over" } ?? " in total")
     }
 
     /// The new master, if there is exactly one.
@@ -54,9 +55,9 @@ struct StoryHeadline {
 
     private var remains: String {
         let missing = reel.ending.unserved
-        guard !missing.isEmpty else { return "it does not recover" }
+        guard !missing.isEmpty else { return "the cluster does not recover" }
         return missing.count == reel.ending.slots.count
-            ? "no slot takes writes any more"
+            ? "no slot accepts writes any more"
             : "\(ClusterScene.spoken(missing.map { reel.ending.slots[$0] }).lowercasedFirst) no writes any more"
     }
 }

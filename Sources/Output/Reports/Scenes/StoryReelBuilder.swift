@@ -56,7 +56,7 @@ struct StoryReelBuilder {
     private var before: StoryReel.Moment {
         mutating get {
             let nodes = initialLines.map {
-                StoryReel.Change(before: "", after: "\($0.who)  \($0.line ?? "does not run")")
+                StoryReel.Change(before: "", after: "\($0.who)  \($0.line ?? "not running")")
             }
             let line = StoryReel.Line(text: "The cluster before the fault.", nodes: nodes)
             let cues = changed(Set(parts)) + servers.map { cue($0, speaks: false) }
@@ -94,13 +94,13 @@ struct StoryReelBuilder {
         if !lost.isEmpty {
             texts.append(
                 now.count == scene.slots.count
-                    ? "No slot takes writes any more."
+                    ? "No slot accepts writes any more."
                     : "\(ClusterScene.spoken(lost.map { scene.slots[$0] })) no writes any more.")
         }
         if !found.isEmpty {
             texts.append(
                 now.isEmpty
-                    ? "Every slot takes writes again."
+                    ? "Every slot accepts writes again."
                     : "\(ClusterScene.spoken(found.map { scene.slots[$0] })) writes again.")
         }
         return texts.map { StoryReel.Line(text: $0) }
@@ -154,10 +154,10 @@ struct StoryReelBuilder {
         let candidates: [(kind: StoryChapter.Kind, title: String?)] = [
             (.fault, told.contains(where: \.isFault) ? "the fault" : nil),
             (.promotion, promoted.map { "\($0) is master" }),
-            (.recovery, now.isEmpty && !unserved.isEmpty ? "every slot takes writes" : nil),
-            (.failure, opinions.contains(.failed) ? "declared failed" : nil),
-            (.suspicion, opinions.contains(.suspected) ? "first suspicion" : nil),
-            (.blackout, now.count > 1 && now.count == reader.scene.slots.count ? "no slot takes writes" : nil),
+            (.recovery, now.isEmpty && !unserved.isEmpty ? "every slot accepts writes" : nil),
+            (.failure, opinions.contains(.failed) ? "flagged FAIL" : nil),
+            (.suspicion, opinions.contains(.suspected) ? "first PFAIL" : nil),
+            (.blackout, now.count > 1 && now.count == reader.scene.slots.count ? "no slot accepts writes" : nil),
             (.loss, now.count > unserved.count ? "slots without a master" : nil),
         ]
         // Only the first occurrence of a kind becomes a chapter, except for faults, promotions and recoveries.

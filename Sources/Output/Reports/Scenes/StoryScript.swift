@@ -7,7 +7,7 @@ enum StoryScript {
         (() => {
         'use strict';
 
-        // Milliseconds that a weight of 1 is looked at, at normal speed, and how long a story takes at most.
+        // In ms at normal speed: the display time for a weight of 1, and the maximum length of a story.
         const LONGEST_LOOK = 330, SHORTEST_LOOK = 40, LONGEST_STORY = 120000;
 
         class Player {
@@ -46,7 +46,7 @@ enum StoryScript {
 
           go(moment) {
             const target = Math.min(Math.max(moment, 0), this.moments.length - 1);
-            // Backwards there is no way but from the beginning.
+            // To go back, replay from the start.
             const first = target < this.at ? 0 : this.at + 1;
             for (let next = first; next <= target; next++) this.cues[next].forEach(cue => this.change(...cue));
             this.at = target;
@@ -70,7 +70,7 @@ enum StoryScript {
             if (text) text.textContent = value;
           }
 
-          // Words
+          // Captions
 
           tell() {
             const moment = this.moments[this.at], time = moment.querySelector('time').textContent;
@@ -136,7 +136,7 @@ enum StoryScript {
 
         const players = [...document.querySelectorAll('.story')].map(story => new Player(story));
 
-        // Keys that an element has a use for itself are left to it.
+        // Don't intercept keys that the focused element handles.
         const keeps = (element, key) => element.closest('select, textarea, input:not([type=range])')
           || key === ' ' && element.closest('button, summary, a');
 
