@@ -25,7 +25,7 @@ struct Cast {
                 guard line.slots.isEmpty else {
                     throw ReplayError(
                         "\(name.shortText) owns slots and is down when the recording begins: "
-                            + "a replay needs a healthy beginning")
+                            + "a replay must start from a healthy cluster")
                 }
                 first.add(caveat: "\(name.shortText) is down when the recording begins, and is left out")
             } else if line.flags.has(.replica), let master = line.master {
@@ -52,7 +52,7 @@ struct Cast {
             attachments.append(number)
         }
         guard names.count <= Cast.largest else {
-            throw ReplayError("\(names.count) nodes: at most \(Cast.largest) can be replayed")
+            throw ReplayError("\(names.count) servers: at most \(Cast.largest) can be replayed")
         }
     }
 
@@ -69,7 +69,7 @@ struct Cast {
         if isWhole {
             standing.slots = ranges.compactMap(\.first)
         } else {
-            caveats.append("the slots are not one range for each master; equal ranges are used instead")
+            caveats.append("the masters don't each own a single slot range; equal ranges are used instead")
         }
         let epochs = lines.map { $0?.configEpoch ?? 0 }
         if Set(epochs).count == epochs.count {
@@ -83,7 +83,7 @@ struct Cast {
             standing.currentEpoch = max(highest, standing.configEpochs == nil ? UInt64(masters) : 0)
         } else {
             standing.configEpochs = nil
-            caveats.append("the epochs are absurd; 1, 2, 3... are used instead")
+            caveats.append("the epochs are implausible; 1, 2, 3... are used instead")
         }
         return standing
     }

@@ -17,18 +17,20 @@ struct EarlierFaults {
         }
         if let name = Self.returning(recording, beginning, simulated: Set(names)) {
             obstacles.append(
-                "\(name.shortText) was down or had no role when the recording began, and takes part later, which "
-                    + "can't be repeated; start recording while the cluster is healthy")
+                "\(name.shortText) was down or had no role when the recording began, and joined later, which "
+                    + "can't be replayed; start recording while the cluster is healthy"
+            )
         }
         for (node, name) in names.enumerated() where suspected[node] < .max {
             if answered[node] > beginning.latest, suspected[node] < answered[node] {
                 obstacles.append(
-                    "\(name.shortText) did not answer when the recording began, and is suspected later: since when it "
-                        + "was silent is not known; start recording while the cluster is healthy")
+                    "\(name.shortText) did not answer when the recording began, and was flagged PFAIL later: the "
+                        + "start of its silence is unknown; start recording while the cluster is healthy"
+                )
             } else if beginning.views.contains(where: { $0.view[name]?.flags.has(.failing) == true }) {
                 obstacles.append(
-                    "\(name.shortText) was suspected when the recording began: the cause was not recorded; "
-                        + "start recording while the cluster is healthy")
+                    "\(name.shortText) was already flagged PFAIL or FAIL when the recording began: the "
+                        + "cause was not recorded; start recording while the cluster is healthy")
             }
         }
     }

@@ -52,14 +52,14 @@ package struct Explanation: Sendable {
     private static func changes(_ first: RecordingReplay, _ replays: [RecordingReplay]) -> [Change] {
         timeouts(first, replays) + storages(first) + otherFaults(first) + engines(first)
             + [
-                Change(clause: "the processes had to wait for the CPU, ten times as long") { rehearsal in
+                Change(clause: "the servers waited 10 times as long for the CPU") { rehearsal in
                     let process = rehearsal.model.environment.process
                     rehearsal.model.environment.process.wakeUp = process.wakeUp.times(10)
                     rehearsal.model.environment.process.tickCost = process.tickCost.times(10)
                     rehearsal.model.environment.process.packetCost = process.packetCost.times(10)
                     rehearsal.model.environment.process.connectCost = process.connectCost.times(10)
                 },
-                Change(clause: "processes took five times as long to start") { rehearsal in
+                Change(clause: "servers took 5 times as long to start") { rehearsal in
                     let startUp = rehearsal.model.environment.process.startUp
                     rehearsal.model.environment.process.startUp = startUp.times(5)
                 },
@@ -98,7 +98,7 @@ package struct Explanation: Sendable {
     private static func storages(_ first: RecordingReplay) -> [Change] {
         let environment = first.reconstruction.model.environment
         let factors = [
-            (20.0, "20 times slower"), (5, "five times slower"), (0.2, "five times faster"), (0.05, "20 times faster"),
+            (20.0, "20 times slower"), (5, "5 times slower"), (0.2, "5 times faster"), (0.05, "20 times faster"),
         ]
         return factors.map { factor, words in
             Change(clause: "storage were \(words) than the environment says") { rehearsal in
@@ -117,7 +117,7 @@ package struct Explanation: Sendable {
         var changes: [Change] = []
         if actions.contains(where: \.endsProcess) {
             changes.append(
-                Change(clause: "a link had been cut, or a process frozen, rather than killed") { rehearsal in
+                Change(clause: "a link had been cut, or a server frozen, rather than killed") { rehearsal in
                     rehearsal.scenario = rehearsal.scenario.replacing { action in
                         switch action {
                         case .kill(let target, let duration, _), .terminate(let target, let duration, _):
@@ -129,7 +129,7 @@ package struct Explanation: Sendable {
         }
         if actions.contains(where: { $0.impact == .silent }) {
             changes.append(
-                Change(clause: "a process had been killed rather than frozen or cut off") { rehearsal in
+                Change(clause: "a server had been killed rather than frozen or cut off") { rehearsal in
                     rehearsal.scenario = rehearsal.scenario.replacing { action in
                         switch action {
                         case .freeze(let target, let duration):

@@ -52,8 +52,8 @@ package struct ImpliedScenario: Sendable {
     private static func unknownTimeout(_ source: NodeTimeoutSource, _ steps: [Step]) -> [String] {
         guard source == .assumed, steps.contains(where: \.action.keepsAway) else { return [] }
         return [
-            "cluster-node-timeout is unknown (CONFIG GET is refused), and no node was suspected, which would show it; "
-                + "give it with --set cluster-node-timeout=MS"
+            "cluster-node-timeout is unknown (CONFIG GET is refused), and there was no PFAIL to infer it from; "
+                + "set it with --set cluster-node-timeout=MS"
         ]
     }
 
@@ -89,7 +89,7 @@ package struct ImpliedScenario: Sendable {
             Scenario.Step(at: max(0, step.middle.microsecondsLater(than: origin) * 1000), action: step.action)
         }
         return Scenario(
-            name: "recorded", question: "Could the recorded cluster have been this one?", parameters: [],
+            name: "recorded", question: "Does this model match the recorded cluster?", parameters: [],
             timeline: timeline, horizon: horizon)
     }
 }
@@ -107,14 +107,14 @@ extension Action {
     package var spoken: String {
         switch self {
         case .kill: "killed"
-        case .terminate: "told to end (SIGTERM)"
+        case .terminate: "terminated (SIGTERM)"
         case .freeze: "stopped answering (frozen, or cut off)"
         case .partition: "cut off"
         case .loseVolume: "killed, and lost their files"
         case .failover(_, .plain): "ordered to fail over"
         case .failover(_, let mode): "ordered to fail over (\(mode.rawValue))"
         case .replicate: "ordered to follow another master"
-        case .forget: "forgotten by order"
+        case .forget: "removed with CLUSTER FORGET"
         default: "hit by \(facts.noun)"
         }
     }

@@ -28,7 +28,7 @@ struct NotedActions {
         guard note.recordedAction?.endsFault != true else { return }
         let targets = note.targets.compactMap { numbers[$0] }
         guard !targets.isEmpty, targets.count == note.targets.count else {
-            obstacles.append("the note \"\(note.text)\" is about nodes that the replay does not have")
+            obstacles.append("the note \"\(note.text)\" refers to servers that are not in the replay")
             return
         }
         switch note.recordedAction {

@@ -131,8 +131,8 @@ struct ProtocolOrder {
         fail(
             interval,
             "\(text(o)) shows \(text(s)) as fail while \(possible.count) of \(masters.count) masters "
-                + "can have suspected it",
-            expected: "a majority, \(quorum), suspects before any node marks it as fail")
+                + "can have flagged it PFAIL",
+            expected: "a quorum of \(quorum) flags it PFAIL before any server marks it as fail")
     }
 
     /// A delayed packet can only explain the line if the node was once a master.
@@ -148,8 +148,8 @@ struct ProtocolOrder {
         // A node that was never polled may have shown the failure.
         guard observers.count == names.count else { return }
         fail(
-            interval, "\(text(o)) shows \(text(s)) as master while no node shows its master \(text(master)) as fail",
-            expected: "fail, then an election, then a promotion; or an order to fail over")
+            interval, "\(text(o)) shows \(text(s)) as master while no server shows its master \(text(master)) as fail",
+            expected: "fail, then an election, then a promotion; or a manual failover")
     }
 
     /// In one epoch a slot has one owner.

@@ -26,7 +26,7 @@ struct RecordedConfiguration {
             for setting in server.configuration {
                 let other = first.configuration.first { $0.name == setting.name }
                 guard let other, other.value != setting.value else { continue }
-                let sentence = "\(setting.name) is not the same on all servers; \(other.value) is taken"
+                let sentence = "\(setting.name) is not the same on all servers; \(other.value) is used"
                 if !caveats.contains(sentence) { caveats.append(sentence) }
             }
         }
@@ -48,8 +48,9 @@ struct RecordedConfiguration {
             guard let reckoned else { return }
             conf.nodeTimeout = reckoned
             caveats.append(
-                "the servers do not report \(name); \(reckoned) ms fits when they were suspected, and is taken: --set "
-                    + "\(name)=MS says otherwise")
+                "the servers do not report \(name); \(reckoned) ms was inferred from the PFAIL times: override it "
+                    + "with --set \(name)=MS"
+            )
         }
     }
 
@@ -59,10 +60,10 @@ struct RecordedConfiguration {
         engine = version.map(Engine.nearest) ?? engine
         if version.flatMap({ Engine($0) }) == nil {
             caveats.append(
-                "\(server.product) \(server.version) has no rules of its own here; those of \(engine.rawValue) apply")
+                "\(server.product) \(server.version) is not modelled separately; the rules of \(engine.rawValue) apply")
         }
         if servers.contains(where: { $0.product != server.product || $0.version != server.version }) {
-            caveats.append("not all servers are of one version; the rules of \(engine.rawValue) apply to all")
+            caveats.append("the servers run different versions; the rules of \(engine.rawValue) apply to all")
         }
     }
 }

@@ -63,13 +63,13 @@ package struct Judgement: Sendable {
             if let finding = first.firstUnpredicted {
                 reasons.append(
                     "\(first.sentence(finding.seen.sighting)) at \(seconds(finding.seen.before)), "
-                        + "which none of \(replications) replications had")
+                        + "which happened in none of \(replications) runs")
             } else if let missing = first.missing.first {
                 reasons.append(
                     "it never happened that \(first.sentence(missing)), "
-                        + "which \(percent(first.predictions[missing].share)) of the replications had by then")
+                        + "though it had happened by then in \(percent(first.predictions[missing].share)) of runs")
             } else {
-                reasons.append("the combination of events seen and not seen is rarer than in any replication")
+                reasons.append("the combination of events seen and not seen is rarer than in any run")
             }
         }
         let late = replays.filter {
@@ -78,7 +78,7 @@ package struct Judgement: Sendable {
         if tail(late.count, of: replays.count, level) <= levelOfOne, let replay = late.first, let far = replay.farthest,
             let low = far.prediction.times.first, let high = far.prediction.times.last
         {
-            let range = "than in all of \(replications) replications: \(seconds(low)) to \(seconds(high))"
+            let range = "than in all \(replications) runs: \(seconds(low)) to \(seconds(high))"
             let isLow = far.middle < low
             switch far.what {
             case .sighting(let sighting):
@@ -104,8 +104,8 @@ package struct Judgement: Sendable {
         else { return [] }
         let direction = first.seen.middle < low ? "earlier" : "later"
         return [
-            "\(replay.sentence(first.seen.sighting)) at \(seconds(first.seen.middle)), \(direction) than in all of "
-                + "\(replications) replications: \(seconds(low)) to \(seconds(high)); and so are \(beyond.count) of "
+            "\(replay.sentence(first.seen.sighting)) at \(seconds(first.seen.middle)), \(direction) than in all "
+                + "\(replications) runs: \(seconds(low)) to \(seconds(high)); and so are \(beyond.count) of "
                 + "\(replay.findings.count) transitions"
         ]
     }
@@ -134,16 +134,16 @@ package struct Judgement: Sendable {
             let interval = band.covered.wilson(z: 3.290_526_731)
             if agreement.recordings >= 10, !interval.contains(band.nominal) {
                 reasons.append(
-                    "the 90 % bands hold \(percent(band.covered.value)) of the transitions: "
-                        + "what is predicted spreads too \(band.covered.value < 0.9 ? "little" : "much")")
+                    "the 90 % ranges contain \(percent(band.covered.value)) of the transitions: "
+                        + "the predicted ranges are too \(band.covered.value < 0.9 ? "narrow" : "wide")")
             }
         }
         return reasons
     }
 
     private static func shift(_ stage: Agreement.StageAgreement) -> String {
-        guard let error = stage.error else { return "spread differently than predicted" }
-        if error.interval.contains(0) { return "spread differently than predicted" }
+        guard let error = stage.error else { return "distributed differently than predicted" }
+        if error.interval.contains(0) { return "distributed differently than predicted" }
         let direction = error.value < 0 ? "earlier" : "later"
         return "\(seconds(Int64(error.value.magnitude))) \(direction) than predicted (median)"
     }
@@ -156,20 +156,20 @@ package struct Judgement: Sendable {
         }
         let ranked = usable.reduce(0) { $0 + $1.findings.count { $0.rank != nil } }
         if ranked < fewestTransitions {
-            return ["\(ranked) transitions were seen that can be compared; fewer than \(fewestTransitions) say nothing"]
+            return ["only \(ranked) transitions can be compared; at least \(fewestTransitions) are needed"]
         }
         if usable.count < several, let late = usable.map(\.lateness).max(), usable.contains(where: \.isLate) {
-            return ["answers came up to \(seconds(late)) late: a process stalled that does not in the model"]
+            return ["answers came up to \(seconds(late)) late: a server stalled, which the model does not include"]
         }
         if usable.count < several, usable.contains(where: { $0.predictions.replications < fewestReplications }) {
-            return ["\(fewestReplications) replications are the fewest that a single recording can be judged by"]
+            return ["a single recording needs at least \(fewestReplications) runs"]
         }
         return []
     }
 
     private static func praise(_ replays: [RecordingReplay], _ agreement: Agreement) -> String {
         if agreement.recordings < several {
-            return "everything that was seen could have come from this model; only several recordings can confirm it"
+            return "all observations are consistent with this model; confirming it takes several recordings"
         }
         let late = replays.filter(\.isLate)
         let exempt =
@@ -177,7 +177,7 @@ package struct Judgement: Sendable {
             ? ""
             : "; in \(late.count) of them answers came up to \(seconds(late.map(\.lateness).max() ?? 0)) late, and "
                 + "individual times were not compared with the model"
-        return "every stage is where it was predicted, within what \(agreement.recordings) recordings can tell"
+        return "every stage matches the prediction, within the precision of \(agreement.recordings) recordings"
             + exempt
     }
 
@@ -203,7 +203,7 @@ extension RecordingReplay {
         return switch sighting.kind {
         case .stateDown, .stateUp: "\(observer) \(sighting.kind.words)"
         case .follows: "\(observer) sees \(subject) follow another master"
-        case .failed: "\(observer) counts \(subject) as failed"
+        case .failed: "\(observer) marks \(subject) as failed"
         case .suspected: "\(observer) suspects \(subject)"
         case .promoted: "\(observer) sees \(subject) as a master"
         case .demoted: "\(observer) sees \(subject) as a replica"

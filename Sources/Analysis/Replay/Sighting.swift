@@ -34,14 +34,14 @@ package struct Sighting: Sendable, Hashable, Comparable {
         package var words: String {
             switch self {
             case .suspected: "suspects (fail?)"
-            case .failed: "counts as failed (fail)"
+            case .failed: "marks as failed (fail)"
             case .cleared: "no longer suspects"
             case .promoted: "sees as master"
             case .demoted: "sees as replica"
             case .follows: "sees following another master"
             case .moved: "knows a new address of"
-            case .stateDown: "turns to cluster_state:fail"
-            case .stateUp: "turns to cluster_state:ok"
+            case .stateDown: "changes to cluster_state:fail"
+            case .stateUp: "changes to cluster_state:ok"
             }
         }
     }

@@ -21,15 +21,15 @@ package enum Stage: Int, CaseIterable, Sendable {
     package var words: String {
         switch self {
         case .firstSuspected: "first suspected"
-        case .lastSuspected: "suspected by the last"
+        case .lastSuspected: "last suspected"
         case .failed: "failed"
-        case .failedEverywhere: "failed for all"
+        case .failedEverywhere: "failed in all views"
         case .stateDown: "cluster_state:fail"
         case .promoted: "promoted"
-        case .promotedEverywhere: "promoted for all"
-        case .healed: "cluster_state:ok for all"
+        case .promotedEverywhere: "promoted in all views"
+        case .healed: "cluster_state:ok on all"
         case .demoted: "demoted"
-        case .cleared: "suspected no more"
+        case .cleared: "no longer suspected"
         }
     }
 

@@ -8,14 +8,15 @@ struct UnnotedOrders {
     init(_ recording: Recording, names: [NodeName], lives: RecordedLives, nodeTimeout: Milliseconds) {
         if let node = Self.cutOff(recording, names, lives, nodeTimeout) {
             obstacles.append(
-                "\(node.shortText) was suspected though it kept answering: the network between nodes was cut, or "
-                    + "they were overloaded, which can't be repeated without a note of when")
+                "\(node.shortText) was suspected though it kept answering: the servers were partitioned or "
+                    + "overloaded, which can't be replayed without a note of the time"
+            )
         }
         if let master = Self.reshardedMaster(recording) {
-            obstacles.append("slots were moved to or from \(master.shortText), which can't be repeated")
+            obstacles.append("slots were moved to or from \(master.shortText), which can't be replayed")
         }
         if let stranger = Self.stranger(recording, names) {
-            obstacles.append("\(stranger.shortText) joined while it was recorded, which can't be repeated")
+            obstacles.append("\(stranger.shortText) joined during the recording, which can't be replayed")
         }
     }
 
