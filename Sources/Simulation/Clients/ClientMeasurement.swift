@@ -23,10 +23,10 @@ package struct ClientMeasurement: Sendable, Equatable {
 
     /// In seconds. Each forecast is from 300 runs.
     private static let medians: [String: (version: String, measured: Double, forecast: Double)] = [
-        "lettuce": ("7.8.0 before its release", 60.17, 60.15),
-        "lettuce-periodic": ("7.8.0 before its release", 60.16, 60.15),
-        "lettuce-both": ("7.8.0 before its release", 9.96, 9.95),
-        "jedis": ("8.0.0 before its release", 9.80, 10.01),
+        "lettuce": ("7.8.0 pre-release", 60.17, 60.15),
+        "lettuce-periodic": ("7.8.0 pre-release", 60.16, 60.15),
+        "lettuce-both": ("7.8.0 pre-release", 9.96, 9.95),
+        "jedis": ("8.0.0 pre-release", 9.80, 10.01),
         "go-redis": ("9.22.0", 37.14, 39.67),
         "go-redis-10s": ("9.22.0", 13.87, 12.92),
         "redis-py": ("8.2.1", 8.95, 8.50),

@@ -6,8 +6,9 @@ extension ClientBehaviour {
     static var lettuce: [ClientBehaviour] {
         var plain = ClientBehaviour(
             name: "lettuce",
-            summary: "Lettuce 7 as it comes: a lost connection makes it ask at the 5th reconnect and later, 5 s apart; "
-                + "what waits for the dead master waits for 60 s. Lettuce 6 as it comes never asks",
+            summary:
+                "Lettuce 7 defaults: refreshes the topology from the 5th reconnect on, 5 s apart; commands for "
+                + "the dead master wait 60 s. Lettuce 6 never refreshes by default",
             source:
                 "Lettuce 7.7: ClusterTopologyRefreshOptions, ConnectionWatchdog, Delay.exponential, "
                 + "HashedWheelTimer, timeout 60 s, connect timeout 10 s, maxRedirects 5",
@@ -34,7 +35,7 @@ extension ClientBehaviour {
         adaptive.refresh.spacing = 30 * second
         var both = periodic
         both.name = "lettuce-both"
-        both.summary = "Lettuce 7 with a refresh every 5 s, and commands given up after 1 s"
+        both.summary = "Lettuce 7 with a refresh every 5 s, and a command timeout of 1 s"
         both.source = "as lettuce-periodic; RedisURI timeout 1 s, as the libraries' production guides advise"
         both.commandTimeout = second
         both.refresh.answerTimeout = 11 * second
@@ -44,7 +45,7 @@ extension ClientBehaviour {
     static var jedis: ClientBehaviour {
         var client = ClientBehaviour(
             name: "jedis",
-            summary: "Jedis as it comes: 5 attempts within 10 s, and new slots after each second failed connection",
+            summary: "Jedis defaults: 5 attempts within 10 s, and a slot refresh after every 2 failed connections",
             source: "Jedis 7.5 and 8: timeouts 2 s, ClusterCommandExecutor.handleConnectionProblem and "
                 + "getBackoffSleepMillis",
             connectTimeout: 2 * second, answerTimeout: 2 * second, commandTimeout: 10 * second, attempts: 5)
@@ -60,10 +61,10 @@ extension ClientBehaviour {
     static var redisson: ClientBehaviour {
         var client = ClientBehaviour(
             name: "redisson",
-            summary: "Redisson as it comes: the cluster is scanned 5 s after the last scan, 4 retries 1 to 2 s apart",
+            summary: "Redisson defaults: the cluster is scanned 5 s after the last scan, 4 retries 1 to 2 s apart",
             source:
-                "Redisson 4.7: ClusterServersConfig.scanInterval, BaseConfig.retryDelay (an attempt to connect lasts "
-                + "no longer), timeout 3 s, RedisExecutor",
+                "Redisson 4.7: ClusterServersConfig.scanInterval, BaseConfig.retryDelay (which also limits a "
+                + "connection attempt), timeout 3 s, RedisExecutor",
             connectTimeout: 0, answerTimeout: 3 * second, attempts: 5)
         client.backOff = .upperHalf(first: second, longest: 2 * second)
         client.learnsFromMoved = false

@@ -3,8 +3,7 @@ extension ClientBehaviour {
     static var goRedis: [ClientBehaviour] {
         var plain = ClientBehaviour(
             name: "go-redis",
-            summary: "go-redis as it comes: the slots are loaded anew after MOVED, else when they are 60 s old (before "
-                + "9.22, 10 s)",
+            summary: "go-redis defaults: reloads the slots after MOVED, or when they are 60 s old (10 s before 9.22)",
             source: "go-redis 9.22: ClusterStateReloadInterval 60 s, MaxRedirects 3, back-off 10 ms to 1 s, 5 dials of "
                 + "5 s, read timeout 5 s",
             connectTimeout: 5 * second, connects: 5, connectPause: 100 * millisecond, answerTimeout: 5 * second,
@@ -18,7 +17,7 @@ extension ClientBehaviour {
         plain.refresh.remembers = true
         var often = plain
         often.name = "go-redis-10s"
-        often.summary = "go-redis with ClusterStateReloadInterval of 10 s, as it came before 9.22"
+        often.summary = "go-redis with ClusterStateReloadInterval of 10 s, the default before 9.22"
         often.source = "as go-redis; ClusterOptions.ClusterStateReloadInterval"
         often.refresh.period = 10 * second
         return [plain, often]
@@ -27,8 +26,9 @@ extension ClientBehaviour {
     static var redisPy: [ClientBehaviour] {
         var plain = ClientBehaviour(
             name: "redis-py",
-            summary: "redis-py as it comes: after a lost connection the topology is learnt anew, once a second; 10 "
-                + "retries. Before 8 it waited for answers without limit",
+            summary:
+                "redis-py defaults: after a lost connection, refreshes the topology once per second; 10 retries. "
+                + "No read timeout before version 8",
             source: "redis-py 8.2: socket_timeout and socket_connect_timeout 5 s, cluster_error_retry_attempts 10, "
                 + "ExponentialWithJitterBackoff 10 ms to 1 s, topology_refresh_min_interval 1 s, 0.25 s after "
                 + "CLUSTERDOWN",
@@ -56,8 +56,8 @@ extension ClientBehaviour {
         var client = ClientBehaviour(
             name: "ioredis",
             summary:
-                "ioredis as it comes: after any failure it asks any master, and for the slots; it waits for answers "
-                + "without limit",
+                "ioredis defaults: after any failure, retries on any master and refreshes the "
+                + "slots; no command timeout",
             source: "ioredis 6: retryDelayOnFailover and retryDelayOnClusterDown 100 ms, maxRedirections 16, "
                 + "no slotsRefreshInterval, slotsRefreshTimeout 1 s, connectTimeout 10 s, disconnectTimeout 2 s, no "
                 + "commandTimeout",
@@ -77,7 +77,7 @@ extension ClientBehaviour {
     static var nodeRedis: ClientBehaviour {
         var client = ClientBehaviour(
             name: "node-redis",
-            summary: "node-redis as it comes: asks for the topology each time a server has been lost for 5 s",
+            summary: "node-redis defaults: refreshes the topology whenever a server has been unreachable for 5 s",
             source:
                 "node-redis 6.2: topologyRefreshOnReconnectionAttemptStrategy 5 s, defaultReconnectStrategy, command "
                 + "and connect timeouts 5 s, maxCommandRedirections 16",
@@ -97,7 +97,8 @@ extension ClientBehaviour {
     static var stackExchange: ClientBehaviour {
         var client = ClientBehaviour(
             name: "stackexchange-redis",
-            summary: "StackExchange.Redis as it comes: asks any other server, and follows one MOVED, if need be to the "
+            summary:
+                "StackExchange.Redis defaults: tries any other server and follows one MOVED, even to the "
                 + "dead master, for 5 s",
             source: "StackExchange.Redis 3.1: SyncTimeout and ConnectTimeout 5 s, BacklogPolicy.Default, "
                 + "ExponentialRetry(2.5 s), ServerSelectionStrategy.TryResend, ReconfigureIfNeeded",
@@ -118,8 +119,8 @@ extension ClientBehaviour {
         var client = ClientBehaviour(
             name: "valkey-glide",
             summary:
-                "Valkey GLIDE as it comes: commands are given up after 250 ms; any other server is asked for a lost "
-                + "one's slots",
+                "Valkey GLIDE defaults: commands time out after 250 ms; commands for a lost server "
+                + "go to any other server",
             source:
                 "valkey-glide 2.5: request timeout 250 ms, connection timeout 2 s, 3 retries, topology checks every "
                 + "60 s, refreshes 15 s apart, TCP_USER_TIMEOUT 5 s (glide-core, cluster_async)",

@@ -120,7 +120,7 @@ package final class ClusterSimulation {
         RandomStream(seed: seed, replication: UInt64(outcome.replication), purpose: purpose, entity: UInt64(entity))
     }
 
-    // MARK: A replication
+    // MARK: A run
 
     /// Simulates one run to the scenario's horizon.
     package func replicate(_ index: Int) -> Outcome {

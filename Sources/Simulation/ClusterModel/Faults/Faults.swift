@@ -223,7 +223,7 @@ extension ClusterSimulation {
             if let duration { events.schedule(.cutEnds, at: events.now + duration) }
             servingChanged(at: events.now)
         }
-        note(-1, delay == nil ? "packets vanish between two groups" : "packets are late between two groups")
+        note(-1, delay == nil ? "packets are dropped between two groups" : "packets are delayed between two groups")
     }
 
     /// Whether servers without Kubernetes run on several hosts of one link. Pods reach each other over routes instead.

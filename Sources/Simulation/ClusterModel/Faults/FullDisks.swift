@@ -11,9 +11,9 @@ extension ClusterSimulation {
     /// `appendfsync always` it exits (aof.c, flushAppendOnlyFile). A server without persistence is unaffected.
     func fillDisk(of p: Int, for duration: Int64?) {
         let conf = nodes[p].conf
-        guard conf.appendOnly || conf.savePoints else { return note(p, "writes no files, and needs no room") }
+        guard conf.appendOnly || conf.savePoints else { return note(p, "writes no files, so it needs no disk space") }
         let end = duration.map { events.now + $0 } ?? ClusterSimulation.never
-        note(p, "has no room for its files")
+        note(p, "has no disk space for its files")
         if conf.appendOnly, conf.appendFsync == .always {
             faults.endWithEachWrite(of: p, until: end)
             endForWantOfRoom(p)
@@ -22,17 +22,17 @@ extension ClusterSimulation {
         }
         if conf.appendOnly { return refuseWrites(of: p, from: events.now, until: end) }
         guard conf.stopsWritesOnSaveError else {
-            return note(p, "saves no snapshots any more, and takes writes all the same")
+            return note(p, "can't save snapshots, but still accepts writes")
         }
         let start = events.now + untilNextSnapshot()
         // It notices the free space at its next retry.
         let tries = end == ClusterSimulation.never ? 0 : Int64(faults.dice.uniform() * Double(Self.retry))
-        guard start < end else { return note(p, "has room again before its next snapshot") }
+        guard start < end else { return note(p, "has disk space again before its next snapshot") }
         refuseWrites(of: p, from: start, until: end + tries)
     }
 
     private func endForWantOfRoom(_ p: Int) {
-        note(p, "can't write its AOF, and ends")
+        note(p, "can't write its AOF, and exits")
         die(p, goodbye: true)
     }
 

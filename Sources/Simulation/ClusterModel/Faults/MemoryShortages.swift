@@ -41,7 +41,7 @@ extension ClusterSimulation {
     func killForMemory(_ p: Int) {
         guard processes[p].isAlive else { return }
         faults.setVictim(p, wasMaster: nodes[p].isMaster)
-        note(p, "is killed for want of memory (OOMKilled)")
+        note(p, "runs out of memory and is killed (OOMKilled)")
         let delay = faults.shortages.restartDelay(of: p) ?? model.restartPolicy.delayAfterCrash
         die(p, goodbye: true)
         if pods == nil, let delay { scheduleStart(p, after: delay, newAddress: false) }

@@ -41,12 +41,12 @@ extension ClusterSimulation {
         case .reset(_, let isHard):
             send(targets.map { .command(.reset(isHard: isHard, hasKeys: hasKeys($0)), to: $0) })
         case .meet:
-            guard let member = partners.first else { return note(-1, "there is nobody to meet") }
+            guard let member = partners.first else { return note(-1, "there is no server to meet") }
             send(targets.flatMap { claims(of: $0) + [.command(.meet(network.addresses[member]), to: $0)] })
             for p in targets { join(p) }
         case .moveSlots(_, _, _, let duration):
             guard let target = partners.first, isCovered(for: target) else {
-                return note(-1, "redis-cli reshards no cluster with slots whose master does not answer")
+                return note(-1, "redis-cli refuses to reshard while a master with slots does not answer")
             }
             send([.moveSlots(step: step)], after: duration)
         default: break

@@ -11,7 +11,7 @@ extension ClusterSimulation {
         let sources = faults.targets[step].filter { $0 != faults.partners[step].first && ownsSlotsNow($0) }
         guard let target = faults.partners[step].first, processes[target].state == .running, nodes[target].isMaster,
             !sources.isEmpty
-        else { return note(-1, "no slots move: a master with slots and one that takes them have to run") }
+        else { return note(-1, "no slots move: the source and target masters must be running") }
         let (key, id) = (shardKey(of: target), processes[target].nodeID)
         var orders: [Orders.Order] = []
         let sizes = sources.map { bus.slots.slotCount(of: nodes[$0].table.peers[0].slots) }

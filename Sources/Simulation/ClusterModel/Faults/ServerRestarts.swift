@@ -119,7 +119,7 @@ extension ClusterSimulation {
         switch faults.restarts.turns[p] {
         case .handingOver:
             let isLate = events.now - faults.restarts.since[p] >= ServerRestarts.patience
-            if isLate, nodes[p].isMaster { note(p, "no replica has taken over: it is stopped all the same") }
+            if isLate, nodes[p].isMaster { note(p, "no replica has taken over: it is stopped anyway") }
             if isLate || nodes[p].isReplica { stop(p, downtime) }
         case .restarting:
             let serves = servesAgain(p) || faults.restarts.wereEmpty[p] && processes[p].state == .running

@@ -29,7 +29,7 @@ extension ClusterSimulation {
         } else {
             storage.leaveBehind(p, stillRuns: false, at: events.now)
         }
-        note(p, goodbye ? "process exits" : "process vanishes with its host")
+        note(p, goodbye ? "process exits" : "process is lost with its host")
         watch.note(goodbye ? .refuses : .silent, p, time - faultTime)
         servingChanged(at: time)
     }
@@ -127,7 +127,7 @@ extension ClusterSimulation {
         }
         restartReplication(p, isDatasetLost: lost.contains(.dataset))
         if processes[p].isRenamed, lost.contains(.identity) {
-            note(p, "finds no nodes.conf: it has a new id, and nobody knows it")
+            note(p, "finds no nodes.conf: it has a new node ID that no other server knows")
         }
     }
 

@@ -155,7 +155,7 @@ extension ClusterSimulation {
         scheduleStep(r, at: end)
         servingChanged(at: time)
         if freeing > 0, !rules.answersWhileEmptying {
-            freeze(r, for: freeing, "frees its old data, and answers nobody")
+            freeze(r, for: freeing, "is blocked while it frees its old data")
         }
     }
 
@@ -180,7 +180,7 @@ extension ClusterSimulation {
         if links[r].source < 0 { loseSource(r, at: events.now) }
     }
 
-    // MARK: What a full resynchronisation leaves
+    // MARK: State after a full resync
 
     /// The files from the first synchronisation, at cluster creation. Under load no backlog reaches that far back, so
     /// they are of no use.

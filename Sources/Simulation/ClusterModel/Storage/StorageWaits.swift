@@ -77,7 +77,7 @@ extension ClusterSimulation {
     /// running but is no longer simulated; its only effect on its successor is that it writes to the same files.
     func leaveHost(_ p: Int) {
         if processes[p].isAlive {
-            note(p, "its server runs on behind the cut")
+            note(p, "its server keeps running behind the partition")
             storage.leaveBehind(p, stillRuns: true, at: events.now)
             die(p, goodbye: false)
         }
@@ -106,7 +106,7 @@ extension ClusterSimulation {
         switch storage.open(p, by: network.host(of: p), at: events.now) {
         case .opened: return true
         case .away(let end):
-            note(p, "hangs opening nodes.conf: storage is away")
+            note(p, "hangs opening nodes.conf: storage is unavailable")
             retryStart(p, at: end)
         case .hangs(let end):
             note(p, "hangs opening nodes.conf: the server waits for a lost client")

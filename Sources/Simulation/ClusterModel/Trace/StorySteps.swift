@@ -13,7 +13,7 @@ extension ClusterSimulation {
     }
 
     private func names(_ servers: [Int]) -> String {
-        servers.isEmpty ? "nobody" : servers.map(model.name(ofProcess:)).joined(separator: ", ")
+        servers.isEmpty ? "no server" : servers.map(model.name(ofProcess:)).joined(separator: ", ")
     }
 
     private func describe(_ action: Action, _ step: Int) -> String {
@@ -24,22 +24,23 @@ extension ClusterSimulation {
         case .kill(_, let restart, let newAddress): "\(whom) killed (SIGKILL)" + returning(restart, newAddress)
         case .outOfMemory(_, let need, let duration, let restart):
             switch need {
-            case .now: "\(whom) killed by the kernel for want of memory" + returning(restart, false)
-            case .loaded: "no room for the data of \(whom)" + lasting(duration)
-            case .copying: "no room for a copy of the data of \(whom)" + lasting(duration)
+            case .now: "\(whom) OOM-killed by the kernel" + returning(restart, false)
+            case .loaded: "not enough memory for the data of \(whom)" + lasting(duration)
+            case .copying: "not enough memory for a copy of the data of \(whom)" + lasting(duration)
             }
         case .terminate(_, let restart, let newAddress):
-            "\(whom) told to end (SIGTERM)" + returning(restart, newAddress)
+            "\(whom) terminated (SIGTERM)" + returning(restart, newAddress)
         case .freeze(_, let duration): "\(whom) stopped (SIGSTOP)" + lasting(duration)
-        case .fillDisk(_, let duration): "no room left on the volume of \(whom)" + lasting(duration)
+        case .fillDisk(_, let duration): "no space left on the volume of \(whom)" + lasting(duration)
         case .crashNode(let target, let duration):
-            (losesPower(target, step) ?? "\(place(target)) loses power, with \(whom) on it") + lasting(duration)
+            (losesPower(target, step) ?? "\(location(target)) loses power, with \(whom) on it") + lasting(duration)
         case .cutNode(let target, let duration):
-            (isCutOff(target, step) ?? "\(place(target)) is cut off, with \(whom) on it") + lasting(duration)
-        case .partition(_, let duration): "packets between the groups vanish" + lasting(duration)
+            (isCutOff(target, step) ?? "\(location(target)) is cut off, with \(whom) on it") + lasting(duration)
+        case .partition(_, let duration): "packets between the groups are dropped" + lasting(duration)
         case .nfs(let fault, _, let duration): "storage \(describe(fault)) for \(whom)" + lasting(duration)
         case .link(_, _, let delay, let duration):
-            "packets between \(whom) " + (delay.map { "are late by \(seconds($0))" } ?? "vanish") + lasting(duration)
+            "packets between \(whom) " + (delay.map { "are delayed by \(seconds($0))" } ?? "are dropped")
+                + lasting(duration)
         case .failover(_, let mode):
             "CLUSTER FAILOVER\(mode == .plain ? "" : " \(mode.rawValue.uppercased())") sent to \(whom)"
         case .replicate, .forget, .reset, .meet, .moveSlots: describe(order: action, whom, names(faults.partners[step]))
@@ -48,14 +49,14 @@ extension ClusterSimulation {
             "kubectl rollout restart" + (inTurn ? ", one StatefulSet after another" : "")
         case .restartServers(let atOnce, _, let handsOver):
             "all servers are restarted in turn, \(atOnce) at a time, replicas first"
-                + (handsOver ? "; masters hand over before" : "")
+                + (handsOver ? "; masters fail over first" : "")
         case .drain(let target): "kubectl drain \(place(target)), with \(whom) on it"
         case .upgradeWorkers(let target, let strategy):
             "\(place(target)) are drained one at a time, and "
                 + ((strategy ?? model.upgradeStrategy) == .surge ? "replaced by new workers" : "upgraded in place")
         case .uncordon(let target): "kubectl uncordon \(place(target))"
         case .outOfService(let target): "kubectl taint nodes \(place(target)) out-of-service"
-        case .handOverBeforeStop: "from now on pods hand their master's role over before they stop"
+        case .handOverBeforeStop: "from now on, masters fail over before their pods stop"
         case .create: "redis-cli --cluster create"
         }
     }
@@ -75,11 +76,19 @@ extension ClusterSimulation {
 
     private func describe(_ fault: NFSFault) -> String {
         switch fault {
-        case .slow(let delay): "is slower by \(seconds(delay)) a request"
+        case .slow(let delay): "is slower by \(seconds(delay)) per request"
         case .stall: "stalls"
-        case .drop: "is out of reach"
-        case .restart: "stops, and starts again when that is over,"
+        case .drop: "is unreachable"
+        case .restart: "is down (restarting)"
         }
+    }
+
+    /// The zone or other fault domain that consists of exactly these workers, or else their names.
+    private func location(_ target: Target) -> String {
+        let workers = Set(target.machines)
+        guard workers.count > 1, let domain = model.faultDomains.first(where: { Set($0.machines) == workers })
+        else { return place(target) }
+        return domain.spoken
     }
 
     private func place(_ target: Target) -> String {
@@ -90,11 +99,11 @@ extension ClusterSimulation {
         }
     }
 
-    private func lasting(_ duration: Int64?) -> String { duration.map { ", for \(seconds($0))" } ?? ", for good" }
+    private func lasting(_ duration: Int64?) -> String { duration.map { ", for \(seconds($0))" } ?? ", permanently" }
 
     private func returning(_ delay: Int64?, _ newAddress: Bool) -> String {
         guard let delay else { return "" }
-        return ", to come back after \(seconds(delay))" + (newAddress ? " on a new address" : "")
+        return ", restarting after \(seconds(delay))" + (newAddress ? " on a new address" : "")
     }
 
     private func seconds(_ nanoseconds: Int64) -> String {

@@ -41,7 +41,7 @@ extension ClusterSimulation {
 
     private var missing: [String] {
         (pods?.stuckPods ?? []) + lonelyServers.map { "\(model.name(ofProcess: $0)) has no replica in sync" }
-            + (pods?.isDraining == true ? ["the drain is not done, a disruption budget refuses"] : [])
+            + (pods?.isDraining == true ? ["the drain is blocked by a PDB"] : [])
     }
 
     /// One packet may produce several sentences; the lines that it changed go after the last.

@@ -77,7 +77,7 @@ extension RareEventSampler {
             if number > 1 {
                 known += 1
             } else if (try? JSONDecoder().decode(RarePartHeader.self, from: line)) != header {
-                throw JournalError(path, why: "it holds another part, or another question's")
+                throw JournalError(path, why: "it contains a different part, or a part of a different study")
             }
         }
         for share in part.shares(alternatives: 1, replications: maximum) {
@@ -125,7 +125,7 @@ package struct RareParts: Sendable {
                     line.replication == observations.count, let found = line.observation,
                     found.tallies.count == search.proposal.tilts.count
                 else {
-                    throw JournalError(file.path, why: "a line is no replication", toJoin: "do that part anew")
+                    throw JournalError(file.path, why: "a line is not a valid run", toJoin: "run that part again")
                 }
                 observations.append(found)
             }

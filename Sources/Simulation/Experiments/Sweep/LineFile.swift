@@ -46,7 +46,7 @@ final class LineFile {
         }
         // A file whose writer was killed in its first line holds the beginning of that line, and nothing else.
         if number == 0, let first = try? encoder.encode(header), !first.starts(with: data) {
-            throw JournalError(path, line: 1, why: "it is not a journal of this tool", isOutput: false)
+            throw JournalError(path, line: 1, why: "it is not a Rehearse journal", isOutput: false)
         }
         guard ftruncate(descriptor, off_t(start - data.startIndex)) == 0 else {
             throw JournalError(path, why: LineFile.reason(errno), isOutput: true)
@@ -103,7 +103,7 @@ package struct JournalError: Error, Sendable, Equatable, CustomStringConvertible
 
     package var description: String {
         if let toJoin { return "\(path):\(line):1: can't be joined: \(why); \(toJoin)" }
-        let instead = isOutput ? "name a file that can be written" : "name another file, or delete this one"
+        let instead = isOutput ? "specify a writable file" : "specify another file, or delete this one"
         return "\(path):\(line):1: can't be continued: \(why); \(instead)"
     }
 }

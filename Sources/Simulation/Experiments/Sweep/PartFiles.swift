@@ -50,13 +50,13 @@ struct PartFiles<Header: PartHeading> {
                 (1...header.parts).contains(header.part), (1...Self.mostReplications).contains(header.replications)
             else {
                 throw JournalError(
-                    path, why: "it is no part of the same kind as the first file",
-                    toJoin: "name files that `--part` wrote for one question")
+                    path, why: "it is not the same kind of part as the first file",
+                    toJoin: "pass files that `--part` wrote for the same study")
             }
             if let found, !Self.areOfOneQuestion(found.header, header) {
                 throw JournalError(
-                    path, why: "it answers another question than \(found.path)",
-                    toJoin: "name the parts of one question")
+                    path, why: "it belongs to a different study than \(found.path)",
+                    toJoin: "pass only parts of the same study")
             }
             if let twin = parts[header.part], twin.data != data {
                 throw JournalError(
@@ -65,7 +65,7 @@ struct PartFiles<Header: PartHeading> {
             parts[header.part] = Part(path: path, data: data, begin: end + 1)
             found = found ?? (header, path)
         }
-        guard let found else { throw JournalError("", why: "no file is named", toJoin: "name the parts") }
+        guard let found else { throw JournalError("", why: "no file was given", toJoin: "pass the part files") }
         header = found.header
         self.parts = parts
         try checkThatAllIsThere()
@@ -85,15 +85,15 @@ struct PartFiles<Header: PartHeading> {
             throw JournalError(
                 parts.values.map(\.path).min() ?? "",
                 why: "of \(header.parts) parts \(missing.count == 1 ? "this one is" : "these are") missing: \(names)",
-                toJoin: "name them too, or do them first")
+                toJoin: "pass them too, or run them first")
         }
         for (part, file) in inOrder {
             let wanted = header.size(of: part)
             let lines = file.data[file.begin...].reduce(0) { $0 + ($1 == 0x0A ? 1 : 0) }
             if lines != wanted {
                 throw JournalError(
-                    file.path, why: "it has \(lines) of \(wanted) replications",
-                    toJoin: "give its command again: it goes on where it stopped")
+                    file.path, why: "it has \(lines) of \(wanted) runs",
+                    toJoin: "run its command again to resume it")
             }
         }
     }
@@ -111,10 +111,12 @@ package struct PartPile {
         var files: [(path: String, data: Data)] = []
         for path in paths {
             do { files.append((path, try Data(contentsOf: URL(filePath: path), options: .mappedIfSafe))) } catch {
-                throw JournalError(path, why: "it can't be read", toJoin: "name the parts' files")
+                throw JournalError(path, why: "it can't be read", toJoin: "pass the part files")
             }
         }
-        guard let first = files.first else { throw JournalError("", why: "no file is named", toJoin: "name the parts") }
+        guard let first = files.first else {
+            throw JournalError("", why: "no file was given", toJoin: "pass the part files")
+        }
         struct Line: Codable { var format: String }
         let end = first.data.firstIndex(of: 0x0A)
         let line = end.flatMap { try? JSONDecoder().decode(Line.self, from: first.data[..<$0]) }
@@ -123,8 +125,8 @@ package struct PartPile {
         case RarePartHeader.currentFormat: kind = .rareEvent
         default:
             throw JournalError(
-                first.path, why: "it is no part of a sweep, nor of a rare event",
-                toJoin: "name files that `--part` wrote")
+                first.path, why: "it is not a part of a sweep or a rare-event study",
+                toJoin: "pass files that `--part` wrote")
         }
         self.files = files
     }

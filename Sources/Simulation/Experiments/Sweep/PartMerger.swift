@@ -14,7 +14,7 @@ package struct PartMerger {
         let header = files.header
         let journal = JournalHeader(digest: header.digest, alternatives: header.alternatives)
         try file.begin(header: journal) { (_, _) throws(JournalError) in
-            throw JournalError(path, why: "there is something in it already", toJoin: "name a new file")
+            throw JournalError(path, why: "it is not empty", toJoin: "specify a new file")
         }
         for (part, lines) in files.inOrder {
             var begin = lines.begin

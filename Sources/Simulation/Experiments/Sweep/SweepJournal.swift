@@ -42,18 +42,18 @@ package final class SweepJournal {
         }
         guard lacking.isEmpty else {
             let names = lacking.map(\.name).joined(separator: " and ")
-            throw JournalError(path, why: "its version did not count \(names)")
+            throw JournalError(path, why: "the version that wrote it did not record \(names)")
         }
         guard known[alternative].count <= table.capacity else {
             throw JournalError(
                 path,
                 why:
-                    "it holds \(known[alternative].count) replications of alternative \(alternative), and the plan has "
+                    "it contains \(known[alternative].count) runs of alternative \(alternative), and the plan has "
                     + "\(table.capacity) at most")
         }
         for line in known[alternative] {
             guard let row = line.row else {
-                throw JournalError(path, why: "replication \(line.facts.replication) of \(alternative) is damaged")
+                throw JournalError(path, why: "run \(line.facts.replication) of \(alternative) is damaged")
             }
             table.append(row, milestones: line.facts.milestones, figures: line.figures)
         }
@@ -81,12 +81,12 @@ package final class SweepJournal {
 
     private func check(_ line: Data, _ header: JournalHeader, _ decoder: JSONDecoder) throws(JournalError) {
         guard let found = try? decoder.decode(JournalHeader.self, from: line), found.format == header.format else {
-            throw JournalError(path, line: 1, why: "it is not a journal of this tool", isOutput: false)
+            throw JournalError(path, line: 1, why: "it is not a Rehearse journal", isOutput: false)
         }
         guard found == header else {
             throw JournalError(
                 path, line: 1,
-                why: "it holds results of other inputs: another model, scenario, seed, option or version",
+                why: "it contains results for other inputs: a different model, scenario, seed, option or version",
                 isOutput: false)
         }
     }
@@ -109,7 +109,7 @@ package final class SweepJournal {
         } else {
             throw JournalError(
                 path, line: number,
-                why: "expected was replication \(place.replication) of alternative \(place.alternative)",
+                why: "expected run \(place.replication) of alternative \(place.alternative)",
                 isOutput: false)
         }
     }

@@ -72,7 +72,7 @@ extension Sweep {
             if number > 1 {
                 known += 1
             } else if (try? JSONDecoder().decode(PartHeader.self, from: line)) != header {
-                throw JournalError(path, why: "it holds another part, or another question's")
+                throw JournalError(path, why: "it contains a different part, or a part of a different study")
             }
         }
         let size = part.size(alternatives: alternatives.count, replications: plan.maximum)
