@@ -33,7 +33,7 @@ package struct ClusterNode: ~Copyable, Sendable {
     /// The replication state that cluster.c reads. The host writes it.
     package var replication = ReplicationView()
 
-    // MARK: The rest of what cluster.c keeps
+    // MARK: Other state from cluster.c
 
     package var reports = FailureReports()
     package var lastVoteEpoch: UInt64 = 0

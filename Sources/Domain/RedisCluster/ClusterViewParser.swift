@@ -30,8 +30,8 @@ extension ClusterViewError.Reason {
         case .badLinkState(let word): "link state \(word): connected or disconnected is expected"
         case .badSlots(let word): "slots \(word): numbers from 0 to 16383, ascending, are expected"
         case .badMove(let word): "slot in migration \(word): [slot->-id] or [slot-<-id] is expected"
-        case .oddVars: "vars is followed by pairs of names and values"
-        case .duplicateNode(let word): "node \(word) has a line already"
+        case .oddVars: "vars must be followed by pairs of names and values"
+        case .duplicateNode(let word): "node \(word) is listed twice"
         }
     }
 }

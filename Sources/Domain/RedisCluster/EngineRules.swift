@@ -179,7 +179,7 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// CLUSTER SETSLOT is replicated, and replicas apply it before their master does (Valkey 8, #445).
     package var replicatesSlotMoves = false
 
-    // MARK: What the host does
+    // MARK: Server behavior outside the cluster bus
 
     /// Each message is a separate write, so Nagle's algorithm delays the second of two that are sent together
     /// (clusterWriteHandler, 7.2); before, all data queued for a link is one write.
@@ -224,7 +224,7 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// A replica that moves to another shard forgets its offset until it is in sync (Valkey 8, #885).
     var forgetsOffsetOfOldShard = false
 
-    // MARK: What its configuration means, and what it logs
+    // MARK: Configuration and logging
 
     /// The argument after a bare option name is its value, even if it has leading dashes (server.c, main, 7.0); before,
     /// every such argument begins a new directive.

@@ -203,7 +203,8 @@ package struct EngineVersion: Sendable {
             var new = EngineVersion(version: entry.version, release: entry.release, oldestRead: entry.version)
             if let former = entry.former {
                 guard let known = all.first(where: { $0.version == former }) else {
-                    preconditionFailure("\(entry.version.name) comes after \(former.name), which must stand above it")
+                    preconditionFailure(
+                        "\(entry.version.name) comes after \(former.name), which must be listed above it")
                 }
                 (new.rules, new.defaults, new.allocator) = (known.rules, known.defaults, known.allocator)
             }

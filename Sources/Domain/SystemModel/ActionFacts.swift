@@ -63,18 +63,18 @@ package struct ActionFacts: Sendable, Equatable {
                 Self(.serverFault, "a SIGTERM", whom, for: time).causing(.ends(atNewAddress: moves))
             case .outOfMemory(let whom, _, let shortage, let restart):
                 Self(
-                    .serverFault, "a limit to a server's memory", whom,
+                    .serverFault, "a memory limit on a server", whom,
                     for: [shortage, restart].compactMap(\.self).max())
             case .freeze(let whom, let time): Self(.serverFault, "a frozen server", whom, for: time).causing(.silent)
             case .fillDisk(let whom, let time): Self(.serverFault, "a full disk", whom, for: time)
             case .loseVolume(let whom, let time): Self(.serverFault, "the loss of a server's files", whom, for: time)
             case .crashNode(let whom, let time):
-                Self(.machineFault, "the loss of a host's power", whom, for: time).causing(.poweredOff)
+                Self(.machineFault, "a host power failure", whom, for: time).causing(.poweredOff)
             case .cutNode(let whom, let time):
                 Self(.machineFault, "a host that is cut off", whom, for: time).causing(.cutOff)
             case .nfs(_, let whom, let time): Self(.storageFault, "an outage of the NFS server", whom, for: time)
             case .partition(let groups, let time):
-                Self(.networkFault, "a partition of the network", groups, for: time).causing(.silent)
+                Self(.networkFault, "a network partition", groups, for: time).causing(.silent)
             case .link(let one, let other, _, let time): Self(.networkFault, "a slow link", one, other, for: time)
             case .failover(let whom, _): Self(.order, "CLUSTER FAILOVER", whom)
             case .replicate(let whom, let master): Self(.order, "CLUSTER REPLICATE", whom, with: master)
@@ -82,7 +82,7 @@ package struct ActionFacts: Sendable, Equatable {
             case .reset(let whom, _): Self(.order, "CLUSTER RESET", whom)
             case .meet(let whom, let member): Self(.order, "CLUSTER MEET", whom, with: member)
             case .moveSlots(let whom, let heir, _, let time):
-                Self(.order, "the move of slots", whom, with: heir, for: time)
+                Self(.order, "a slot migration", whom, with: heir, for: time)
             case .rollingRestart: Self(.maintenance, "a rolling restart").causing(.gracefulStop)
             case .restartServers: Self(.maintenance, "a rolling restart")
             case .drain(let whom): Self(.maintenance, "the drain of a worker", whom).causing(.gracefulStop)

@@ -46,7 +46,7 @@ package struct Rearrangement: Sendable, Equatable {
     /// "a-3 follow a-0, and a-4 follow a-1".
     package func spoken(_ name: (Int) -> String) -> String {
         let told = moves.prefix(6).map { "\(name($0.replica)) follow \(name($0.master))" }
-        let rest = moves.count > told.count ? ["\(moves.count - told.count) others another master"] : []
+        let rest = moves.count > told.count ? ["\(moves.count - told.count) others follow another master"] : []
         let parts = told + rest
         return parts.count < 2
             ? parts.joined() : parts.dropLast().joined(separator: ", ") + " and " + parts[parts.count - 1]

@@ -35,7 +35,7 @@ enum DirectiveValues: Sendable {
             guard (least...most).contains(arguments.count) else {
                 let wanted = least == most ? "\(least)" : "\(least) or more"
                 throw ValueRefusal(
-                    why: "redis-server takes \(wanted) arguments here and finds \(arguments.count)",
+                    why: "redis-server takes \(wanted) arguments here, but got \(arguments.count)",
                     instead: "write \(wanted)")
             }
             return arguments.joined(separator: " ")
@@ -64,7 +64,7 @@ enum DirectiveValues: Sendable {
         case .octal:
             guard let mode = Int64(word, radix: 8), (0...0o777).contains(mode) else {
                 throw ValueRefusal(
-                    why: "redis-server takes permissions of a file in octal digits", instead: "write 700 or 755")
+                    why: "redis-server takes file permissions in octal", instead: "write 700 or 755")
             }
             return word
         case .bytes(let least, let most): return try Self.text(Self.bytes(word), within: least, most, " bytes")
@@ -89,7 +89,8 @@ enum DirectiveValues: Sendable {
         _ number: Int64, within least: Int64, _ most: Int64, _ unit: String
     ) throws(ValueRefusal) -> String {
         guard number >= least, number <= most else {
-            throw ValueRefusal(why: "it must be from \(least) to \(most)\(unit)", instead: "write such a number")
+            throw ValueRefusal(
+                why: "it must be from \(least) to \(most)\(unit)", instead: "write a number in that range")
         }
         return "\(number)"
     }
@@ -119,10 +120,10 @@ enum DirectiveValues: Sendable {
         let written = words.map { $0.lowercased() }
         guard !written.isEmpty, written.allSatisfy(choices.contains) else {
             throw ValueRefusal(
-                why: "the server takes \(choices.joined(separator: ", "))", instead: "write some of them")
+                why: "the server takes \(choices.joined(separator: ", "))", instead: "write one or more of them")
         }
         guard !written.contains("save") || !written.contains("nosave") else {
-            throw ValueRefusal(why: "the server refuses save beside nosave", instead: "write one of the two")
+            throw ValueRefusal(why: "the server rejects save together with nosave", instead: "write one of the two")
         }
         return written.joined(separator: " ")
     }
@@ -133,7 +134,7 @@ enum DirectiveValues: Sendable {
         let seconds = stride(from: 0, to: numbers.count, by: 2).map { numbers[$0] }
         guard !numbers.isEmpty, numbers.count % 2 == 0, numbers.allSatisfy({ $0 >= 0 }), !seconds.contains(0) else {
             throw ValueRefusal(
-                why: "redis-server takes pairs of seconds and changes, or an empty text",
+                why: "redis-server takes pairs of seconds and changes, or an empty string",
                 instead: "write save 3600 1, or save \"\"")
         }
         return numbers.map { "\($0)" }.joined(separator: " ")
@@ -164,7 +165,7 @@ enum DirectiveValues: Sendable {
         guard arguments.count == 1 else {
             let isFollowed = arguments.dropFirst().contains { $0.hasPrefix("#") }
             throw ValueRefusal(
-                why: "redis-server takes one value here and finds \(arguments.count)",
+                why: "redis-server takes one value here, but got \(arguments.count)",
                 instead: isFollowed ? "put the comment on a line of its own" : "write one value")
         }
         return arguments[0]

@@ -51,7 +51,7 @@ package struct RedisDirective: Sendable {
         return try own.text(of: arguments)
     }
 
-    // MARK: What the model follows
+    // MARK: Simulated directives
 
     package var isFollowed: Bool { setting != nil }
 
@@ -68,9 +68,9 @@ package struct RedisDirective: Sendable {
     /// Why `take` rejects a value that real servers accept.
     package var bound: ValueRefusal {
         ValueRefusal(
-            why: "redis-server starts with it, but a rehearsal can't follow it: it must be from "
+            why: "redis-server accepts it, but Rehearse can't simulate it: it must be from "
                 + (setting?.bearable ?? "another range"),
-            instead: "write such a number")
+            instead: "write a number in that range")
     }
 
     // MARK: The table

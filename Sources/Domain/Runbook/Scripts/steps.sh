@@ -202,10 +202,10 @@ replace_server() (
   fi
   followed=$(master_id "$server")
   for other; do if [ "$(query "$other" CLUSTER MYID)" = "$followed" ]; then master=$other; fi; done
-  [ -n "$master" ] || fail "the master of $server is none of the pods"
+  [ -n "$master" ] || fail "the master of $server is not one of the pods"
   kube delete pod "$server"
   await_start "$server"
-  # Since Redis 7.2 the servers tell each other, so some no longer know the ID.
+  # Since Redis 7.2 CLUSTER FORGET is gossiped, so some no longer know the ID.
   for other; do cli "$other" CLUSTER FORGET "$id" >/dev/null; done
   add_replica "$server" "$master"
   await_sync "$server"
@@ -246,7 +246,7 @@ placed() (
   done
 )
 
-# save_set STATEFULSET: in case it is deleted, and its successor is then refused.
+# save_set STATEFULSET: in case it is deleted, and its replacement is then rejected.
 save_set() (
   backup=$(mktemp)
   kube get "$1" -o json >"$backup"
@@ -302,7 +302,7 @@ create_password() {
 # create_objects FILE: it never replaces an object that exists.
 create_objects() {
   kube create --dry-run=server -f "$1" >/dev/null ||
-    fail "nothing of $1 was created. If an earlier run of this script created its objects, set INSTALLED=yes"
+    fail "no object from $1 was created. If an earlier run of this script created its objects, set INSTALLED=yes"
   kube apply -f "$1"
 }
 
@@ -332,7 +332,7 @@ pods_by_place() (
 )
 
 # planned_pairs PLAN POD...: prints POD=MASTER for each pod. PLAN has ZONE:WORKER:MASTER for each line of pods_by_place,
-# where MASTER is a line's number. It fails if two pods share a worker or a zone that the plan has them not share.
+# where MASTER is a line's number. It fails if two pods share a worker or a zone that the plan keeps separate.
 planned_pairs() (
   plan=$1
   shift
@@ -357,7 +357,7 @@ assign_roles() (
   shift
   for server; do
     await "$server knows all servers" knows_all "$server" $#
-    [ "$(query "$server" DBSIZE)" = 0 ] || fail "$server has keys, so this is no new cluster: run rehearse on it"
+    [ "$(query "$server" DBSIZE)" = 0 ] || fail "$server has keys, so this is not a new cluster: run rehearse on it"
   done
   await_cluster "$@"
   pairs=$(planned_pairs "$plan" "$@") || fail 'the pods are not spread as planned: see kubectl get pods -o wide'

@@ -75,7 +75,7 @@ extension FileChange {
             case .workload(let entries): lines += ["# in \(workload)"] + Fragment.map(entries).yaml()
             case .pod(let entries): lines += ["# in \(template).spec"] + Fragment.map(entries).yaml()
             case .container(let entries):
-                lines += ["# in \(template).spec.containers, beside the image"] + Fragment.map(entries).yaml()
+                lines += ["# in \(template).spec.containers, next to the image"] + Fragment.map(entries).yaml()
             case .preStop(let hook):
                 let lifecycle: Fragment = ["preStop": ["exec": ["command": hook.command()]]]
                 lines += FileChange([.container([.init("lifecycle", lifecycle)])]).lines(template: template)
