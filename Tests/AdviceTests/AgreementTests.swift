@@ -34,7 +34,7 @@ import Testing
         try expectAgreement(try #require(Self.draw(number)), "cluster \(number)")
     }
 
-    @Test("The loss of a host while servers have failed already", arguments: [[0], [0, 1], [0, 3], [4]])
+    @Test("A host's loss is assessed when some servers have already failed", arguments: [[0], [0, 1], [0, 3], [4]])
     func withFailedServers(down: [Int]) throws {
         var model = try Models.load("six-processes")
         let deployment = ProcessDeployment(

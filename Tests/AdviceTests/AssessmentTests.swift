@@ -31,7 +31,7 @@ struct AssessmentTests {
     }
 
     @Test(
-        "A run that ends when the cluster has settled has the result of one that goes on",
+        "Stopping a run once the cluster has settled does not change its result",
         arguments: ["hosts", "wants a replica", "zones", "reference"])
     func earlyEnd(_ name: String) throws {
         let model = try Self.model(name)
@@ -53,7 +53,7 @@ struct AssessmentTests {
         }
     }
 
-    @Test("Alike hosts share one series of runs, which takes each of them in turn")
+    @Test("Equivalent hosts share one series of runs, which rotates through them")
     func classes() throws {
         let results = try Assessment(try Self.threeHosts(), runs: 6).results(of: .loseWorker)
         #expect(results.count == 1 && results[0].verdict.isSurvival)
@@ -69,7 +69,7 @@ struct AssessmentTests {
         #expect(results.map(\.verdict.harm) == [nil, .shardLost] && results[1].isDown)
     }
 
-    @Test("Nothing is simulated twice, and a loss that the rules call fatal gets few runs")
+    @Test("Nothing is simulated twice, and a loss that is fatal by rule gets few runs")
     func simulatesOnce() throws {
         let done = Mutex(0)
         let effort = Effort(replications: 100, isFixed: false, seed: 1, workers: 1) {
@@ -110,7 +110,7 @@ struct AssessmentTests {
         #expect(common < 4e9 && mixed > 8e9)
     }
 
-    @Test("The advisor does not accept a change that changes nothing, and proves a small gain with paired runs")
+    @Test("The advisor rejects a change without effect, and proves a small gain with paired runs")
     func pairs() throws {
         let model = try Self.threeHosts()
         let advisor = Advisor(model, runs: 12)

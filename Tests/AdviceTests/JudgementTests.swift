@@ -9,7 +9,7 @@ import Testing
 
 @testable import Advice
 
-@Suite("What a proposal is judged by and what it prints are what was simulated")
+@Suite("A proposal's measures and commands match the simulated change")
 struct JudgementTests {
     private static func kubernetes(
         _ name: String = "two-nodes-six-pods", _ change: (inout KubernetesDeployment) -> Void
@@ -27,7 +27,7 @@ struct JudgementTests {
     }
 
     /// Fork and copy-on-write pauses are based on the same simulated strata, so their errors are correlated.
-    @Test("Errors of the same simulations add up, those of others join as squares")
+    @Test("Errors from the same simulations add linearly, and independent errors add in quadrature")
     func errors() {
         let alike = FalseFailovers(parts: [
             Self.part(.fork, 0.3, error: 0.03), Self.part(.copyOnWrite, 0.3, error: 0.04),
@@ -39,7 +39,7 @@ struct JudgementTests {
         #expect((apart.total.interval.high - apart.total.value - 0.5).magnitude < 1e-9)
     }
 
-    @Test("The printed selector is the set's whole one, and preferences stay")
+    @Test("A proposal prints the StatefulSet's whole selector, and keeps preferred anti-affinity")
     func selector() throws {
         let preferred = WeightedPodAffinityTerm(
             weight: 7, term: PodAffinityTerm(labelSelector: LabelSelector(), topologyKey: "zone"))
@@ -68,7 +68,7 @@ struct JudgementTests {
         #expect(Array(budget.apply.suffix(3)) == lines.map { "    " + $0 })
     }
 
-    @Test("Commands that ask redis-cli say where it has the password from, unless it is there")
+    @Test("redis-cli commands mention REDISCLI_AUTH unless the container already sets it")
     func password() throws {
         let plain = Advisor(try Self.kubernetes { _ in }).proposals
         for proposal in plain where proposal.apply.contains(where: { $0.contains("redis-cli") }) {
@@ -80,7 +80,7 @@ struct JudgementTests {
         #expect(!Advisor(model).proposals.contains { $0.apply.contains { $0.contains("REDISCLI_AUTH") } })
     }
 
-    @Test("Volumes are asked for only where they are made by hand")
+    @Test("More PersistentVolumes are requested only if they are provisioned manually")
     func volumes() throws {
         func asks(_ model: SystemModel) throws -> Bool {
             let grown = try #require(Advisor(model).proposals.first { $0.kind == .anotherReplica })
@@ -90,7 +90,7 @@ struct JudgementTests {
         #expect(try !asks(Self.kubernetes { $0.objects.persistentVolumes = [] }))
     }
 
-    @Test("A setting goes into the configuration too")
+    @Test("A proposed setting is also written to redis.conf")
     func nextStart() throws {
         let model = try Self.kubernetes { _ in }
         let timeout = Proposals(ClusterState(model)).nodeTimeout(2000)
@@ -99,7 +99,7 @@ struct JudgementTests {
         #expect(timeout.apply.contains { $0.hasPrefix("# in redis.conf: cluster-node-timeout") })
     }
 
-    @Test("Of several StatefulSets each grows, and rules hold for the pods of all")
+    @Test("With several StatefulSets, each is scaled up and the PDB selects the pods of all")
     func severalSets() throws {
         let model = try Self.kubernetes("../Tests/FixedModels/three-shards") {
             $0.placement = ["a", "b", "c", "a", "b", "c"]
@@ -117,7 +117,7 @@ struct JudgementTests {
     }
 
     /// The manifests are built as the proposal prints them, and the scheduler places the pods.
-    @Test("A StatefulSet for each shard survives what was promised")
+    @Test("One StatefulSet per shard survives the losses that the proposal promises")
     func setPerShard() throws {
         // A running cluster is not recreated.
         #expect(!Advisor(try Models.load("two-nodes-six-pods")).proposals.contains { $0.kind == .setPerShard })
@@ -149,7 +149,7 @@ struct JudgementTests {
         #expect(survived(before) < 1 && survived(proposal.model) == 1 && abs(survived(after) - 1) < 1e-9)
     }
 
-    @Test("Where no machine can take a server nothing is said about losing one")
+    @Test("Recovery from a worker's loss is not measured if no worker is schedulable")
     func noMachine() throws {
         let model = try Self.kubernetes { deployment in
             for index in deployment.objects.nodes.indices { deployment.objects.nodes[index].unschedulable = true }
@@ -161,7 +161,7 @@ struct JudgementTests {
         #expect(!names.contains("recovers from the loss of a machine") && names.contains("any one machine may be lost"))
     }
 
-    @Test("An empty worker that is cordoned is used before another one is wanted")
+    @Test("An empty cordoned worker is used before a new one is proposed")
     func idle() throws {
         let model = try Self.kubernetes { deployment in
             guard var idle = deployment.objects.nodes.last else { return }
@@ -179,7 +179,7 @@ struct JudgementTests {
     }
 
     /// A rollout would promote other servers, and a master that has slots refuses CLUSTER REPLICATE.
-    @Test("A worker more is filled without a restart of masters, and ids are asked for")
+    @Test("A new worker is filled without restarting masters, and the commands look up node IDs")
     func worker() throws {
         let proposals = Advisor(try Models.load("two-nodes-six-pods")).proposals
         let worker = try #require(proposals.first { $0.kind == .anotherWorker })
@@ -191,7 +191,7 @@ struct JudgementTests {
         #expect(commands.count == 2 && commands.allSatisfy { $0.hasSuffix("CLUSTER MYID)\"") })
     }
 
-    @Test("Where nothing says where the pods are, the scheduler fills the new worker too")
+    @Test("If the placement is unknown, the scheduler also fills the new worker")
     func workerForNewPods() throws {
         let proposals = Advisor(try Self.kubernetes { $0.placement = nil }).proposals
         let worker = try #require(proposals.first { $0.kind == .anotherWorker })
@@ -199,7 +199,7 @@ struct JudgementTests {
         #expect(proposals.contains { $0.kind == .anotherWorkerThenReplicas })
     }
 
-    @Test("Where the scheduler may put a master beside its replica, pairs are made once the pods are placed")
+    @Test("If a master may be scheduled beside its replica, replicas are assigned after the pods are placed")
     func pairsOncePlaced() throws {
         let model = try Self.kubernetes("../Tests/FixedModels/leaders-and-followers") { $0.placement = nil }
         let proposal = try #require(Advisor(model).proposals.first { $0.kind == .replicasElsewhere })
@@ -211,7 +211,7 @@ struct JudgementTests {
         #expect(try Advisor(model, runs: 2).judge(proposal).measures.first?.before.value == 0)
     }
 
-    @Test("Storage that is away is asked of idle servers and of busy ones, and says which")
+    @Test("A storage outage is simulated with idle and with busy servers, and its name says which")
     func storage() throws {
         let model = try Models.load("two-nodes-six-pods")
         let effort = Effort(replications: 3, seed: 1, workers: 2)
@@ -223,7 +223,7 @@ struct JudgementTests {
     }
 
     /// The handover makes drains cheaper, and the PDB only serializes them. Each is evaluated for its own effect.
-    @Test("The hand-over is judged apart from the budget")
+    @Test("The preStop failover hook is judged separately from the PDB")
     func handOver() throws {
         let model = try Models.load("two-nodes-six-pods")
         let proposals = Advisor(model).proposals
@@ -237,7 +237,7 @@ struct JudgementTests {
         #expect(judged.isAdvised && outage.before.value > 5e9 && outage.after.value < 0.5e9)
     }
 
-    @Test("What takes the recovery harms, whatever else gets better")
+    @Test("A proposal that prevents recovery is harmful, even if other measures improve")
     func vital() {
         func measure(affectsSurvival: Bool, _ before: Double, _ after: Double) -> Measure {
             Measure(
@@ -253,7 +253,7 @@ struct JudgementTests {
     }
 
     /// As many pods as workers, and at most one pod per worker.
-    @Test("Replicas that would find no node bring their workers, and what leaves a pod without one harms")
+    @Test("More replicas come with the workers that they need, and leaving a pod unschedulable is harmful")
     func roomForReplicas() throws {
         let model = try ThreeZones().load("min-replicas-to-write=1").model
         let proposal = try #require(Advisor(model).proposals.first { $0.kind == .anotherReplica })
@@ -271,7 +271,7 @@ struct JudgementTests {
     }
 
     /// Six pods on six workers, spread evenly over zones: a third zone takes two of them.
-    @Test("A third zone has as many workers as pods are to be there")
+    @Test("A third zone gets one worker for each pod that must run there")
     func thirdZone() throws {
         var zones = ThreeZones()
         zones.names = ["a", "b"]
@@ -290,7 +290,7 @@ struct JudgementTests {
         #expect(proposals.first?.apply.contains { $0.hasPrefix("kubectl cordon") && $0.contains("node2") } == true)
     }
 
-    @Test("Beside two workers in a zone each, a new one is advised in a third zone")
+    @Test("With two workers in separate zones, a new worker is advised in a third zone")
     func zoneForEachWorker() throws {
         let model = try Self.kubernetes { deployment in
             for index in deployment.objects.nodes.indices {
@@ -302,7 +302,7 @@ struct JudgementTests {
         #expect(SafetyTable(proposal.model).domains.isEmpty)
     }
 
-    @Test("A loss after which a master lacks the replicas that it wants is fatal, and the advice removes the setting")
+    @Test("A loss that violates min-replicas-to-write is fatal, and the advice removes the setting")
     func refusedWrites() throws {
         let model = try Models.load("two-hosts", "min-replicas-to-write=1")
         let advisor = Advisor(model, runs: 12)

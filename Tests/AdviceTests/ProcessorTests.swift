@@ -6,7 +6,7 @@ import Testing
 
 @testable import Advice
 
-@Suite("More of a processor is proposed where it brings servers back sooner")
+@Suite("More CPU is proposed if it shortens the servers' recovery")
 struct ProcessorTests {
     private static func judged(loading: Double, then: Double) throws -> JudgedProposal {
         var model = try Models.load("two-nodes-six-pods")
@@ -24,7 +24,7 @@ struct ProcessorTests {
         return try advisor.judge(proposal)
     }
 
-    @Test("By how much sooner is simulated")
+    @Test("The time saved is simulated")
     func helps() throws {
         let judged = try Self.judged(loading: 60e9, then: 6e9)
         let measure = try #require(judged.measures.first { $0.name.hasPrefix("a deleted master's pod has its data") })
@@ -32,7 +32,7 @@ struct ProcessorTests {
         #expect(judged.isWorthTelling)
     }
 
-    @Test("Where it gains nothing there is nothing to say")
+    @Test("Nothing is proposed if no time is saved")
     func useless() throws {
         let judged = try Self.judged(loading: 1e6, then: 1e6)
         #expect(judged.verdict == .useless && !judged.isWorthTelling)

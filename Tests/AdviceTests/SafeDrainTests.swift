@@ -9,7 +9,7 @@ import Testing
 @testable import Advice
 
 /// In the reference, node1 holds a master and its only replica.
-@Suite("A drain is free only if the replica is in sync before its master is evicted")
+@Suite("A drain has no downtime only if the replica is in sync before its master is evicted")
 struct SafeDrainTests {
     private func proposal(_ kind: Proposal.Kind, for model: SystemModel) throws -> Proposal {
         try #require(Advisor(model).proposals.first { $0.kind == kind })

@@ -7,7 +7,7 @@ import Testing
 
 @testable import Advice
 
-@Suite("Shards without a master, over the replications")
+@Suite("Shards without a master, across runs")
 struct ShardRecoveryTests {
     private static let count = 7
 
@@ -37,7 +37,7 @@ struct ShardRecoveryTests {
         return end
     }
 
-    @Test("At each moment the median is that of the same cases' timelines, with any number of workers")
+    @Test("The median at each moment matches the runs' timelines, with any number of threads")
     func moments() throws {
         let model = try Models.load("six-processes", "cluster.masters=9")
         let scenario = Self.scenario(killing: 0..<3)
@@ -65,7 +65,7 @@ struct ShardRecoveryTests {
         #expect(recovery.masterless.counts[0] == ShardRecovery.Range(p5: 3, p50: 3, p95: 3))
     }
 
-    @Test("One master that is gone has a course of shards where the others refuse writes for it")
+    @Test("Losing one master yields a shard recovery curve only if full coverage is required")
     func one() throws {
         func recovery(_ coverage: String) throws -> ShardRecovery? {
             let model = try Models.load("six-processes", "cluster-require-full-coverage=\(coverage)")

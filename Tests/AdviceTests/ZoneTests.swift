@@ -7,7 +7,7 @@ import Testing
 
 @testable import Advice
 
-@Suite("What a zone takes with it, and what helps against it")
+@Suite("Zone losses and their fixes")
 struct ZoneTests {
     private static let zone = "topology.kubernetes.io/zone"
 
@@ -38,7 +38,7 @@ struct ZoneTests {
         return try model([0, 1, 2] + (3..<6).map { (shape.master(of: $0) ?? 0) + 3 })
     }
 
-    @Test("A server that is promoted keeps its volume")
+    @Test("A promoted server keeps its volume")
     func volumes() throws {
         let model = try Self.model([0, 1, 2, 3, 4, 5]) { deployment in
             deployment.objects.persistentVolumeClaims = deployment.roster.seats.indices.flatMap { pod in
@@ -67,7 +67,7 @@ struct ZoneTests {
         #expect(volume(1, after) == volume(1, before))
     }
 
-    @Test("Clouds write zones under several labels: each is there once, and none where machines say it all")
+    @Test("A zone with several labels counts once, and zones of one worker each are omitted")
     func domains() throws {
         let twice = try Self.model([0, 1, 2, 3, 4, 5]) { deployment in
             for index in deployment.objects.nodes.indices {
@@ -81,7 +81,7 @@ struct ZoneTests {
         #expect(StandardFaults(alone).domains.isEmpty)
     }
 
-    @Test("No machine is fatal, each zone is, and replicas that follow others cure it: by the rules and as simulated")
+    @Test("If every zone is fatal but no worker is, reassigning replicas fixes it, by rule and in simulation")
     func pairs() throws {
         let model = try Self.shardsInZones()
         let (plan, table) = (Advisor(model), SafetyTable(model))
@@ -98,7 +98,7 @@ struct ZoneTests {
         #expect(judged.losses.fatalDomains.isEmpty)
     }
 
-    @Test("A majority in one zone is moved by failovers")
+    @Test("Failovers move a majority of masters out of one zone")
     func masters() throws {
         let shape = try Models.load("two-nodes-six-pods").shape
         // Masters in a, a and b; their replicas in c, b and c.
@@ -111,7 +111,7 @@ struct ZoneTests {
     }
 
     /// With two zones, one of them always has two of the three masters.
-    @Test("Of two zones one is always fatal: a worker in a third one takes a master")
+    @Test("One of two zones is always fatal, so a master moves to a worker in a third zone")
     func thirdZone() throws {
         let model = try Self.model([0, 1, 2, 3, 4, 5]) { deployment in
             for index in deployment.objects.nodes.indices {
@@ -126,7 +126,7 @@ struct ZoneTests {
 
     // MARK: Files that vanish
 
-    @Test("Servers that forget who they are get claims first, judged by a deleted master's return")
+    @Test("Servers that lose nodes.conf get volume claims first, judged by recovery from a master's deletion")
     func claims() throws {
         let model = try Self.model([0, 1, 2, 4, 5, 3]) { deployment in
             deployment.files = [ServerFiles(identity: .container, dataset: .container)]
@@ -145,7 +145,7 @@ struct ZoneTests {
         #expect([.helps, .costs].contains(judged.verdict))
     }
 
-    @Test("What lies on an emptyDir gets a claim of the same name, and what lasts gets none")
+    @Test("An emptyDir is replaced by a claim of the same name, and persistent storage gets no new claim")
     func emptyDirectories() throws {
         let homes = [ServerHome(directory: "/data", volume: "files")]
         let lost = try Self.model(nil) { deployment in

@@ -48,7 +48,7 @@ struct ClosedFormTests {
     }
 
     /// The mean of min(T, r) for an exponential T with mean m is m (1 - exp(-r/m)).
-    @Test("An outage ends with the repair or with the operator, whichever comes first")
+    @Test("Downtime ends with the repair or with the operator's action, whichever comes first")
     func responseTime() throws {
         let settings = Ring.only(
             "rates.workerFailure=2/year", "operations.repairTime=exponential(1h)", "operations.responseTime=30min")
@@ -58,7 +58,7 @@ struct ClosedFormTests {
         #expect(forecast.workerExposure.value == 1)
     }
 
-    @Test("The probability of meeting an objective is that of few enough events")
+    @Test("The probability of meeting an SLO equals the probability of few enough events")
     func objective() throws {
         let state = try Ring(workers: 6).state(Ring.only("rates.rollingRestart=12/year"))
         let forecast = try state.forecast(years: 3000, costs: FixedCosts(seconds: 100))
@@ -83,7 +83,7 @@ struct ClosedFormTests {
         #expect(abs(found / mean - 1) < 0.01 && abs(variance / mean - 1) < 0.03)
     }
 
-    @Test("A quiet week hardly changes a rate, and years of counts replace it")
+    @Test("A week without events hardly changes a rate, and years of counts replace it")
     func observedRates() {
         let rate = EventRate(0.76, low: 0.16, high: 2.8, .published, source: "")
         let week = rate.updated(events: 0, years: 3 / 52, source: "")

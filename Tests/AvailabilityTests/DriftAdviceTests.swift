@@ -31,7 +31,7 @@ struct DriftAdviceTests {
         #expect(try #require(try cure.year?.forecast()).workerExposure.value < 0.05)
     }
 
-    @Test("Without a hook, pods that wait for their worker would add downtime, so that advice waits for the hook")
+    @Test("Advice to make pods wait for their worker requires a hook, because it would otherwise add downtime")
     func spreadNeedsHook() throws {
         let state = try Ring().state(["environment.operations.upgradeTime=20min"])
         #expect(try advisor(state).cure(mayWait: true) == nil)
@@ -106,7 +106,7 @@ struct DriftAdviceTests {
         #expect(loaded.warnings.contains { $0.description.contains(reason) })
     }
 
-    @Test("A lost node that nobody has removed stops the job")
+    @Test("A lost node that is still in the cluster stops the failback job")
     func lostNode() throws {
         let files = try patched(Ring()).files
         let line = String(repeating: "b", count: 40) + " 10.0.0.9:6379@16379 master,fail - 0 1 0 disconnected\n"
@@ -114,7 +114,7 @@ struct DriftAdviceTests {
         #expect(try files.read().model.environment.operations.failback == nil)
     }
 
-    @Test("Bare hosts are advised to hand over before they reboot")
+    @Test("Bare hosts are advised to fail over their masters before a reboot")
     func failoverFirst() throws {
         let steps = try advisor(Ring(isKubernetes: false).state()).plan().steps
         #expect(steps.first?.proposal.kind == .failoverFirst && steps.contains { $0.proposal.kind == .failback })

@@ -80,7 +80,7 @@ struct OperatorVerdictTests {
         #expect(try result(of: .restartAll, valkey(operatorOn: "w6")).verdict.harm != nil)
     }
 
-    @Test("TAKEOVER restores writes if the operator's own worker is left, but is never a proof")
+    @Test("TAKEOVER restores writes if the operator's worker survives, but never proves survival")
     func takeover() throws {
         let fault = Fault.loseWorker("w1")
         let elsewhere = try valkey(operatorOn: "w6")

@@ -8,7 +8,7 @@ import Testing
 
 @testable import Availability
 
-@Suite("The year's shortcuts agree with the rules that they stand for")
+@Suite("The yearly simulation's shortcuts match the rules that they replace")
 struct RuleTests {
     @Test(arguments: [(shards: 3, workers: 3), (4, 5), (7, 6)])
     func countingFindsTheSameFatalWorkers(shards: Int, workers: Int) throws {
@@ -81,7 +81,7 @@ struct RuleTests {
         }
     }
 
-    @Test("If no single promotion helps, the failback job takes a pair")
+    @Test("If no single promotion helps, the failback job promotes two replicas")
     func failbackPair() {
         // Both replicas of worker 0's masters are on worker 1, which has a master already.
         let plan = FailbackPlan(

@@ -6,7 +6,7 @@ import Survival
 import SystemModel
 import Testing
 
-@Suite("Upgrades, spot interruptions, and what they leave behind")
+@Suite("Upgrades, spot interruptions, and the placements that they leave")
 struct UpgradeTests {
     private func result(_ kind: FaultKind, _ state: ClusterState) throws -> FaultResult {
         try #require(Assessment(state, .forTests).results(of: kind, runs: 6).worst)
@@ -16,7 +16,7 @@ struct UpgradeTests {
         Drift(result.trials.map(\.situations), in: state)
     }
 
-    @Test("An upgrade in place leaves the last worker empty, and so another one fatal")
+    @Test("An in-place upgrade leaves the last worker empty, which makes another one fatal")
     func inPlace() throws {
         let state = try Ring().state()
         let upgrade = try result(.upgradeWorkers, state)
@@ -82,7 +82,7 @@ struct UpgradeTests {
         #expect(study.verdict(for: 0.99) == .needsRepairs)
     }
 
-    @Test("Ten years are too few to pass if a zone's failure could use up the budget")
+    @Test("Ten years are too few to pass if a zone's failure could use up the error budget")
     func fewYears() throws {
         let state = try Ring(zones: 1, isKubernetes: false).state(Ring.only("rates.zoneFailure=0.001/year"))
         #expect(try AvailabilityStudy(Assessment(state, .forTests), years: 10).verdict(for: 0.9999999) == .tooClose)

@@ -20,7 +20,7 @@ struct AllocatorTests {
     /// Measured with MEMORY USAGE on Debian's redis-server 7.0.15 without cluster mode. The table is excluded, and an
     /// entry takes 32 bytes.
     @Test(
-        "A string with its key takes what MEMORY USAGE says",
+        "The size of a string and its key matches MEMORY USAGE",
         arguments: [
             (1.0, 64.0), (20, 80), (31, 96), (44, 96), (45, 112), (64, 128), (100, 160), (1000, 1072), (10_000, 10_288),
         ])

@@ -71,7 +71,7 @@ struct DemandReaderTests {
     }
 
     @Test(
-        "What can't be meant is refused where it stands",
+        "Invalid values are rejected with their location",
         arguments: [
             ("reads: 5", "no \"keys\" in spec"), ("keys: many", "5:9: \"many\" as keys"),
             ("keys: 5\nkeySise: 4", "did you mean \"keySize\"?"), ("keys: 5\nexpiring: 120%", "as expiring"),
@@ -95,7 +95,7 @@ struct DemandReaderTests {
         #expect(Self.refusal("keys: 5", overrides: ["demand.kees=5"]).contains("did you mean \"keys\"?"))
     }
 
-    @Test("Days are counted as calendars do")
+    @Test("Day counts follow the calendar")
     func dates() throws {
         #expect(CivilDate("1970-01-01")?.days == 0)
         #expect(CivilDate("2000-03-01")?.days == 11_017)

@@ -7,7 +7,7 @@ import Testing
 
 @testable import LiveCapacity
 
-@Suite("A live cluster's numbers and what the user sets against them")
+@Suite("The measured workload of a live cluster, and the user's overrides")
 struct LiveDemandTests {
     /// One master with keys of 250 bytes. It gets 1000 SETs of 150 bytes and 500 reads between the two readings.
     static func reading(keys: Int, _ lines: String...) -> ClusterReading {
@@ -42,7 +42,7 @@ struct LiveDemandTests {
         LiveDemand(reading(keys: keys)).replacing(try DemandReader.read(overrides: set.map { "demand.\($0)" }))
     }
 
-    @Test("Everything that the servers told is taken")
+    @Test("Every value that the servers report is used")
     func taken() throws {
         let demand = try Self.demand()
         #expect(demand.keys.value == 100_000 && demand.writes.value == 100 && demand.connections.value == 10)
@@ -51,7 +51,7 @@ struct LiveDemandTests {
         #expect(demand.provenance.count { $0.path == "keys" } == 1)
     }
 
-    @Test("Applications' STRLEN and TYPE are reads like others")
+    @Test("An application's STRLEN and TYPE count as reads")
     func reads() throws {
         #expect(try Self.demand().reads.value == 50)
     }
@@ -64,7 +64,7 @@ struct LiveDemandTests {
         #expect(demand.keys.value == 200_000 && demand.expiring == 0.25 && demand.server.bytesPerKey == 125)
     }
 
-    @Test("What a script calls counts once, and so do commands that wait")
+    @Test("Commands called by a script count once, and so do blocking commands")
     func scripts() throws {
         let demand = try Self.demand(
             Self.reading(
@@ -74,7 +74,7 @@ struct LiveDemandTests {
     }
 
     /// 2,000 keys, of which Redis 8.2.3 keeps 5.66 MB: 250 bytes for each of them, the rest for their slots.
-    @Test("What Redis 8 keeps for each slot is no key's")
+    @Test("Redis 8's per-slot overhead is not attributed to keys")
     func slotTables() throws {
         func reading(_ keys: Int, _ more: Int, _ version: String) -> ClusterReading {
             Self.reading(
@@ -87,7 +87,7 @@ struct LiveDemandTests {
         #expect(try Self.demand(reading(100_000, 0, "7.0.15")).server.bytesPerKey == 250)
     }
 
-    @Test("Whose allocator it is tells its quantum, not its version")
+    @Test("The allocator's quantum depends on whether it is bundled, not on its version")
     func allocator() throws {
         var reading = Self.reading(keys: 1000, "mem_allocator:jemalloc-5.3.0")
         func source(_ demand: Demand) -> String? {
@@ -102,7 +102,7 @@ struct LiveDemandTests {
         }
     }
 
-    @Test("Sizes that no key can have are cut")
+    @Test("Impossible key sizes are capped")
     func absurdSizes() throws {
         var reading = Self.reading(keys: 100_000)
         for index in reading.servers[0].keys.indices { reading.servers[0].keys[index].length = Double(Int64.max) }
@@ -110,13 +110,13 @@ struct LiveDemandTests {
         #expect(demand.values.map(\.size.text) == ["1000000000000000 B"])
     }
 
-    @Test("A small keyspace does not say what a key takes")
+    @Test("Bytes per key are not estimated from a small keyspace")
     func smallKeyspace() throws {
         let demand = try Self.demand(keys: 2000)
         #expect(demand.keys.value == 2000 && demand.server.bytesPerKey == nil)
     }
 
-    @Test("What the user sets wins over the servers, and over what they measured of other keys")
+    @Test("The user's settings override the servers' values, including measurements of other keys")
     func set() throws {
         let demand = try Self.demand(
             set: "keySize=40", "server.bundledAllocator=false", "reads=7/s", "server.fragmentation=1.5")
@@ -127,7 +127,7 @@ struct LiveDemandTests {
         #expect(demand.values.map(\.size.mean) == [100])
     }
 
-    @Test("Where servers differ, one value is taken and said: of memory the least that is a limit")
+    @Test("If servers disagree, one value is chosen and reported: for maxmemory, the smallest nonzero one")
     func disagreements() {
         var reading = Self.reading(keys: 10)
         reading.servers[0].configuration = ["maxmemory": "0", "hz": "10"]
@@ -141,7 +141,7 @@ struct LiveDemandTests {
         #expect(live.disagreements[0].contains("0, 10000000, 9000000; 9000000 is taken for all"))
     }
 
-    @Test("Masters that did not answer are missing from the demand, and that is said")
+    @Test("Masters that did not answer are reported as missing from the workload")
     func shortfall() throws {
         let reading = Self.reading(keys: 10)
         let lines = ["0-8191", "8192-16383", ""].enumerated().map { number, slots in
@@ -152,7 +152,7 @@ struct LiveDemandTests {
         #expect(reading.shortfall(of: try ClusterView(parsing: lines[0])) == nil)
     }
 
-    @Test("Without a demand file misspelt settings are refused all the same")
+    @Test("Misspelt settings are rejected even without a demand file")
     func misspelt() {
         let error = #expect(throws: ModelError.self) {
             try DemandReader.read(overrides: ["demand.server.fragmentaton=2"])

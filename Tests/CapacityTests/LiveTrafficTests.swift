@@ -8,7 +8,7 @@ import Testing
 @testable import LiveCapacity
 
 /// Traffic is measured from INFO's counters, and snapshot size from sampled values.
-@Suite("A live cluster's load and files are measured, not reckoned from its keys")
+@Suite("A live cluster's load and file sizes are measured, not derived from its keys")
 struct LiveTrafficTests {
     /// A server that was read twice, 10 s apart.
     private static func server(
@@ -28,7 +28,7 @@ struct LiveTrafficTests {
         LiveDemand(ClusterReading(servers: servers, problems: [])).replacing(try DemandReader.read(overrides: []))
     }
 
-    @Test("A monitor's PINGs on one master are no keys, and no load")
+    @Test("A monitor's PINGs on one master count as neither keys nor load")
     func pings() throws {
         let busy = "cmdstat_set:calls=1000,usec=1000"
         let demand = try Self.demand(
@@ -37,7 +37,7 @@ struct LiveTrafficTests {
         #expect(demand.hottestShard == 1 && demand.hottestLoad == 1)
     }
 
-    @Test("A shard that is asked more often has no more keys for that")
+    @Test("A shard with more requests is not assumed to have more keys")
     func load() throws {
         let demand = try Self.demand(
             Self.server("master", "cmdstat_get:calls=3000,usec=3000"),
@@ -45,7 +45,7 @@ struct LiveTrafficTests {
         #expect(demand.hottestShard == 1 && demand.hottestLoad == 1.5)
     }
 
-    @Test("Replicas' reads count, their masters' writes count once")
+    @Test("Reads on replicas count, and replicated writes count once")
     func replicas() throws {
         let written = "cmdstat_set:calls=500,usec=500"
         let demand = try Self.demand(
@@ -54,7 +54,7 @@ struct LiveTrafficTests {
         #expect(demand.reads.value == 400 && demand.writes.value == 50 && demand.replicaReads == 0.25)
     }
 
-    @Test("Clients' bytes are those that replication has not", arguments: [true, false])
+    @Test("Client traffic excludes replication traffic", arguments: [true, false])
     func bytes(isCountedApart: Bool) throws {
         let (get, set) = ("cmdstat_get:calls=1000,usec=1000", "cmdstat_set:calls=1000,usec=1000")
         let apart = isCountedApart ? ["total_net_repl_input_bytes:", "total_net_repl_output_bytes:"] : ["a:", "b:"]
@@ -72,7 +72,7 @@ struct LiveTrafficTests {
         #expect((190..<196).contains(reply), "\(reply)")
     }
 
-    @Test("A snapshot is as large as the sampled values in one, with their names")
+    @Test("A snapshot's size follows from the sampled values and their key names")
     func snapshot() throws {
         var key = ServerReading.SampledKey(nameLength: 12, type: "set", bytes: 2000)
         (key.elements, key.saved) = (20, 500)
@@ -96,7 +96,9 @@ struct LiveTrafficTests {
     }
 
     /// The estimate recovers the original element size from the memory use.
-    @Test("Elements are as long as their memory leaves for each", arguments: [(5.0, 30.0), (100, 55), (5000, 200)])
+    @Test(
+        "The size of a collection's elements is derived from its memory usage",
+        arguments: [(5.0, 30.0), (100, 55), (5000, 200)])
     func elements(count: Double, size: Double) {
         let layout = StorageLayout(ServerVersion(.redis, 7, 0))
         let memory = ValueMemory(allocator: .bundled, layout: layout)

@@ -37,13 +37,13 @@ struct LoadTests {
         try #require(study.answers()?.quantiles.first { $0.name == name }).estimate.value
     }
 
-    @Test("Alone, a request takes its service time")
+    @Test("A single request takes only its service time")
     func alone() throws {
         let median = try Self.quantile("p50", Self.study(Self.setup(reads: 100)))
         #expect((median / 10_000 - 1).magnitude < 0.02)
     }
 
-    @Test("Answers take longer the more is asked, and without end beyond the thread")
+    @Test("Latency grows with load, and is unbounded once the thread is saturated")
     func congestion() throws {
         let loads = [10_000.0, 50_000, 90_000, 120_000]
         let times = try loads.map { try Self.quantile("p99", Self.study(Self.setup(reads: $0), replications: 2)) }
@@ -89,7 +89,7 @@ struct LoadTests {
         #expect((commits / 6 - 1).magnitude < 0.03)
     }
 
-    @Test("The expected quantile is the one that the expectations name")
+    @Test("The reported quantile is the one that the expectations name")
     func expectedQuantile() throws {
         var expectations = Demand.Expectations()
         expectations.quantile = 0.95
@@ -99,7 +99,7 @@ struct LoadTests {
         #expect(try Self.quantile("p90", study) < expected && expected < Self.quantile("p99", study))
     }
 
-    @Test("The largest load is found, and is just met")
+    @Test("The largest load that meets the expectation is found")
     func largest() throws {
         let setup = Self.setup(reads: 10_000)
         let study = Self.study(setup, latency: 0.0005)
@@ -111,13 +111,13 @@ struct LoadTests {
         #expect(below < 0.0005e9 && above > 0.0005e9)
     }
 
-    @Test("An expectation that no load meets has a largest load of none")
+    @Test("The largest load is zero if no load meets the expectation")
     func impossible() throws {
         let setup = Self.setup(reads: 0, writes: 20, appendFsync: .always)
         #expect(try #require(Self.study(setup, latency: 0.0001).largestFactor()).value == 0)
     }
 
-    @Test("A container that has used its share of 100 ms stands still until the next")
+    @Test("A container that has used its CPU quota is throttled until the next 100 ms period")
     func quota() {
         let second: Int64 = 1_000_000_000
         var alone = ProcessorQuota(cores: 0.15, hasChild: false)
@@ -133,7 +133,7 @@ struct LoadTests {
     }
 
     /// 1 % of a core for requests; the limit matters once a child shares it.
-    @Test("Under a CPU limit a child that writes makes clients wait")
+    @Test("Under a CPU limit, a child process that saves delays clients")
     func throttled() throws {
         var setup = Self.setup(reads: 1000)
         setup.coreLimit = 0.15

@@ -6,12 +6,12 @@ import Testing
 @testable import Capacity
 
 /// Formulas that follow from a mechanism of the server or its allocator.
-@Suite("What the server does is what the formulas count")
+@Suite("The formulas follow the server's mechanisms")
 struct MechanismTests {
     /// Consecutive 10 KiB allocations that start at a page boundary begin at page offsets 0 and 2048, so each touches
     /// three pages.
     @Test(
-        "An allocation touches the pages that it lies in",
+        "An allocation touches every page that it spans",
         arguments: [
             (4096.0, 1.0), (8192.0, 2.0), (10_240.0, 3.0), (20_480.0, 5.0), (2048.0, 1.0), (3072.0, 1.5),
             (48.0, 1.0078125), (8.0, 1.0),
@@ -22,21 +22,21 @@ struct MechanismTests {
 
     /// The fdatasync calls of 7.0.15 during 4 minutes of randomly timed writes, as (writes, commits) per second.
     @Test(
-        "Under everysec a write that comes second is made stable in the next second",
+        "Under everysec a second write is fsynced in the next second",
         arguments: [(0.454, 0.417), (0.929, 0.742), (1.975, 0.971)])
     func everySecond(writes: Double, measured: Double) {
         let commits = AppendOnlyCommits.everySecond(atRandom: writes)
         #expect((commits - measured).magnitude < 0.03, "\(commits)")
     }
 
-    @Test("Many writes are one commit a second, none are none")
+    @Test("Many writes cause one commit per second, and no writes cause none")
     func ends() {
         #expect(AppendOnlyCommits.everySecond(atRandom: 0) == 0)
         #expect(AppendOnlyCommits.everySecond(atRandom: 1e18) == 1)
         #expect(AppendOnlyCommits.always(groups: 0, seconds: 0.01) == 0)
     }
 
-    @Test("Under always writes that come during a commit share the next", arguments: [20.0, 300.0, 2000.0])
+    @Test("Under always, writes that arrive during a commit share the next one", arguments: [20.0, 300.0, 2000.0])
     func always(writes: Double) throws {
         let study = LoadTests.study(LoadTests.setup(reads: 0, writes: writes, appendFsync: .always))
         let simulated = try #require(study.answers()).commitsPerSecond
@@ -46,7 +46,7 @@ struct MechanismTests {
     }
 
     /// 10 GB in each of two shards, at 100 MB/s: 100 s; the AOF grows to twice that before it is rewritten.
-    @Test("A starting server reads its AOF or its snapshot, and nothing where it has neither")
+    @Test("A starting server reads its AOF or its snapshot, and nothing if it has neither")
     func loading() {
         var demand = Demand()
         demand.keys.value = 20e9 / SnapshotBytes.perKey(demand)

@@ -59,7 +59,7 @@ struct PlanTests {
         #expect(CapacityPlan(owned, seed: 1, replications: 2).limits.allSatisfy { !$0.factor.isNaN })
     }
 
-    @Test("With a worker lost its masters' replicas take over; a shard wholly on it is gone")
+    @Test("After a worker's loss its masters' replicas take over, and a shard entirely on it is lost")
     func workerLost() throws {
         let model = try Self.model()
         // node2 has masters 1 and 2 and the replica of master 1.
@@ -69,7 +69,7 @@ struct PlanTests {
         #expect(model.site.shardsLost(without: [1]) == 1)
     }
 
-    @Test("Pods of a lost worker come to another only where their volumes can follow")
+    @Test("A lost worker's pods move to another worker only if their volumes can follow")
     func volumesThatStay() throws {
         let scratch = FileManager.default.temporaryDirectory.appending(path: "rehearse-volumes-\(UUID().uuidString)")
         defer { try? FileManager.default.removeItem(at: scratch) }
@@ -89,7 +89,7 @@ struct PlanTests {
         #expect(try arriving() == 0)
     }
 
-    @Test("Pods that required anti-affinity keeps away from every other worker crowd nobody")
+    @Test("Pods that required anti-affinity keeps off all other workers add no load to them")
     func podsThatStayApart() throws {
         let scratch = FileManager.default.temporaryDirectory.appending(path: "rehearse-apart-\(UUID().uuidString)")
         defer { try? FileManager.default.removeItem(at: scratch) }
@@ -123,7 +123,7 @@ struct PlanTests {
         #expect(without.uses(without.demand)[0].files.growth == 0)
     }
 
-    @Test("Limits of redis.conf and of the manifest are held against the right amounts")
+    @Test("Limits in redis.conf and in the manifest are compared with the right amounts")
     func directives() throws {
         let model = try Self.model(set: ["maxmemory=50mb"])
         let limit = try Self.limit("memory.maxmemory", model)
@@ -138,13 +138,13 @@ struct PlanTests {
         #expect(try Self.limit("resync.buffer", small).capacity == 1_048_576)
     }
 
-    @Test("A value that redis-server would refuse is an error with its place")
+    @Test("A value that redis-server would reject is an error with its location")
     func refusedDirective() throws {
         let error = #expect(throws: ModelError.self) { try Self.model(set: ["maxmemory=lots"]) }
         #expect(error?.description.contains("--set maxmemory=lots: maxmemory lots") == true)
     }
 
-    @Test("Memory has its parts, and more of it where a child lives")
+    @Test("Memory is itemised, and is higher while a child process runs")
     func memory() throws {
         let model = try Self.model()
         let use = model.uses(model.demand)[0]
@@ -161,7 +161,7 @@ struct PlanTests {
         #expect(copied > busy.heap * 0.5)
     }
 
-    @Test("Keys and load that grow reach limits when arithmetic says")
+    @Test("Growing keys and load reach their limits at the calculated time")
     func growth() throws {
         let model = try Self.model { demand in
             demand.keys.growth = .linear(perMonth: demand.keys.value)
@@ -179,7 +179,7 @@ struct PlanTests {
         #expect(plan.isEnough == true)
     }
 
-    @Test("Where a limit is exceeded today it says so, even if the demand shrinks", arguments: [false, true])
+    @Test("A limit that is exceeded today is reported, even if the workload shrinks", arguments: [false, true])
     func exceeded(shrinks: Bool) throws {
         let model = try Self.model(set: ["maxmemory=2mb"]) { demand in
             Self.quiet(&demand)
@@ -213,7 +213,7 @@ struct PlanTests {
         #expect(try commits("appendonly=no", "save=60 1", writes: 3) > 0)
     }
 
-    @Test("Hundreds of servers on dozens of machines are sized in seconds", .timeLimit(.minutes(1)))
+    @Test("Hundreds of servers on dozens of workers are sized in seconds", .timeLimit(.minutes(1)))
     func large() throws {
         let directory = Self.models.appending(path: "six-processes").path
         let loaded = try ModelReader.read(
@@ -231,7 +231,7 @@ struct PlanTests {
         #expect(model.workers(model.uses(demand)).allSatisfy { $0.situations.count == 40 })
     }
 
-    @Test("The scheduler takes six pods for the volumes there are, forty for the cores")
+    @Test("The volumes allow six pods, and the cores forty")
     func fit() throws {
         let plan = CapacityPlan(try Self.model { Self.quiet(&$0) }, seed: 1, replications: 2)
         #expect(plan.fits.map(\.lost) == [nil, "node1", "node2"])
@@ -268,7 +268,7 @@ struct PlanTests {
         #expect(fits[1].pods.reason?.contains("selector") == true)
     }
 
-    @Test("The same seed gives the same plan; bare processes are sized too")
+    @Test("The same seed gives the same plan, and servers without Kubernetes are sized too")
     func others() throws {
         let (one, other) = (try Self.model("six-on-nfs"), try Self.model("six-on-nfs"))
         let plans = [one, other].map { CapacityPlan($0, seed: 3, replications: 2) }
@@ -279,7 +279,7 @@ struct PlanTests {
         #expect(!local.limits.contains { $0.limit.name.hasPrefix("storage.") })
     }
 
-    @Test("What nobody says of the hosts is not taken for enough")
+    @Test("Hosts with unknown resources are not assumed to be large enough")
     func hosts() throws {
         let loaded = try ModelReader.read(directory: Self.models.appending(path: "six-processes").path)
         var demand = try DemandReader.read(Self.models.appending(path: "two-nodes-six-pods/demand.yaml").path)

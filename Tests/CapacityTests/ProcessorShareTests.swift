@@ -9,7 +9,7 @@ import Testing
 
 @testable import Capacity
 
-@Suite("Busy pods on a worker leave a server its request's part, and what they don't want")
+@Suite("On a busy worker a server gets CPU in proportion to its request, plus idle time")
 struct ProcessorShareTests {
     /// The CPU fractions measured on Linux 6.18 for busy loops in cgroups with these requests, and for a server that
     /// loaded 800,000 keys.
@@ -29,7 +29,7 @@ struct ProcessorShareTests {
         return worker
     }
 
-    @Test("Parts are those that the kernel gave", arguments: parts, KubernetesVersion.allCases)
+    @Test("CPU fractions match those measured on a real kernel", arguments: parts, KubernetesVersion.allCases)
     func measured(_ case: (cores: Int, request: Int, others: Int, part: Double), version: KubernetesVersion) {
         let pods = [Self.pod(`case`.request), Self.pod(`case`.others)]
         let share = Self.worker(cores: `case`.cores, pods, version).share(of: pods[0], busy: 1)
@@ -37,7 +37,7 @@ struct ProcessorShareTests {
     }
 
     /// Six such loops beside a busy core got 0.41 % of it each, and 0.03 % under cgroup v1.
-    @Test("Pods without any request share what one of them would get, unless they request memory")
+    @Test("Pods without requests share the CPU weight of one pod, unless they request memory")
     func together() {
         let free = Self.pod(nil)
         let others = Self.pod(1000)
@@ -50,7 +50,7 @@ struct ProcessorShareTests {
         #expect((share(Self.pod(nil, memory: 1 << 30), 6) - 1 / 45).magnitude < 1e-9)
     }
 
-    @Test("What others leave is anybody's, and a pod alone has it all")
+    @Test("Any pod can use idle CPU, and a pod alone on its worker gets a full core")
     func left() {
         let pod = Self.pod(100)
         #expect(Self.worker(cores: 4, [pod]).share(of: pod, busy: 1) == 1)
@@ -79,7 +79,7 @@ struct ProcessorShareTests {
 
     private static func busy(_ share: String) -> [String] { ["environment.process.busyNeighbours=\(share)"] }
 
-    @Test("Sizing counts on the same part of a core")
+    @Test("Sizing assumes the same fraction of a core")
     func sizing() throws {
         let model = try Self.model("requests: {cpu: 500m}")
         #expect(ClusterSite(try model.read().model).coreShare == 1)
@@ -90,7 +90,7 @@ struct ProcessorShareTests {
     /// Two servers with 500m each and another pod with 3 cores share a worker of 4: cpu.weight is 20, 20 and 118.
     private static let half = 4 * 20 / 158.0
 
-    @Test("A server loads as slowly as its request lets it, and its event loop takes as long")
+    @Test("A small CPU request slows down both loading and the event loop")
     func slower() throws {
         let model = try Self.model("requests: {cpu: 500m}")
         let free = try model.read().withDataset
@@ -111,7 +111,7 @@ struct ProcessorShareTests {
         #expect(alone.assumed.contains { $0.text.contains("the files don't show") })
     }
 
-    @Test("A share is one, and bare processes have no such neighbours")
+    @Test("busyNeighbours must be between 0 and 1, and does not apply without Kubernetes")
     func refused() throws {
         let errors = try Self.model("requests: {cpu: 500m}").errors(Self.busy("1.5"))
         #expect(errors.first?.contains("a share of a worker's processors from 0 to 1 is needed") == true, "\(errors)")
@@ -119,7 +119,7 @@ struct ProcessorShareTests {
         #expect(warnings.contains { $0.why == "the servers are bare processes" })
     }
 
-    @Test("A limit is raised to the core that one thread can use, and a request as far as there is room")
+    @Test("A CPU limit is raised to one core, and a request as far as the worker has room")
     func rise() throws {
         let limited = try Self.model("limits: {cpu: 200m}").read().withDataset
         let free = try #require(limited.withMoreProcessor)

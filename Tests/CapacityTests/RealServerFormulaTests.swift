@@ -17,7 +17,7 @@ import Testing
 struct RealServerFormulaTests {
     static let measurements = FormulaMeasurements()
 
-    @Test("Memory for each key, within 3 %")
+    @Test("Memory per key matches within 3 %")
     func memory() async throws {
         typealias Case = (kind: Demand.ValueClass.Kind, elements: Int, size: Int, keys: Int, expiring: Bool)
         var cases: [Case] = [10, 45, 1000].map { size in (.string, 1, size, 4000, false) }
@@ -37,7 +37,7 @@ struct RealServerFormulaTests {
         }
     }
 
-    @Test("A snapshot's bytes and a connection's")
+    @Test("The sizes of a snapshot and of a connection match")
     func snapshotAndConnection() async throws {
         try await Self.measurements.withServer { server in
             let snapshot = try await Self.measurements.snapshot(server, size: 1000, keys: 1000).check
@@ -50,7 +50,7 @@ struct RealServerFormulaTests {
         }
     }
 
-    @Test("The AOF grows by the bytes of the command, and is made stable once a second")
+    @Test("The AOF grows by the size of the command, and is fsynced once per second")
     func appendOnly() async throws {
         let growth = try await Self.measurements.withServer(.writingAOF) { server in
             try await Self.measurements.appendOnly(server, size: 100, writes: 500).check
@@ -63,7 +63,7 @@ struct RealServerFormulaTests {
         #expect(commits.error.magnitude < 0.35, "\(commits.measured)")
     }
 
-    @Test("Messages on the cluster bus of six nodes, within a third")
+    @Test("Cluster bus messages of six nodes match within a third")
     func bus() async throws {
         let check = try await nearest(0.33) {
             try await Self.measurements.bus(nodes: 6, nodeTimeout: 2000, seconds: 4).check
@@ -83,7 +83,7 @@ struct RealServerFormulaTests {
         return nearest
     }
 
-    @Test("A live server's numbers replace a demand's")
+    @Test("A live server's measurements replace the workload's values")
     func live() async throws {
         let (key, reading) = try await Self.measurements.withServer { server in
             (

@@ -68,7 +68,7 @@ struct ResyncMemoryTests {
     }
 
     @Test(
-        "The limit holds the peak at half of a stated speed, and at a tenth of the default one",
+        "The limit covers the peak at 50 % of a stated speed, and at 10 % of the default speed",
         arguments: [true, false], [50.0, 500.0, 5000.0])
     func slowServers(isStated: Bool, writes: Double) throws {
         let rate: Double = isStated ? 80e6 : Demand.Server().snapshotRate

@@ -41,7 +41,8 @@ struct SizingTests {
         return CapacityModel(system, directives: directives, volumeBytes: volume.map { Int($0) }, demand: model.demand)
     }
 
-    @Test("A size is raised exactly if it fills in time, and with the table's sizes nothing fills", arguments: 0..<40)
+    @Test(
+        "A size is raised only if it would fill within the period, and the table's sizes never fill", arguments: 0..<40)
     func datesAgreeWithSizes(seed: UInt64) throws {
         var random = RandomStream(key: seed)
         func draw(_ low: Double, _ high: Double) -> Double { low * pow(high / low, random.uniform()) }
@@ -100,7 +101,7 @@ struct SizingTests {
         #expect(table(empty, months: 1) == nil)
     }
 
-    @Test("A trend starts at today's use, and its band holds it")
+    @Test("A trend starts at today's usage, and stays within its band")
     func trends() throws {
         let model = try PlanTests.model()
         let trends = UsageTrend.all(of: model, sizing: try #require(table(model, months: 12)))
@@ -119,7 +120,7 @@ struct SizingTests {
         #expect(losses.first?.workers.map(\.load.podsWithAll) == [6] && losses.first?.homeless == 0)
     }
 
-    @Test("demand.growth is that of all amounts, wherever it stands among the settings")
+    @Test("demand.growth applies to all amounts, regardless of the order of settings")
     func growth() throws {
         let settings = ["demand.growth=5%/month", "demand.keys=2M", "demand.writes=100"]
         let demand = try DemandReader.read(overrides: settings)

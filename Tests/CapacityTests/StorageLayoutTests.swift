@@ -7,7 +7,7 @@ import Testing
 /// Compares the current formulas with the measurements of `make capacity-checks` on real servers.
 @Suite("Memory follows from how each server keeps keys")
 struct StorageLayoutTests {
-    @Test("What was measured stays within the error that the report prints: memory 3 %, the rest a tenth")
+    @Test("Measurements stay within the reported error: 3 % for memory, and 10 % for the rest")
     func recorded() {
         #expect(FormulaCheck.all.count > 8 && FormulaCheck.all.allSatisfy { $0.count > 15 })
         for (server, checks) in zip(MeasuredOn.servers, FormulaCheck.all) {
@@ -19,7 +19,7 @@ struct StorageLayoutTests {
         }
     }
 
-    @Test("A report has the errors of the server that is nearest to the model's, and of the first for all else")
+    @Test("A report uses the errors of the nearest measured version, and fills gaps from the first one")
     func nearest() {
         func server(_ version: ServerVersion) -> String { FormulaCheck.recorded(for: version).server }
         #expect(server(ServerVersion(.redis, 7, 0)) == "redis 7.0.15")
@@ -34,7 +34,7 @@ struct StorageLayoutTests {
     }
 
     /// A million keys are 183 in each of 5461 slots. One more key can double only its own slot's table.
-    @Test("One table for all keys doubles at once, slots' tables one by one")
+    @Test("A single table for all keys doubles at once, and per-slot tables double one by one")
     func doubling() {
         let (old, new) = (ServerVersion(.redis, 7, 2), ServerVersion(.redis, 7, 4))
         #expect(Self.keyspace(old, keys: 1_048_577).tables > Self.keyspace(old, keys: 1_048_576).tables + 8_388_000)
@@ -48,7 +48,7 @@ struct StorageLayoutTests {
         }
     }
 
-    @Test("However many keys there are, or none, memory is a number")
+    @Test("Memory is finite for any number of keys, including zero")
     func ends() {
         for engine in EngineVersion.all {
             let version = engine.version

@@ -46,37 +46,37 @@ struct DataLossTests {
     /// The writes that one master received before the fault, over at least a node timeout and a minute.
     private let everything = DataLossTests.load * 62
 
-    @Test("a killed server finds in its AOF all that it wrote")
+    @Test("a killed server recovers all its writes from its AOF")
     func kernelKeeps() { #expect(outcome(model(), kill).writesLost == 0) }
 
-    @Test("a machine without power takes what everysec had not fsynced, a second or two at most")
+    @Test("a power loss drops the writes that everysec has not fsynced, 2 s at most")
     func everysec() {
         let lost = (0..<20).map { outcome(model(), crash, replication: $0).writesLost }
         #expect(lost.allSatisfy { $0 > 0 && $0 <= 2 * Self.load }, "\(lost)")
         #expect(lost.reduce(0, +) / 20 > 0.2 * Self.load, "\(lost)")
     }
 
-    @Test("under always nothing acknowledged is lost, under no half a minute can be")
+    @Test("appendfsync always loses no acknowledged write, and appendfsync no can lose 30 s of them")
     func policies() {
         let never = (0..<10).map { outcome(model { $0.appendFsync = .no }, crash, replication: $0).writesLost }
         #expect((never.max() ?? 0) > 2 * Self.load && never.allSatisfy { $0 <= 35 * Self.load }, "\(never)")
         #expect(outcome(model { $0.appendFsync = .always }, crash).writesLost == 0)
     }
 
-    @Test("without AOF, or without its volume, a master that comes back has nothing")
+    @Test("a master that restarts without an AOF, or without its volume, has no data")
     func nothingKept() {
         #expect(outcome(model { $0.appendOnly = false }, kill).writesLost >= everything)
         #expect(outcome(model(), .loseVolume(.process(0), restartAfter: 1_000_000_000)).writesLost >= everything)
     }
 
-    @Test("a replica that is promoted has what the master's volume had")
+    @Test("a promoted replica has the data that was on the master's volume")
     func replicaKeeps() {
         let lost = outcome(model(replicas: 1), .loseVolume(.process(0), restartAfter: 20_000_000_000))
         #expect(lost.promoted)
         #expect(lost.writesLost < 0.1 * Self.load)
     }
 
-    @Test("min-replicas-to-write refuses writes as soon as a master has none, and only then")
+    @Test("min-replicas-to-write refuses writes exactly while a master has no replica")
     func minReplicas() {
         let demanding = model(replicas: 1) { $0.minReplicasToWrite = 1 }
         let replicaDies = Action.kill(.process(3), restartAfter: 10_000_000_000, newAddress: false)
@@ -86,7 +86,7 @@ struct DataLossTests {
         #expect(outcome(demanding, .kill(.process(99), restartAfter: nil, newAddress: false)).anySlotUnserved == 0)
     }
 
-    @Test("a master that is cut off loses what it acknowledges until it notices, less with min-replicas")
+    @Test("a partitioned master loses the writes that it acknowledges, and fewer with min-replicas-to-write")
     func cut() {
         // Master 0 is alone on one host. The others are the majority, and keep serving.
         let hosts = [0, 1, 1, 1, 1, 1]
@@ -124,7 +124,7 @@ struct DataLossTests {
 
     // MARK: Whole shards
 
-    @Test("a shard whose only server starts again without its files has lost its keys, load or none")
+    @Test("a shard whose only server restarts without its files loses its keys, with or without load")
     func emptied() {
         let gone = outcome(model(), .loseVolume(.process(0), restartAfter: 1_000_000_000))
         #expect(gone[.shardsEmptied] == 1 && gone.missing.contains(.keys))
@@ -132,7 +132,7 @@ struct DataLossTests {
         #expect(kept[.shardsEmptied] == 0 && !kept.missing.contains(.keys))
     }
 
-    @Test("one that writes no files loses its keys with its process, unless a replica takes over first")
+    @Test("a server without persistence loses its keys on exit, unless a replica takes over first")
     func withoutFiles() {
         let cache = { (conf: inout RedisConf) in conf.appendOnly = false }
         #expect(outcome(model(cache), kill)[.shardsEmptied] == 1)

@@ -26,7 +26,7 @@ struct MeasuredTruthTests {
     /// 15 s; the latest measured milestone came at 9.8 s.
     static let horizon: Int64 = 15_000_000_000
 
-    @Test("Every milestone lies within the 1 % level of the measured one", arguments: cases)
+    @Test("Every milestone matches the measurement at the 1 % significance level", arguments: cases)
     func everyMilestoneAgrees(_ example: Case) throws {
         let measured = try Self.measured(example.file)
         let loaded = try ModelReader.read(directory: Self.model)
@@ -55,7 +55,7 @@ struct MeasuredTruthTests {
         }
     }
 
-    @Test("A model with half the timeout is told apart from the measured clusters")
+    @Test("A model with half the node timeout does not match the measured clusters")
     func aWrongModelIsRejected() throws {
         let measured = try Self.measured("kill-5000")
         let loaded = try ModelReader.read(directory: Self.model, overrides: ["cluster-node-timeout=2500"])

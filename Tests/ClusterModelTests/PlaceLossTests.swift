@@ -8,7 +8,7 @@ import Testing
 @Suite("A rack, half of a zone or a zone loses power")
 struct PlaceLossTests {
     @Test(
-        "Whoever was a master there has a successor elsewhere, and no connection is reset",
+        "Every affected master is replaced elsewhere, and no connection is reset",
         arguments: [
             ("lose-rack", "", 2, "rack a1 loses power, with 4 servers, 2 of them masters, for good"),
             ("lose-half-zone", "", 2, "rack a1 loses power, with 4 servers, 2 of them masters, for good"),

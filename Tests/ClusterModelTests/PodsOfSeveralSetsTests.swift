@@ -30,7 +30,7 @@ struct PodsOfSeveralSetsTests {
 
     private struct NoPods: Error {}
 
-    @Test("A pod is deleted by its name, with its own set's grace period, and made anew")
+    @Test("A pod is deleted by name, with its own StatefulSet's grace period, and is recreated")
     func deletion() throws {
         let simulation = try simulation(
             [
@@ -63,7 +63,7 @@ struct PodsOfSeveralSetsTests {
     }
 
     /// Neither StatefulSet waits for the other, so a leader and its follower are down together.
-    @Test("A rolling restart goes through all sets at the same time, through each from the last to the first")
+    @Test("A rolling restart updates all StatefulSets in parallel, each from its last pod to its first")
     func rollingRestart() throws {
         let simulation = try simulation([(0, .rollingRestart())], horizon: 400)
         let story = simulation.tell(0)
@@ -76,7 +76,7 @@ struct PodsOfSeveralSetsTests {
         #expect(simulation.pods?.pods.allSatisfy { $0.ready && $0.incarnation == 1 } == true)
     }
 
-    @Test("In turn a set waits until the one before it is done")
+    @Test("In a sequential restart, each StatefulSet waits for the previous one")
     func restartInTurn() throws {
         let simulation = try simulation([(0, .rollingRestart(inTurn: true))], horizon: 400)
         let story = simulation.tell(0)
@@ -86,7 +86,7 @@ struct PodsOfSeveralSetsTests {
         for (earlier, later) in zip(ready, deleted.dropFirst()) { #expect(earlier <= later) }
     }
 
-    @Test("A budget over both sets lets one of their pods go at a time")
+    @Test("A PDB over both StatefulSets allows one eviction at a time")
     func drain() throws {
         func evicted(_ budgets: [PodDisruptionBudget]) throws -> [Double] {
             let simulation = try simulation([(0, .drain(.node("a")))], horizon: 120) {
@@ -103,7 +103,7 @@ struct PodsOfSeveralSetsTests {
     }
 
     /// 60 s for the followers, the default of 300 s for the leaders.
-    @Test("Each set's pods leave a lost worker when their own toleration ends, and are made anew by themselves")
+    @Test("Each StatefulSet's pods leave a lost worker when their own toleration ends, and are recreated")
     func tolerations() throws {
         let simulation = try simulation([(0, .crashNode(.node("a"), duration: nil))], horizon: 500) { deployment in
             deployment.changeRoster { roster in
@@ -122,7 +122,7 @@ struct PodsOfSeveralSetsTests {
         #expect(leader[0] - follower[0] == 240)
     }
 
-    @Test("A pod that is stuck on a lost worker holds up its own set only")
+    @Test("A pod that is stuck on a lost worker blocks only its own StatefulSet")
     func stuck() throws {
         let simulation = try simulation(
             [

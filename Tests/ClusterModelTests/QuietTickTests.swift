@@ -13,15 +13,15 @@ struct QuietTickTests {
         ("six-on-nfs", "kill-master"), ("six-on-nfs", "nfs-outage"), ("two-nodes-six-pods", "delete-pod"),
     ]
 
-    @Test("Every outcome is the same with an event for every tick", arguments: cases)
+    @Test("Skipping quiet ticks changes no outcome", arguments: cases)
     func outcomesAreTheSame(_ model: String, _ scenario: String) throws { try compare(model, scenario) }
 
-    @Test("So they are where ticks have other periods", arguments: ["hz=1", "hz=15"])
+    @Test("Skipping quiet ticks changes no outcome at other values of hz", arguments: ["hz=1", "hz=15"])
     func outcomesAreTheSame(setting: String) throws {
         try compare("six-processes", "kill-and-return", overrides: [setting])
     }
 
-    @Test("So they are where another host refuses the connects to the dead")
+    @Test("Skipping quiet ticks changes no outcome if another host refuses connections to a dead server")
     func outcomesAreTheSameBetweenHosts() throws { try compare("two-hosts", "kill-and-return", of: "six-processes") }
 
     /// - Parameter other: the model that owns the scenario, if it is a different one.
@@ -49,7 +49,7 @@ struct QuietTickTests {
     /// of 7.0.15. The shipped costs are those of a CPU that has slept for 100 ms; one that sleeps for 2 ms at a time
     /// does the same work in a quarter of the time.
     @Test(
-        "clusterCron comes as often as on real servers",
+        "clusterCron runs as often as on real servers",
         arguments: [(1, 10_042.0), (3, 3345), (10, 1007), (15, 666), (60, 971), (100, 1014), (500, 1059)])
     func clusterCron(hz: Int, measured: Double) throws {
         let directory = URL(filePath: #filePath).deletingLastPathComponent()

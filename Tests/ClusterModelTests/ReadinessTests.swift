@@ -21,7 +21,7 @@ struct ReadinessTests {
     }
 
     @Test(
-        "minReadySeconds follows the release",
+        "The effect of minReadySeconds depends on the Kubernetes release",
         arguments: [
             ("1.34", "OrderedReady", 20.0), ("1.34", "Parallel", 20), ("1.33", "OrderedReady", 20),
             ("1.33", "Parallel", 3), ("1.36", "Parallel", 13),

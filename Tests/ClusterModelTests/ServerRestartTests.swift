@@ -4,7 +4,7 @@ import Testing
 
 @testable import ClusterModel
 
-@Suite("Bare processes are restarted in turn")
+@Suite("Rolling restarts without Kubernetes")
 struct ServerRestartTests {
     private func model(_ setting: String) throws -> LoadedModel {
         let root = #filePath.split(separator: "/").dropLast(3).joined(separator: "/")
@@ -29,7 +29,9 @@ struct ServerRestartTests {
         }
     }
 
-    @Test("All once, replicas first, so many at a time, and never two of a shard", arguments: [1, 4])
+    @Test(
+        "Each server restarts once, replicas first, in batches that never hold two servers of a shard",
+        arguments: [1, 4])
     func order(atOnce: Int) throws {
         let simulation = try simulation(["at-once=\(atOnce)"])
         let outcome = simulation.replicate(0)
@@ -47,7 +49,7 @@ struct ServerRestartTests {
         #expect(outcome.anySlotUnserved < 5_000_000_000)
     }
 
-    @Test("Without a hand-over slots wait for their master, or for its replica where it is away for long")
+    @Test("Without a manual failover, slots are down until the master returns or a replica is promoted")
     func withoutHandOver() throws {
         let quick = try simulation(["failover=false", "restart=1s"]).replicate(0)
         #expect(quick.promotions == 0 && quick.recovered)
@@ -57,7 +59,7 @@ struct ServerRestartTests {
         #expect(long.worstSlotUnserved > 5_000_000_000, "a node timeout")
     }
 
-    @Test("It is watched until it is over, and no longer")
+    @Test("The run ends shortly after the last restart")
     func horizon() throws {
         let simulation = try simulation([], masters: 3)
         _ = simulation.replicate(0)
@@ -66,7 +68,7 @@ struct ServerRestartTests {
         #expect(try #require(simulation.scenario).horizon > end + 15_000_000_000)
     }
 
-    @Test("A second one waits for the first, a server that is killed holds nobody up, and what comes later is watched")
+    @Test("A second restart waits for the first, a killed server blocks neither, and later steps still run")
     func disturbed() throws {
         let loaded = try model("cluster.masters=3")
         var scenario = try loaded.scenario(named: "rolling-restart")
@@ -90,7 +92,7 @@ struct ServerRestartTests {
         #expect(ends[1] < 300 * second)
     }
 
-    @Test("A master without slots has had its turn when it runs again")
+    @Test("A master without slots counts as restarted once it runs again")
     func emptyMaster() throws {
         let loaded = try model("cluster.masters=3")
         var system = loaded.model

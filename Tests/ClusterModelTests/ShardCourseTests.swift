@@ -5,7 +5,7 @@ import Testing
 
 @testable import ClusterModel
 
-@Suite("How many shards are out of service when")
+@Suite("The number of unavailable shards over time")
 struct ShardCourseTests {
     private static func simulation(
         masters: Int, killed: Range<Int>, timeout: Int64 = 5000, fullCoverage: Bool = true
@@ -29,7 +29,7 @@ struct ShardCourseTests {
                 name: "test", question: "", parameters: [], timeline: steps, horizon: 60_000_000_000), seed: 3)
     }
 
-    @Test("In a large cluster a story tells once what many see, and how many they are")
+    @Test("A large cluster's story merges identical observations into one line with a count")
     func storyOfMany() {
         let simulation = Self.simulation(masters: 40, killed: 0..<2)
         let story = simulation.tell(0)
@@ -48,7 +48,7 @@ struct ShardCourseTests {
         }
     }
 
-    @Test("At each moment they are those whose slots nobody serves, and as long as there are any some slot is down")
+    @Test("The count matches the unserved slots at each moment, and adds up to the downtime")
     func agreesWithServing() throws {
         let simulation = Self.simulation(masters: 9, killed: 0..<3)
         simulation.recorder.keepsServing = true
@@ -77,7 +77,7 @@ struct ShardCourseTests {
         }
     }
 
-    @Test("Without full coverage the others go on, and each promotion takes one away")
+    @Test("Without full coverage the other shards keep serving, and each promotion lowers the count by one")
     func withoutFullCoverage() {
         let simulation = Self.simulation(masters: 9, killed: 0..<3, fullCoverage: false)
         let outcome = simulation.replicate(0)
@@ -91,7 +91,7 @@ struct ShardCourseTests {
     /// The payload that a server's bus sockets sent, measured with `ss` on idle servers of 7.0.15 with one replica per
     /// master.
     @Test(
-        "At rest servers send as many bytes a second on the bus as real ones",
+        "Idle servers send as many bytes per second on the cluster bus as real ones",
         arguments: [(3, 15000, 5120.0), (3, 5000, 9488), (15, 5000, 46171), (15, 15000, 13165)])
     func busAtRest(masters: Int, timeout: Int64, measured: Double) {
         let simulation = Self.simulation(masters: masters, killed: 0..<1, timeout: timeout)

@@ -64,7 +64,7 @@ struct DesignSearchTests {
     }
 
     @Test(
-        "Trying the whole menu finds nothing cheaper, except designs reported as skipped", arguments: [1e6, 5e7, 1e9],
+        "An exhaustive search finds nothing cheaper, except designs reported as skipped", arguments: [1e6, 5e7, 1e9],
         [3, 6, 9])
     func exhaustive(keys: Double, leastWorkers: Int) throws {
         let menu = menu(keys: keys)

@@ -3,7 +3,7 @@ import Randomness
 import Testing
 
 struct AlarmTests {
-    @Test("The earliest alarm is at hand, the first owner's among equals", arguments: [1, 2, 6, 8, 100])
+    @Test("The earliest alarm comes first, and ties go to the first owner", arguments: [1, 2, 6, 8, 100])
     func earliestIsAtHand(_ count: Int) {
         var dice = RandomStream(key: UInt64(count))
         var alarms = Alarms(count: count)

@@ -5,7 +5,7 @@ import SystemModel
 import Synchronization
 import Testing
 
-@Suite("A sweep that is stopped continues where it was")
+@Suite("An interrupted sweep resumes")
 struct JournalTests {
     private static let usual: [Statistic] = [.quantile(.anySlotUnserved, 0.5), .mean(.figure(.elections))]
 
@@ -43,7 +43,8 @@ struct JournalTests {
         }
     }
 
-    @Test("Whenever it was stopped, file and findings end as if it never had been", arguments: [1, 5, 14, 16, 22])
+    @Test(
+        "The journal and the findings are the same wherever the sweep was interrupted", arguments: [1, 5, 14, 16, 22])
     func stopped(after asked: Int) throws {
         let (whole, interrupted) = (JournalTests.file(), JournalTests.file())
         defer { for path in [whole, interrupted] { try? FileManager.default.removeItem(atPath: path) } }
@@ -57,7 +58,7 @@ struct JournalTests {
         #expect(rest.result.isComplete)
     }
 
-    @Test("A line that was cut off is written again", arguments: [1, 30, 500])
+    @Test("A truncated line is written again", arguments: [1, 30, 500])
     func torn(lost: Int) throws {
         let path = JournalTests.file()
         defer { try? FileManager.default.removeItem(atPath: path) }
@@ -66,7 +67,7 @@ struct JournalTests {
         #expect(try run(path).bytes == expected)
     }
 
-    @Test("A line has each figure under its name, and whole numbers as such")
+    @Test("A line stores each figure by name, and integers as integers")
     func fields() throws {
         let path = JournalTests.file()
         defer { try? FileManager.default.removeItem(atPath: path) }
@@ -83,7 +84,7 @@ struct JournalTests {
         }
     }
 
-    @Test("An older journal is continued, unless somebody asks for what its version did not count")
+    @Test("An older journal is resumed, unless a requested figure is missing from its version")
     func older() throws {
         let path = JournalTests.file()
         defer { try? FileManager.default.removeItem(atPath: path) }
@@ -99,7 +100,7 @@ struct JournalTests {
         #expect(continued.isComplete && continued.findings.map(\.estimates) == whole.findings.map(\.estimates))
     }
 
-    @Test("A journal of other inputs is refused, and left as it is")
+    @Test("A journal for other inputs is rejected and left unchanged")
     func others() throws {
         let path = JournalTests.file()
         defer { try? FileManager.default.removeItem(atPath: path) }
@@ -125,7 +126,7 @@ struct JournalTests {
 
     /// Unrelated files that a mistaken command line names: a document without a final line feed, or its beginning.
     @Test(
-        "What is not the beginning of a journal is refused, and left as it is",
+        "A file that does not begin like a journal is rejected and left unchanged",
         arguments: ["{\"format\": \"rehearse.run/v1\"}", "{", "{\"alternatives\":[\"mine\"]"])
     func someoneElses(text: String) throws {
         let path = JournalTests.file()
@@ -140,7 +141,7 @@ struct JournalTests {
         #expect(try String(contentsOfFile: path, encoding: .utf8) == text)
     }
 
-    @Test("A journal that can't be read is not taken for an empty one")
+    @Test("An unreadable journal is not treated as empty")
     func unreadable() throws {
         // A regular file whose first byte no process can read, because nothing is mapped there.
         let error = try #require(throws: JournalError.self) {
@@ -149,7 +150,7 @@ struct JournalTests {
         #expect(error.why == "it can't be read" && !error.isOutput)
     }
 
-    @Test("More replications than the plan has are refused")
+    @Test("A journal with more runs than planned is rejected")
     func tooMany() throws {
         let path = JournalTests.file()
         defer { try? FileManager.default.removeItem(atPath: path) }

@@ -30,7 +30,7 @@ struct PartTests {
             shouldStop: { asked.wrappingAdd(1, ordering: .relaxed).newValue > limit })
     }
 
-    @Test("Every replication is in one part, whatever the numbers")
+    @Test("Every run belongs to exactly one part, for any counts")
     func shares() {
         for (alternatives, replications, count) in [(1, 1, 1), (2, 7, 3), (3, 5, 20), (7, 100, 40)] {
             let all = (1...count).flatMap { number in
@@ -42,7 +42,7 @@ struct PartTests {
         #expect(SweepPart(number: 0, of: 3) == nil && SweepPart(number: 4, of: 3) == nil)
     }
 
-    @Test("Parts, one of them stopped and one there twice, are the journal of one machine")
+    @Test("Parts merge into a single machine's journal, even if one was interrupted and one is duplicated")
     func merged() throws {
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(atPath: folder) }

@@ -21,9 +21,9 @@ enum Shipped {
     }
 }
 
-@Suite("Replications until a statistic is well known")
+@Suite("Running until a statistic is precise enough")
 struct PrecisionTests {
-    @Test("It stops when the interval is as narrow as asked, and says how narrow")
+    @Test("Sampling stops when the interval is as narrow as requested, and reports its width")
     func stops() throws {
         let (model, scenario) = try Shipped.sixProcesses()
         let goal = PrecisionGoal(
@@ -40,7 +40,7 @@ struct PrecisionTests {
         #expect(counts[0] == counts[1] && counts[0] >= 20 && counts[0] < 400, "\(counts), seed 7")
     }
 
-    @Test("It stops at the bound, and says that this was not enough")
+    @Test("Sampling stops at the run limit, and reports that the precision was not reached")
     func bound() throws {
         let (model, scenario) = try Shipped.sixProcesses()
         let goal = PrecisionGoal(

@@ -41,7 +41,7 @@ struct RareEventTests {
         return sum
     }
 
-    @Test("One in a million, and one in a billion, of one long delay", arguments: [13.8155, 20.7233])
+    @Test("Probabilities of 1e-6 and 1e-9 are estimated for one long delay", arguments: [13.8155, 20.7233])
     func oneDelay(limit: Double) throws {
         let truth = exp(-limit)
         let found = try #require(
@@ -53,7 +53,7 @@ struct RareEventTests {
         #expect(found.searched < 40_000)
     }
 
-    @Test("One in a million of three delays together")
+    @Test("A probability of 1e-6 is estimated for the sum of three delays")
     func threeDelays() throws {
         let truth = gammaTail(3, 19.1)
         #expect(truth > 5e-7 && truth < 2e-6)
@@ -63,14 +63,14 @@ struct RareEventTests {
         #expect((found.estimate.value / truth - 1).magnitude < 0.4, "\(found.estimate), truth \(truth), seed 2")
     }
 
-    @Test("Rounds of one replication come to an end", .timeLimit(.minutes(1)))
+    @Test("Rounds of a single run terminate", .timeLimit(.minutes(1)))
     func roundsOfOne() throws {
         let found = try #require(
             sampler(1, limit: 1, seed: 3).estimate(exploration: 1, maximum: 6, precision: 1e-9, workers: 1))
         #expect(found.replications == 6)
     }
 
-    @Test("The interval holds the truth as often as it says")
+    @Test("The interval covers the true value at its stated confidence")
     func coverage() throws {
         let truth = exp(-9.0)
         let covered = try (1...200).count { seed in
@@ -83,7 +83,7 @@ struct RareEventTests {
         #expect(covered >= 180, "\(covered) of 200")
     }
 
-    @Test("A likelihood ratio is 1 on average, and never much above")
+    @Test("The likelihood ratio averages 1, and is never much larger")
     func weights() {
         let meter = TailMeter()
         let tilted = meter.tilted(.lognormal(p50: 1e6, p99: 1e8), lower: 0.1, upper: 0.2, extreme: 0.01)
@@ -103,7 +103,7 @@ struct RareEventTests {
         #expect(largest <= 1 / 0.7 + 1e-9)
     }
 
-    @Test("Without a tilt draws and outcomes are what they always are")
+    @Test("Without a tilt, draws and outcomes are unchanged")
     func untilted() {
         let meter = TailMeter()
         for base in [Distribution.lognormal(p50: 1e6, p99: 1e8), .uniform(1, 5e9), .exponential(mean: 2e6)] {
@@ -118,7 +118,7 @@ struct RareEventTests {
         #expect(meter.logWeight == 0)
     }
 
-    @Test("What plain repetition reaches, both find alike")
+    @Test("Importance sampling matches plain sampling on an event that both can reach")
     func bruteForce() throws {
         // The master is back after 3 s, unless its start is slow enough for the election at about 5 s.
         let settings = ["environment.process.startUp=lognormal(p50 50ms, p99 6s)"]

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Quantities and their statistics")
 struct StatisticTests {
-    @Test("Every milestone has a quantity of its name, and no other quantity says it is one")
+    @Test("Every milestone has a quantity of the same name, and no other quantity has that prefix")
     func milestones() {
         for milestone in Milestone.allCases {
             #expect(Quantity(named: "milestones.\(milestone.name)") == .milestone(milestone))
@@ -15,13 +15,13 @@ struct StatisticTests {
         #expect(Quantity.allCases.count { $0.rawValue.hasPrefix("milestones.") } == Milestone.allCases.count)
     }
 
-    @Test("Every figure is a quantity of its name")
+    @Test("Every figure has a quantity of the same name")
     func figures() {
         for figure in Figure.allCases { #expect(Quantity(named: figure.name) == .figure(figure)) }
         #expect(Quantity(named: "longestStall")?.kind == .duration && Quantity(named: "writesLost")?.kind == .amount)
     }
 
-    @Test("A share has Wilson's interval, a mean Student's, a quantile order statistics'")
+    @Test("Proportions use Wilson intervals, means Student's t, and quantiles order statistics")
     func intervals() throws {
         let event = Statistic.probability(ReplicationEvent(.promoted, .holds(true)))
         let yes = (0..<100).map { $0 < 90 ? 1.0 : 0.0 }
@@ -35,7 +35,7 @@ struct StatisticTests {
         #expect(event.estimate(from: []) == nil)
     }
 
-    @Test("What never ends is longer than everything")
+    @Test("A duration that never ends is longer than any other")
     func endless() throws {
         let times = [Double](repeating: 5e9, count: 60) + [Double](repeating: .infinity, count: 40)
         #expect(Statistic.quantile(.milestone(.healed), 0.5).estimate(from: times)?.value == 5e9)
@@ -51,7 +51,7 @@ struct StatisticTests {
         ForecastExpectation(statistic, comparison, Limit(value: limit, text: "limit"))
     }
 
-    @Test("A verdict is sure only where the whole interval is on one side")
+    @Test("A verdict is decided only if the whole interval is on one side of the limit")
     func verdicts() {
         let yes = (0..<1000).map { $0 < 950 ? 1.0 : 0.0 }
         let share = Statistic.probability(ReplicationEvent(.recovered, .holds(true)))
@@ -65,7 +65,7 @@ struct StatisticTests {
         #expect(Verdict(expectation(.mean(.figure(.elections)), .atMost, 2), []).answer == .undecided)
     }
 
-    @Test("Of several verdicts a missed one decides, then an undecided one")
+    @Test("When verdicts are combined, missed takes precedence, then undecided")
     func joint() {
         let yes = (0..<1000).map { $0 < 950 ? 1.0 : 0.0 }
         let share = Statistic.probability(ReplicationEvent(.recovered, .holds(true)))
@@ -76,7 +76,7 @@ struct StatisticTests {
         #expect(Verdict.joint(all) == .missed)
     }
 
-    @Test("Names of statistics read as they are written", arguments: [0.5, 0.99, 0.999, 0.9995, 1])
+    @Test("Statistics have names such as p50 and p99.9", arguments: [0.5, 0.99, 0.999, 0.9995, 1])
     func names(p: Double) {
         let texts: [Double: String] = [0.5: "p50", 0.99: "p99", 0.999: "p99.9", 0.9995: "p99.95", 1: "p100"]
         #expect("\(Statistic.quantile(.anySlotUnserved, p))" == "outage.anySlot \(texts[p] ?? "")")

@@ -11,7 +11,7 @@ struct SweepTests {
         return Alternative(name: setting, values: [setting], model: model, scenario: scenario)
     }
 
-    @Test("A longer node timeout is a longer outage; the same system is the same in every replication")
+    @Test("A longer node timeout gives longer downtime, and identical systems agree in every run")
     func differences() throws {
         let sweep = Sweep(
             alternatives: try ["cluster-node-timeout=5000", "cluster-node-timeout=8000", "cluster-node-timeout=5000"]
@@ -30,7 +30,7 @@ struct SweepTests {
         }
     }
 
-    @Test("Pairs know more than two independent samples would")
+    @Test("Paired runs give a narrower interval than independent samples")
     func pairing() throws {
         let sweep = Sweep(
             alternatives: try ["environment.disk.sync=1ms", "environment.disk.sync=20ms"].map(alternative),
@@ -43,7 +43,7 @@ struct SweepTests {
         #expect(paired < independent, "paired \(paired), independent \(independent), seed 2")
     }
 
-    @Test("A grid is every value of each with every value of the others")
+    @Test("A grid has every combination of values")
     func grid() {
         #expect(
             Grid.combinations(of: [["a", "b"], ["1", "2", "3"]])

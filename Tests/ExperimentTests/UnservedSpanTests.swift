@@ -5,7 +5,7 @@ import ModelFile
 import SystemModel
 import Testing
 
-@Suite("Who answers for a time without writes")
+@Suite("Attributing downtime to servers")
 struct UnservedSpanTests {
     private static let model = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent().appending(path: "models/two-nodes-six-pods").path
@@ -15,7 +15,7 @@ struct UnservedSpanTests {
     }
 
     /// Server 0 is down from 10 to 50. Server 1 stays up, and refuses writes from 30 to 60 because of that.
-    @Test("A master that only refuses because another is gone answers for nothing")
+    @Test("Downtime is not attributed to a master that refuses writes only because another is down")
     func refusal() {
         let changes = [
             change(-9, 0, 0), change(-9, 1, 1), change(10, 0, -1), change(30, 1, -1), change(50, 0, 0),
@@ -29,7 +29,7 @@ struct UnservedSpanTests {
             ])
     }
 
-    @Test("Example cases have the outages that stand in the middle, and near the end")
+    @Test("The example runs have the median and the p99 downtime")
     func examples() throws {
         let loaded = try ModelReader.read(directory: UnservedSpanTests.model, overrides: [])
         let scenario = try loaded.scenario(named: "delete-pod")
@@ -45,7 +45,7 @@ struct UnservedSpanTests {
     }
 
     /// Uses storage without a latency tail, since a new master's wait for its nodes.conf is attributed to that master.
-    @Test("Together the spans are the outage that a replication tells")
+    @Test("The spans add up to the run's downtime")
     func sum() throws {
         let loaded = try ModelReader.read(
             directory: UnservedSpanTests.model, overrides: ["environment.nfs.commit=2ms"])

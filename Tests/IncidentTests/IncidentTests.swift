@@ -46,7 +46,7 @@ struct IncidentTests {
         return min(tails.atMost, tails.atLeast) >= 0.01
     }
 
-    @Test("What was observed could be one of the forecast's cases", arguments: Incidents.forecast)
+    @Test("The observations are consistent with the forecast", arguments: Incidents.forecast)
     func agrees(incident: Incidents.Incident) throws {
         let (table, observed) = try Self.table(incident)
         let checks = ObservedCheck.all(observed, in: table)
@@ -59,7 +59,7 @@ struct IncidentTests {
         }
     }
 
-    @Test("What is too large for a test can be run and has observations")
+    @Test("Incidents that are too large for a test are runnable and have observations")
     func large() throws {
         let incidents = Incidents.all.filter { Incidents.ofLargeClusters.contains($0.model) }
         #expect(incidents.count == 6)
@@ -69,7 +69,7 @@ struct IncidentTests {
         }
     }
 
-    @Test("Every incident of the recommended set has a scenario, or a reason why not")
+    @Test("Every incident in the recommended set has a scenario, or a reason for having none")
     func coverage() throws {
         #expect(Incidents.all.count >= 22)
         let page = try String(contentsOf: Incidents.root.appending(path: "README.md"), encoding: .utf8)
@@ -77,7 +77,7 @@ struct IncidentTests {
         for incident in Incidents.all { #expect(page.contains("`\(incident.scenario)`"), "\(incident.scenario)") }
     }
 
-    @Test("Observations outside of the forecast are told from those inside")
+    @Test("Observations outside the forecast are distinguished from those inside")
     func tells() throws {
         let incident = try #require(Incidents.all.first { $0.scenario == "nt-sweep-5s" })
         let (table, _) = try Self.table(incident)

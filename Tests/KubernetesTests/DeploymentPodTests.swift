@@ -9,7 +9,7 @@ struct DeploymentPodTests {
         return set
     }
 
-    @Test("are called what the Deployment is called, whatever their object's name ends with")
+    @Test("are named after the Deployment, whatever suffix their objects have")
     func names() {
         #expect(deployment.podName(ordinal: 0) == "cache-0")
         #expect(deployment.ordinal(ofPod: "cache-0") == 0)
@@ -31,7 +31,7 @@ struct CurrentEvictionTests {
         return EvictionVerdict(evicting: pod, budgets: [budget], version: .current) { _ in (healthy, 6) }
     }
 
-    @Test("pods that have not begun, or that serve nobody while enough others do, may go")
+    @Test("pending pods can be evicted, and so can unready pods while enough others are healthy")
     func unready() {
         var pod = Pod(name: "p", labels: ["app": "redis"], phase: .running, ready: true)
         #expect(verdict(pod, healthy: 5) == .tooManyRequests(budget: "b"))
@@ -59,7 +59,7 @@ struct MaxUnavailableTests {
         }
     }
 
-    @Test("so many go that no more than two are away")
+    @Test("pods are replaced so that at most two are unavailable")
     func budget() {
         #expect(next([true, true, true, true], updated: 0) == [3, 2])
         #expect(next([true, true, true, false], updated: 1, policy: .parallel) == [2])

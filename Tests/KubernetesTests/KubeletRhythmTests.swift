@@ -4,7 +4,7 @@ import Testing
 
 private let second = 1_000_000_000.0
 
-@Suite("When kubelets look again")
+@Suite("Kubelet timing")
 struct KubeletRhythmTests {
     /// Many samples, in seconds, of when the kubelet checks a wait that begins at 100 s.
     private func looks(_ release: Int, wait: Double) -> [Double] {
@@ -17,7 +17,7 @@ struct KubeletRhythmTests {
     }
 
     @Test(
-        "a back-off ends when it is looked at: every 10 to 15 s before 1.35, then when it should be over",
+        "a back-off is checked every 10 to 15 s before 1.35, and when it is due from 1.35 on",
         arguments: [
             (20, 10.0, 10.0...16.0), (20, 20, 20...32), (20, 80, 80...96), (35, 10, 10...16), (35, 40, 40...61),
             (35, 80, 80...181),
@@ -29,7 +29,7 @@ struct KubeletRhythmTests {
         #expect(looks(release, wait: 0).allSatisfy { $0 == 0 })
     }
 
-    @Test("after a long cut the watch is back within a minute, after a short one at once")
+    @Test("the watch reconnects within a minute after a long partition, and at once after a short one")
     func deafness() throws {
         var dice = RandomStream(key: 3)
         func after(_ length: Double) -> [Double] {
@@ -42,7 +42,7 @@ struct KubeletRhythmTests {
     }
 
     @Test(
-        "what starts containers, as nodes name it",
+        "the container runtime is parsed from the version that a node reports",
         arguments: [
             ("containerd://1.6.20", ContainerRuntime.cri), ("cri-o://1.30.2", .cri), ("docker://1.13.1", .docker1),
             ("docker://19.3.8", .docker), ("docker://18.9.1", .docker), ("1.6", nil),
@@ -50,7 +50,7 @@ struct KubeletRhythmTests {
     func runtimes(text: String, expected: ContainerRuntime?) { #expect(ContainerRuntime(text) == expected) }
 
     @Test(
-        "disks are attached to one node at a time, whoever makes them",
+        "disks are attached to one node at a time, whichever driver provisions them",
         arguments: [
             ("ebs.csi.eks.amazonaws.com", true), ("csi.vsphere.vmware.com", true), ("rook-ceph.rbd.csi.ceph.com", true),
             ("driver.longhorn.io", true), ("csi.hetzner.cloud", true), ("dobs.csi.digitalocean.com", true),
@@ -64,7 +64,7 @@ struct KubeletRhythmTests {
         #expect(Attachment.isExclusive(driver: driver, modes: [.readWriteMany]) == isOfLargeCloud)
     }
 
-    @Test("a bound volume tells its driver itself, whatever class is listed")
+    @Test("a bound volume's own driver counts, whatever class is listed")
     func boundVolumes() {
         let claim = PersistentVolumeClaim(name: "data", requestBytes: 1, accessModes: [.readWriteOnce])
         let set = StatefulSet(name: "redis", replicas: 2, volumeClaimTemplates: [claim])
@@ -78,7 +78,7 @@ struct KubeletRhythmTests {
     }
 
     @Test(
-        "several pods of a set go together in some releases",
+        "only some releases update several pods of a StatefulSet at once",
         arguments: [
             ("v1.34.1", false), ("v1.35.0", true), ("v1.35.3+k3s1", true), ("v1.35.4", false), ("v1.36.2", false),
             ("v1.37.0", true),
@@ -94,7 +94,7 @@ struct KubeletRhythmTests {
         #expect(set.pod(ordinal: 1).labels["apps.kubernetes.io/pod-index"] == "6")
     }
 
-    @Test("Recreate deletes all pods, and makes none before the last is gone")
+    @Test("Recreate deletes all pods, and creates none before the last is gone")
     func recreate() {
         let controller = StatefulSetController(replicas: 3, strategy: .recreate, version: .current)
         func pod(_ ordinal: Int, _ revision: StatefulSetController.Revision, isGoing: Bool = false)

@@ -19,7 +19,7 @@ struct KubeletTests {
     }
 
     /// The values that kubelets write to cpu.shares, and to cpu.weight under cgroup v2.
-    @Test("a pod's cgroup weighs what it requests, and the least that there is without a request")
+    @Test("a pod's cgroup weight follows its request, and is the minimum without one")
     func processorWeight() {
         let requests = [0, 1, 100, 500, 1000, 4000, 256_000, .max]
         #expect(
@@ -28,7 +28,7 @@ struct KubeletTests {
         #expect(requests.map(KubernetesVersion.current.processorWeight) == [1, 1, 4, 20, 39, 157, 10_000, 10_000])
     }
 
-    @Test("a pod's class is that of all its containers, or of what it asks for as a whole")
+    @Test("a pod's QoS class follows from all its containers, or from its pod-level resources")
     func qualityOfService() {
         let some = ContainerResources(cpuMilli: 100, memoryBytes: 1 << 20)
         let (free, limited) = (Container(), Container(limits: some))
@@ -47,7 +47,7 @@ struct KubeletTests {
         #expect(PodSpec(containers: [free], podLevel: whole).qualityOfService == .guaranteed)
     }
 
-    @Test("the first probe that asks comes with the first period after the initial delay")
+    @Test("the first probe runs in the first period after the initial delay")
     func firstProbe() {
         let probe = ReadinessProbe(initialDelaySeconds: 15, periodSeconds: 10)
         #expect(probe.firstTry(.v117, phase: 0.25) == 22_500_000_000)
@@ -58,7 +58,7 @@ struct KubeletTests {
     }
 
     /// The sync that stops a container knows only when the previous container ended.
-    @Test("a container that fails its probes soon waits, too, but later than one that crashes")
+    @Test("a container that keeps failing its probes backs off too, but later than one that crashes")
     func backOffOfStopped() {
         var backOff = RestartBackOff()
         var waits: [Int64] = []
@@ -71,7 +71,7 @@ struct KubeletTests {
         #expect(waits == [0, 0, 0, 20, 40, 80])
     }
 
-    @Test("a probe's timer ticks once a period from a phase of its own")
+    @Test("a probe's timer ticks once per period, with its own phase")
     func ticks() {
         let probe = LivenessProbe(periodSeconds: 10)
         #expect(probe.tick(from: 0, phase: 3 * second) == 3 * second)
@@ -80,7 +80,7 @@ struct KubeletTests {
         #expect(probe.patience == 21 && probe.patienceAtStart == 20)
     }
 
-    @Test("ten quiet minutes forget the back-off")
+    @Test("ten minutes without a restart reset the back-off")
     func reset() {
         var backOff = RestartBackOff()
         var now: Int64 = 0
@@ -93,7 +93,7 @@ struct KubeletTests {
         #expect(backOff.restart(endedAt: restarted) == restarted + 10 * second)
     }
 
-    @Test("a long run and a long wait together begin the doubling anew")
+    @Test("a long run and a long wait together reset the back-off")
     func resetBetweenStarts() {
         var backOff = RestartBackOff()
         var now: Int64 = 0
@@ -113,7 +113,7 @@ struct KubeletTests {
     }
 
     @Test(
-        "an image without a tag is asked for at every start",
+        "an image without a tag is pulled at every start",
         arguments: [
             ("redis", nil, .always), ("redis:latest", nil, .always), ("redis:7.0.15", nil, .ifNotPresent),
             ("host:5000/redis", nil, .always), ("redis", "IfNotPresent", .ifNotPresent), ("redis:7", "Always", .always),
@@ -122,7 +122,7 @@ struct KubeletTests {
         #expect(ImagePull(of: Container(image: image, imagePullPolicy: policy)) == expected)
     }
 
-    @Test("what a peer's TCP meets")
+    @Test("a connection to a missing pod or a dead node is unreachable or gets no reply")
     func peers() {
         #expect(PeerSituation.podGoneSameNode.connect == .unreachable)
         #expect(PeerSituation.podGoneOtherNode.connect == .unreachable)

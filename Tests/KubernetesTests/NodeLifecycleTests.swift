@@ -36,7 +36,7 @@ struct NodeLifecycleTests {
         #expect(NodeDisruption.state(ready: ready, notReady: notReady) == state)
     }
 
-    @Test("a partly disrupted zone is evicted slowly where it is large, not at all where it is small")
+    @Test("a partly disrupted zone is evicted slowly if it is large, and not at all if it is small")
     func partial() {
         func rate(_ count: Int) -> [Double] {
             let nodes = (0..<count).map { KubernetesNode(name: "n\($0)", ready: $0 % 5 == 0) }
@@ -47,7 +47,7 @@ struct NodeLifecycleTests {
     }
 
     @Test(
-        "names that v1.17 takes for masters",
+        "node names that v1.17 treats as control-plane nodes",
         arguments: [
             ("master", true), ("k8s-master", true), ("k8s-master-abc", true), ("k8s-master-01", false),
             ("node1", false),
@@ -57,7 +57,7 @@ struct NodeLifecycleTests {
         #expect(!NodeDisruption.isExcluded(KubernetesNode(name: name), version: .current))
     }
 
-    @Test("silence is noticed 40 s after the last renewal, at the next pass")
+    @Test("a silent node is noticed at the first pass 40 s after its last renewal")
     func unknown() {
         let before = NodeLifecycle(release: KubernetesVersion.v117.release)
         #expect(before.unknownAt(lastRenewal: 0, monitorPhase: 1 * second) == 41 * second)

@@ -39,7 +39,7 @@ struct PlacementStudyTests {
     }
 
     /// Any pod may be a master, but the controller still begins with ordinal 0.
-    @Test("pods are created by their ordinals, whatever part they have in the cluster")
+    @Test("pods are created in ordinal order, whatever their role in the cluster")
     func order() throws {
         let set = ReferenceCluster.statefulSet { $0.affinity.podAnti.required = [ReferenceCluster.term] }
         let seats = (0..<6).reversed().map { PodRoster.Seat(set: 0, ordinal: $0) }
@@ -151,7 +151,7 @@ struct PlacementStudyTests {
         #expect(outcome.fraction == .one)
     }
 
-    @Test("what is too large to enumerate falls back to trials")
+    @Test("a placement that is too large to enumerate falls back to trials")
     func fallback() {
         let study = ReferenceCluster.study(.v117)
         #expect(study.exact(limit: 7) == nil)

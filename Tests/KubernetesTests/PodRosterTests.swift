@@ -2,7 +2,7 @@ import Testing
 
 @testable import Kubernetes
 
-@Suite("Pods of several StatefulSets, numbered through")
+@Suite("Consecutive numbering of the pods of several StatefulSets")
 struct PodRosterTests {
     private static func set(_ name: String, _ replicas: Int, app: String = "redis") -> StatefulSet {
         StatefulSet(
@@ -17,7 +17,7 @@ struct PodRosterTests {
             PodRoster.Seat(set: 1, ordinal: 0), PodRoster.Seat(set: 0, ordinal: 0), PodRoster.Seat(set: 1, ordinal: 1),
         ])
 
-    @Test("Names lead to numbers and back")
+    @Test("Pod names map to numbers and back")
     func names() {
         let roster = PodRosterTests.mixed
         #expect(roster.names == ["b-0", "a-0", "b-1"])
@@ -27,7 +27,7 @@ struct PodRosterTests {
         #expect(PodRoster(PodRosterTests.set("a", 3)).names == ["a-0", "a-1", "a-2"])
     }
 
-    @Test("A set that grows keeps the numbers of all pods")
+    @Test("Scaling up a StatefulSet keeps the numbers of all pods")
     func grows() {
         var roster = PodRosterTests.mixed
         roster.grow(like: 1)
@@ -47,7 +47,7 @@ struct PodRosterTests {
         #expect(names.map(\.key) == ["statefulset.kubernetes.io/pod-name"] && names[0].values == roster.names)
     }
 
-    @Test("A budget over several sets counts what their controllers ask for together")
+    @Test("A PDB over several StatefulSets counts the sum of their desired replicas")
     func budget() {
         let roster = PodRosterTests.mixed
         func expected(_ labels: Labels) -> Int {
@@ -58,7 +58,7 @@ struct PodRosterTests {
         #expect([expected(["app": "redis"]), expected(["set": "b"]), expected(["set": "c"])] == [3, 2, 0])
     }
 
-    @Test("A pod that fits nowhere holds up its own set only")
+    @Test("A pod that fits nowhere blocks only its own StatefulSet")
     func heldUp() throws {
         var sets = [PodRosterTests.set("a", 2), PodRosterTests.set("b", 2)]
         sets[0].template.spec.nodeSelector = ["disk": "none"]

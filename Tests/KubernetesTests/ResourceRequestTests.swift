@@ -2,9 +2,9 @@ import Testing
 
 @testable import Kubernetes
 
-@Suite("What pods request")
+@Suite("Pod resource requests")
 struct ResourceRequestTests {
-    @Test("ephemeral storage, huge pages and devices must be there too", arguments: KubernetesVersion.allCases)
+    @Test("ephemeral storage, huge pages and devices must be available too", arguments: KubernetesVersion.allCases)
     func others(version: KubernetesVersion) {
         var objects = ClusterObjects(nodes: ["a", "b", "c", "d"].map { ReferenceCluster.node($0) })
         objects.nodes[0].allocatable.others = ["ephemeral-storage": 10, "nvidia.com/gpu": 2]
@@ -53,7 +53,7 @@ struct ResourceRequestTests {
         #expect(scheduler.evaluate(pod: Pod(name: "q", spec: small), in: objects).tied == (free < 900 ? [] : ["a"]))
     }
 
-    @Test("v1.17 knows neither: the largest init container counts where that is more")
+    @Test("v1.17 ignores sidecars and overhead, and counts the largest init container if that is more")
     func sidecarsBefore() {
         var node = ReferenceCluster.node("a")
         node.allocatable.cpuMilli = 500
@@ -62,7 +62,7 @@ struct ResourceRequestTests {
 
     /// Two containers, one of which requests 300m, with a pod-level request.
     @Test(
-        "what a pod asks for as a whole replaces what its containers ask for in the current release",
+        "pod-level requests replace the containers' requests in the current release",
         arguments: [
             (PodLevelResources(requests: ContainerResources(cpuMilli: 200)), 200, 200),
             (PodLevelResources(limits: ContainerResources(cpuMilli: 500)), 300, 300),

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Scheduler under random objects")
 struct SchedulerPropertyTests {
-    @Test("never crashes; what it chooses is feasible and on top", arguments: KubernetesVersion.allCases)
+    @Test("never crashes, and chooses a feasible node with the top score", arguments: KubernetesVersion.allCases)
     func properties(version: KubernetesVersion) {
         for key in UInt64(0)..<400 {
             var dice = ObjectDice(random: RandomStream(key: key))

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Scheduler")
 struct SchedulerTests {
-    @Test("picks uniformly among the tied")
+    @Test("picks uniformly among tied nodes")
     func tie() {
         var objects = ClusterObjects(nodes: ["a", "b", "c"].map { ReferenceCluster.node($0) })
         objects.nodes[1].unschedulable = true
@@ -20,7 +20,7 @@ struct SchedulerTests {
     }
 
     @Test(
-        "says why a node is out, in the version's words",
+        "gives the reason for rejecting a node in that version's wording",
         arguments: [
             (.v117, "node(s) were unschedulable", "Insufficient cpu", "node(s) didn't match node selector"),
             (
@@ -44,7 +44,7 @@ struct SchedulerTests {
         #expect(decision.unschedulableReason == "0/3 nodes are available: \(parts).")
     }
 
-    @Test("nodes that an affinity by names leaves out are not examined by the current release")
+    @Test("the current release skips nodes that a name-based affinity excludes")
     func namedNodes() {
         let objects = ClusterObjects(nodes: ["a", "b"].map { ReferenceCluster.node($0) })
         func decision(_ names: [String]...) -> Decision {
@@ -86,7 +86,7 @@ struct SchedulerTests {
         #expect(Scheduler(version: .v117).evaluate(pod: pod, in: objects).nodes[0].reasons == ["Insufficient pods"])
     }
 
-    @Test("a resident's required anti-affinity keeps the incoming pod away", arguments: KubernetesVersion.allCases)
+    @Test("an existing pod's required anti-affinity keeps the incoming pod away", arguments: KubernetesVersion.allCases)
     func symmetry(version: KubernetesVersion) {
         var resident = Pod(name: "r", nodeName: "a")
         resident.spec.affinity.podAnti.required = [ReferenceCluster.term]
@@ -160,7 +160,7 @@ struct SchedulerTests {
         #expect(now.unschedulableReason == "0/1 nodes are available: persistentvolumeclaim \"gone\" \(problem).")
     }
 
-    @Test("what ends the cycle before any node leaves the other verdicts and the scores, to explain")
+    @Test("an explanation has all filters and scores, even if the cycle ends before any node is examined")
     func explainedRefusal() {
         var pod = Pod(name: "p")
         pod.spec.volumes = [PodVolume(name: "data", source: .claim("gone"))]
@@ -173,7 +173,7 @@ struct SchedulerTests {
         #expect(decision.nodes[0].score("TaintToleration") == 100)
     }
 
-    @Test("one claim's volume is elsewhere, another finds none: the current release names both")
+    @Test("the current release reports both a volume on another node and a claim without a volume")
     func volumeReasons() {
         var objects = ClusterObjects(nodes: [ReferenceCluster.node("a")])
         var volume = PersistentVolume(name: "v", capacityBytes: 1, accessModes: [.readWriteOnce])
@@ -201,7 +201,7 @@ struct SchedulerTests {
             ])
     }
 
-    @Test("an image on one of two nodes draws the pod there")
+    @Test("an image on one of two nodes attracts the pod to that node")
     func imageLocality() {
         var objects = ClusterObjects(nodes: [ReferenceCluster.node("a"), ReferenceCluster.node("b")])
         objects.nodes[1].images = [NodeImage(names: ["redis:latest"], sizeBytes: 500 << 20)]
@@ -215,7 +215,7 @@ struct SchedulerTests {
         #expect(unmatched.nodes.map { $0.score("ImageLocality") } == [0, 0])
     }
 
-    @Test("of an image's sizes the first counts on every node", arguments: KubernetesVersion.allCases)
+    @Test("the first reported size of an image is used for every node", arguments: KubernetesVersion.allCases)
     func imageSizes(version: KubernetesVersion) {
         var nodes = ["a", "b"].map { ReferenceCluster.node($0) }
         nodes[0].images = [500, 10].map { NodeImage(names: ["redis:latest"], sizeBytes: $0 << 20) }
@@ -227,7 +227,7 @@ struct SchedulerTests {
         #expect(decision.nodes.map { $0.score("ImageLocality") } == [48, 48])
     }
 
-    @Test("by default pods are spread by a ReplicationController's labels where a Service's differ")
+    @Test("default spreading uses a ReplicationController's labels if a Service's differ")
     func controllerOverService() {
         var objects = ClusterObjects(nodes: ["a", "b"].map { ReferenceCluster.node($0) })
         objects.services = [Service(name: "s", selector: ["tier": "new"])]
@@ -243,7 +243,7 @@ struct SchedulerTests {
         #expect(decision.nodes.map { $0.score("PodTopologySpread") } == [66, 100])
     }
 
-    @Test("a controller by which pods are spread is missed where the objects lack it")
+    @Test("a controller that default spreading needs is reported if it is missing")
     func missingController() {
         var pod = Pod(name: "p", owners: [OwnerReference(kind: "StatefulSet", name: "s")])
         var objects = ClusterObjects(statefulSets: [StatefulSet(name: "s")])

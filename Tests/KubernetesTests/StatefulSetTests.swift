@@ -43,7 +43,7 @@ struct StatefulSetTests {
             controller(4, .parallel).next(ready(0, 2) + [stuck]).actions == [.create(ordinal: 3, revision: .update)])
     }
 
-    @Test("a failed pod is deleted; one that succeeded in the current release only")
+    @Test("a failed pod is deleted, and a succeeded pod only in the current release")
     func finished() {
         let failed = Replica(ordinal: 0, isRunningAndReady: false, phase: .failed)
         #expect(controller(2).next([failed]).actions == [.delete(ordinal: 0, because: .finished)])
@@ -78,7 +78,7 @@ struct StatefulSetTests {
         #expect(manual.next(old).actions == [])
     }
 
-    @Test("from any state it converges", arguments: PodManagementPolicy.allCases)
+    @Test("converges from any state", arguments: PodManagementPolicy.allCases)
     func converges(policy: PodManagementPolicy) {
         for key in UInt64(0)..<200 {
             var random = RandomStream(key: key)

@@ -14,7 +14,7 @@ struct StorageKindTests {
         #expect(StorageKind(driver: driver, parameters: parameters) == .nfs)
     }
 
-    @Test("what nobody has measured is no disk")
+    @Test("unmeasured kinds of storage are unknown, and not treated as disks")
     func unknown() {
         #expect(StorageKind(driver: "file.csi.azure.com") == .unknown("SMB (Azure Files)"))
         #expect(StorageKind(driver: "smb.csi.k8s.io") == .unknown("SMB"))
@@ -22,7 +22,7 @@ struct StorageKindTests {
         #expect(StorageKind(driver: "rook-ceph.cephfs.csi.ceph.com") == .unknown("CephFS"))
     }
 
-    @Test("disks, and Longhorn's volumes while one worker has them")
+    @Test("block storage is a disk, and so is a Longhorn volume unless it is shared")
     func disks() {
         for driver in ["ebs.csi.aws.com", "disk.csi.azure.com", "rook-ceph.rbd.csi.ceph.com", "hostPath", "local"] {
             #expect(StorageKind(driver: driver) == .disk, "\(driver)")

@@ -15,7 +15,7 @@ struct UpstreamCaseTests {
         #expect(decision.nodes.count == testCase.expected.count)
     }
 
-    @Test("all cases are there")
+    @Test("all upstream cases are present")
     func count() throws {
         #expect(try UpstreamCase.all().count == 38)
     }

@@ -34,7 +34,7 @@ struct VolumeBinderTests {
         #expect(bind(&objects) == .bound(volume: "fit"))
     }
 
-    @Test("a volume reserved for the claim wins, one reserved for another is out")
+    @Test("a volume reserved for the claim wins, and one reserved for another claim is excluded")
     func reserved() {
         var objects = ClusterObjects(
             persistentVolumes: [volume("other", 100), volume("small", 100), volume("mine", 500)],
@@ -44,7 +44,7 @@ struct VolumeBinderTests {
         #expect(bind(&objects) == .bound(volume: "mine"))
     }
 
-    @Test("Retain keeps a released volume from its own successor")
+    @Test("a released volume with Retain is not bound to the claim's successor")
     func retain() {
         var objects = ClusterObjects(persistentVolumes: [volume("v", 100)], persistentVolumeClaims: [claim(100)])
         #expect(bind(&objects) == .bound(volume: "v"))
@@ -53,7 +53,7 @@ struct VolumeBinderTests {
         #expect(bind(&objects) == .pending)
     }
 
-    @Test("a class that provisions makes a volume, one that waits for a consumer waits")
+    @Test("a provisioning class creates a volume, and WaitForFirstConsumer delays that")
     func classes() {
         var objects = ClusterObjects(persistentVolumeClaims: [claim(100)])
         #expect(bind(&objects) == .pending)
@@ -67,7 +67,7 @@ struct VolumeBinderTests {
     }
 
     @Test(
-        "one missing byte is too small",
+        "a volume that is one byte too small does not fit",
         arguments: [("200M", "200M", true), ("200M", "200Mi", false), ("1Gi", "1G", true)])
     func exact(capacity: String, request: String, fits: Bool) throws {
         let objects = ClusterObjects(persistentVolumes: [volume("v", try ResourceQuantity(parsing: capacity).units)])
@@ -92,14 +92,14 @@ struct QuantityTests {
     }
 
     @Test(
-        "cpu is read in thousandths",
+        "cpu is read in millicores",
         arguments: [("100m", 100), ("1.5", 1500), ("0.0001", 1), ("2", 2000), ("1500u", 2)])
     func milli(text: String, milli: Int) throws {
         #expect(try ResourceQuantity(parsing: text).milli == milli)
     }
 
     @Test(
-        "bad ones are errors",
+        "invalid ones are errors",
         arguments: [
             ("", .empty), ("abc", .malformedNumber), ("1..2", .unknownSuffix(".2")), ("5Q", .unknownSuffix("Q")),
             ("-1", .negative), ("1e", .unknownSuffix("e")), ("99999999999999999999", .tooLarge), ("9Ei", .tooLarge),

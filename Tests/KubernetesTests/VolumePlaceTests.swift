@@ -2,7 +2,7 @@ import Testing
 
 @testable import Kubernetes
 
-@Suite("Where volumes let pods go")
+@Suite("How volumes restrict pod placement")
 struct VolumePlaceTests {
     private static let older = "failure-domain.beta.kubernetes.io/zone"
     private static let newer = "topology.kubernetes.io/zone"
@@ -27,7 +27,7 @@ struct VolumePlaceTests {
         return Scheduler(version: version).evaluate(pod: Pod(name: "p", spec: spec), in: objects).tied
     }
 
-    @Test("a volume's zone is its pod's, but for nodes without zones")
+    @Test("a pod must run in its volume's zone, or on a node without a zone")
     func zone() {
         for version in KubernetesVersion.allCases {
             #expect(tied(version, volume: [Self.older: "x"], nodes: Self.older) == ["x", "none"])
@@ -37,7 +37,7 @@ struct VolumePlaceTests {
         }
     }
 
-    @Test("v1.17 doesn't know the labels' newer names")
+    @Test("v1.17 ignores the newer zone labels")
     func newerNames() {
         for label in [Self.older, Self.newer] {
             #expect(tied(.current, volume: [label: "y"], nodes: Self.newer) == ["y", "none"])
@@ -47,7 +47,7 @@ struct VolumePlaceTests {
         #expect(tied(.current, volume: [Self.newer: "y"], nodes: Self.older) == ["none"])
     }
 
-    @Test("a claim for one pod keeps others away from all nodes")
+    @Test("a ReadWriteOncePod claim in use makes other pods unschedulable")
     func singlePod() {
         let resident = Pod(name: "r", nodeName: "x")
         #expect(tied(.current, volume: [:], nodes: Self.newer, mode: .readWriteOncePod, sharedWith: resident) == [])
@@ -84,7 +84,9 @@ struct VolumePlaceTests {
             nodeAffinity: [term(node)])
     }
 
-    @Test("a class makes volumes only where it may, and where it has begun", arguments: KubernetesVersion.allCases)
+    @Test(
+        "a class provisions only in its allowed topologies, and on the selected node once it has begun",
+        arguments: KubernetesVersion.allCases)
     func provisioning(version: KubernetesVersion) {
         #expect(tied(version, waiting: [1]) { _ in } == ["a", "b"])
         #expect(tied(version, waiting: [1]) { $0.storageClasses[0].allowedTopologies = [term("b")] } == ["b"])
@@ -133,7 +135,7 @@ struct VolumePlaceTests {
         #expect(study.run(trials: 1, seed: 1).first?.volumes == [["a3", "a2"]])
     }
 
-    @Test("a StatefulSet that is deployed anew gets new claims for those that are being deleted")
+    @Test("a redeployed StatefulSet gets new claims in place of those that are being deleted")
     func terminatingClaims() {
         var claim = PersistentVolumeClaim(name: "data-redis-0", requestBytes: 1, accessModes: [.readWriteOnce])
         claim.isTerminating = true

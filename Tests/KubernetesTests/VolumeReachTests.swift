@@ -2,14 +2,14 @@ import Kubernetes
 import Randomness
 import Testing
 
-@Suite("From where volumes can be mounted")
+@Suite("Nodes that can mount a volume")
 struct VolumeReachTests {
     private func node(_ name: String, _ labels: Labels = [:]) -> KubernetesNode {
         KubernetesNode(name: name, labels: labels, allocatable: Resources(cpuMilli: 4000, memoryBytes: 8 << 30))
     }
 
     @Test(
-        "by driver and parameters",
+        "the driver and its parameters decide",
         arguments: [
             ("ebs.csi.aws.com", [:], true), ("pd.csi.storage.gke.io", ["replication-type": "regional-pd"], false),
             ("disk.csi.azure.com", ["skuName": "Premium_LRS"], true),
@@ -22,7 +22,7 @@ struct VolumeReachTests {
         #expect((affinity != nil) == isZonal)
     }
 
-    @Test("the driver's own label comes first, a node without any pins nothing")
+    @Test("the driver's own zone label takes precedence, and a node without labels pins nothing")
     func labels() {
         let reach = VolumeReach(provisioner: "ebs.csi.aws.com")
         let labels: Labels = ["topology.ebs.csi.aws.com/zone": "z1", "topology.kubernetes.io/zone": "x"]
@@ -49,7 +49,7 @@ struct VolumeReachTests {
         return PodRoster(StatefulSet(name: "redis", replicas: replicas, volumeClaimTemplates: [claim]))
     }
 
-    @Test("a volume made for a node keeps its pod in the zone")
+    @Test("a volume provisioned for a node keeps its pod in that zone")
     func afterPlacement() {
         let settled = study(.waitForFirstConsumer).settled([.node("a"), .node("c"), .notCreated])
         let later = PlacementStudy(objects: settled, roster: roster(3), version: .current)
@@ -60,7 +60,7 @@ struct VolumeReachTests {
     }
 
     /// The FNV hash of the name decides the first zone.
-    @Test("volumes made before their pods take turns in the zones")
+    @Test("volumes provisioned before their pods rotate through the zones")
     func beforePlacement() throws {
         var drawing = PlacementDrawing(study(.immediate, replicas: 6))
         var (choice, binding) = (RandomStream(key: 1), RandomStream(key: 2))
@@ -69,7 +69,7 @@ struct VolumeReachTests {
         #expect(zones.count == 6 && zones[..<3].sorted() == [1, 2, 3] && zones[..<3] == zones[3...])
     }
 
-    @Test("volumes made before their pods are only where their class may make them")
+    @Test("volumes provisioned before their pods stay in their class's allowed topologies")
     func allowedTopologies() {
         let zone = LabelRequirement(key: "topology.kubernetes.io/zone", operator: .isIn, values: ["z2"])
         let study = study(.immediate, allowing: [NodeSelectorTerm(matchExpressions: [zone])])

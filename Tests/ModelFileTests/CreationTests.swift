@@ -55,7 +55,7 @@ struct CreationTests {
     private static let inOrder = ["3>2", "4>0", "5>1"]
 
     @Test(
-        "One command creates all of it",
+        "One command creates the whole cluster",
         arguments: [
             "# for a test: --cluster-replicas 0\n\(create) \(all) --cluster-replicas 1 --cluster-yes",
             "echo \"--cluster create a b c --cluster-replicas 0\"\n\(create) --cluster-replicas 1 \(all)",

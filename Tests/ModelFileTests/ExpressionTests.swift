@@ -19,7 +19,7 @@ struct ExpressionTests {
         return error.description
     }
 
-    @Test("What people write is what is meant")
+    @Test("Expressions are parsed as intended")
     func meaning() throws {
         let healed = try expectation("milestones.healed p99 < 12s")
         #expect(healed.statistic == .quantile(.milestone(.healed), 0.99))
@@ -39,7 +39,7 @@ struct ExpressionTests {
     }
 
     @Test(
-        "What is read back is the same",
+        "Expressions round-trip through text",
         arguments: [
             "milestones.promoted p50 < 8s", "probabilities.promoted >= 80%", "elections mean <= 1.5",
             "P(not recovered) < 0.1%", "P(falseFailovers > 0) <= 0.001", "outage.worstSlot p99.95 > 0s",
@@ -47,7 +47,7 @@ struct ExpressionTests {
     func roundTrip(text: String) throws { #expect("\(try expectation(text))" == text) }
 
     @Test(
-        "A mistake is shown with its column and what could be meant",
+        "A mistake is reported with its column and a suggestion",
         arguments: [
             ("milestones.heald p99 < 12s", 1, "\"milestones.healed\""),
             ("healed p99 < 12s", 1, "\"milestones.healed\""),
@@ -66,7 +66,7 @@ struct ExpressionTests {
         #expect(message.contains(advice), "\(message)")
     }
 
-    @Test("No text makes the parser fall over")
+    @Test("No input crashes the parser")
     func anything() {
         let parts = [
             "P(", ")", "<", ">=", "p99", "mean", "12", "s", "%", "not", "outage.anySlot", ".", "within", "é", "(",
@@ -81,7 +81,7 @@ struct ExpressionTests {
         }
     }
 
-    @Test("A precision is relative for times and amounts, in points for shares")
+    @Test("A precision is relative for times and amounts, and in percentage points for probabilities")
     func precision() throws {
         let goal = try #require(try Expressions.precision("outage.anySlot p99 within 5%", option: "--precision"))
         #expect(goal.isRelative && goal.halfWidth.value == 0.05)
@@ -112,7 +112,7 @@ struct ExperimentFileTests {
     }
 
     @Test(
-        "What leads nowhere is refused",
+        "Invalid lists and ranges are rejected",
         arguments: [
             "1s..4s", "4s..1s:1s", "1s..4s:0s", "1s..4s:*1", "0s..4s:*2", "1s..4s:2", "1..4:1s", "a,,b", "a,a", "",
             "1..100000:1", "x..y:1",
@@ -121,7 +121,7 @@ struct ExperimentFileTests {
         #expect(throws: ModelError.self) { try Factor.read(["key=\(text)"], option: "--vary") }
     }
 
-    @Test("Too many alternatives and a key twice are refused")
+    @Test("Too many alternatives and duplicate keys are rejected")
     func together() {
         #expect(throws: ModelError.self) { try Factor.read(["a=1..40:1", "b=1..40:1"], option: "--vary") }
         #expect(throws: ModelError.self) { try Factor.read(["a=1", "a=2"], option: "--vary") }
@@ -147,7 +147,7 @@ struct ExperimentFileTests {
             - probabilities.recovered >= 99%
         """
 
-    @Test("An experiment's file says what the options say")
+    @Test("An experiment file is equivalent to the options")
     func file() throws {
         let model = try ScratchModel()
         try model.write(Self.experiment, to: "timeouts.yaml")
@@ -183,7 +183,7 @@ struct ExperimentFileTests {
                 == ["milestones.healed p99 < 12s", "probabilities.recovered >= 99%"])
     }
 
-    @Test("Two models differ by name")
+    @Test("Differences between two models are listed by name")
     func differences() throws {
         let one = try ShippedModels.read("six-processes")
         #expect(ModelDifference.all(one, one).isEmpty)
@@ -196,7 +196,7 @@ struct ExperimentFileTests {
         #expect(found.count == 2, "\(found)")
     }
 
-    @Test("Whatever manifests say otherwise is a difference, with both values and without secrets")
+    @Test("Every difference between manifests is listed with both values and without secrets")
     func deploymentDifferences() throws {
         func load(set: String = "", container: String = "", pod: String = "") throws -> LoadedModel {
             let model = try SmallManifests.model(container: container, pod: pod)
@@ -219,7 +219,7 @@ struct ExperimentFileTests {
         #expect(!secret.isEmpty && !secret.contains { $0.contains("hunter2") })
     }
 
-    @Test("What a result says was read is what was read, whatever becomes of the files meanwhile")
+    @Test("A result describes the files as they were read, even if they change afterwards")
     func inputsAsRead() throws {
         let scratch = try ScratchModel(at: ShippedModels.path("six-processes"))
         let loaded = try scratch.read()
@@ -231,7 +231,7 @@ struct ExperimentFileTests {
         #expect(try loaded.scenario(named: "kill-master").question == question)
     }
 
-    @Test("Inputs that differ have other fingerprints")
+    @Test("Different inputs have different fingerprints")
     func digests() {
         var (one, other) = (InputDigest(), InputDigest())
         // The digest of empty input, as sha256sum prints it.

@@ -32,7 +32,7 @@ struct FoundClusterTests {
         return try scratch.read()
     }
 
-    @Test("What was found is what is read, names and unlike numbers of replicas too")
+    @Test("A discovered cluster round-trips, including its names and uneven replica counts")
     func topology() throws {
         let file = try Self.found().file(heading: ["found"])
         #expect(file.remarks.contains { $0.contains("several ranges") })
@@ -47,7 +47,7 @@ struct FoundClusterTests {
         #expect(deployment.hosts == ["10.0.0.1", "10.0.0.2", "10.0.0.3"] && deployment.placement == [0, 1, 1, 2])
     }
 
-    @Test("Machines are those that somebody knows better, and only what was measured is no guess")
+    @Test("Known workers replace addresses as hosts, and only unmeasured values are estimates")
     func measured() throws {
         var found = try Self.found()
         for (number, worker) in [(1, "node1"), (2, "node2"), (3, "node1"), (4, "node2")] {
@@ -64,14 +64,14 @@ struct FoundClusterTests {
         #expect(guessed.contains("network.withinHost") && !guessed.contains("network.betweenHosts"))
     }
 
-    @Test("Where nobody owns slots there is nothing to rehearse")
+    @Test("A cluster in which no node owns slots is rejected")
     func empty() throws {
         let alone = "\(Self.id(1)) 10.0.0.1:6379@16379 myself,master - 0 0 0 connected\n"
         let error = #expect(throws: ModelError.self) { try Self.found(alone).file(heading: []) }
         #expect(error?.description.hasPrefix("CLUSTER NODES of 10.0.0.1:6379:1:1: no master owns slots") == true)
     }
 
-    @Test("A measured demand is read as it was written")
+    @Test("A measured workload round-trips")
     func demand() throws {
         let base = try DemandReader.read(overrides: [])
         var demand = base

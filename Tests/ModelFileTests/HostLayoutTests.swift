@@ -5,7 +5,7 @@ import Testing
 
 @testable import ModelFile
 
-@Suite("Bare servers stand in zones and racks")
+@Suite("Servers without Kubernetes in zones and racks")
 struct HostLayoutTests {
     private func deployment(_ model: SystemModel) throws -> ProcessDeployment {
         guard case .processes(let deployment) = model.deployment else { throw NoProcesses() }
@@ -23,7 +23,7 @@ struct HostLayoutTests {
     }
 
     @Test(
-        "No zone has two of a shard as long as there are others, and all have equally many servers and masters",
+        "A shard's servers are in different zones if possible, and zones have equal server and master counts",
         arguments: [
             [3, 1, 3, 2], [50, 1, 3, 4], [500, 1, 3, 4], [20, 2, 3, 4], [7, 1, 3, 1], [7, 3, 5, 2], [100, 1, 1, 10],
         ])
@@ -86,7 +86,7 @@ struct HostLayoutTests {
     }
 
     @Test(
-        "What can't be is told with what to write instead",
+        "An invalid layout is rejected with a suggestion",
         arguments: [
             (["cluster.zones=0"], "\"0\" as zones: a whole number from 1 to 26 is needed"),
             (["cluster.zones=three"], "\"three\" as zones: a whole number from 1 to 26 is needed"),
@@ -98,7 +98,7 @@ struct HostLayoutTests {
         #expect(error?.description.contains(message) == true, "\(String(describing: error))")
     }
 
-    @Test("Pods stand where their nodes do")
+    @Test("With Kubernetes, zones and racks must come from the workers' labels")
     func pods() throws {
         let error = #expect(throws: ModelError.self) {
             try ShippedModels.read("two-nodes-six-pods", ["cluster.zones=3"])
@@ -112,7 +112,7 @@ struct HostLayoutTests {
 
     // MARK: Where nobody says how they stand
 
-    @Test("A cluster on one host is spread over racks for who loses one, and for nobody else")
+    @Test("A cluster on one host is spread over racks only for scenarios that lose a rack or a zone")
     func usual() throws {
         let loaded = try ShippedModels.read("six-processes", ["cluster.masters=50"])
         #expect(Set(["lose-rack", "lose-half-zone", "lose-zone"]).isSubset(of: loaded.scenarioNames))
@@ -129,7 +129,7 @@ struct HostLayoutTests {
         #expect(try asked.scenario(named: "lose-rack").timeline[0].action == scenario.timeline[0].action)
     }
 
-    @Test("Who names a rack that is not there, or has no racks, is told which there are, or how to get some")
+    @Test("An unknown rack is rejected with the list of racks, or with how to define them")
     func missingRacks() throws {
         let large = try ShippedModels.read("six-processes", ["cluster.masters=50"])
         let unknown = #expect(throws: ModelError.self) {

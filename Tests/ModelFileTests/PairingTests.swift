@@ -16,7 +16,7 @@ struct PairingTests {
         #expect(ClusterShape(masters: 3, replicasPerMaster: 0).asCreatedByRedisCLI.attachments == nil)
     }
 
-    @Test("One replica more for each master comes after those there are")
+    @Test("Added replicas come after the existing ones")
     func grown() {
         let rotated = ClusterShape(masters: 3, replicasPerMaster: 1).asCreatedByRedisCLI.withAnotherReplica
         #expect(rotated.attachments == [2, 0, 1, 0, 1, 2] && rotated.nodes == 9 && rotated.replicasPerMaster == 2)
@@ -31,7 +31,7 @@ struct PairingTests {
         return try ModelReader.read(directory: model.path)
     }
 
-    @Test("Written numbers mean replicas in turn, none mean redis-cli's order; follows says otherwise")
+    @Test("Stated counts assign replicas round-robin, the default is redis-cli's order, and follows overrides both")
     func chosen() throws {
         let inTurn = try loaded("    masters: 3\n    replicasPerMaster: 1\n")
         #expect(inTurn.model.shape.pairing == [0, 1, 2])
@@ -45,7 +45,7 @@ struct PairingTests {
         #expect(!told.assumed.contains { $0.text.contains("follows redis-app") })
     }
 
-    @Test("Pairs that don't fit are refused", arguments: ["[0, 1]", "[0, 1, 3]"])
+    @Test("Invalid pairs are rejected", arguments: ["[0, 1]", "[0, 1, 3]"])
     func refused(follows: String) throws {
         let error = try #require(throws: ModelError.self) {
             try loaded("    masters: 3\n    replicasPerMaster: 1\n    follows: \(follows)\n")

@@ -82,7 +82,7 @@ struct PreStopTests {
     }
 
     @Test(
-        "Words about a failover are none",
+        "A hook that only mentions CLUSTER FAILOVER does not fail over",
         arguments: [
             "say() { echo \"$(date) $*\" >> /data/log; }\nsay \"a master would run CLUSTER FAILOVER now\"\nsleep 2",
             "# redis-cli -h x cluster failover\nsleep 2", "MESSAGE='redis-cli -h x cluster failover'\nsleep 2",
@@ -100,7 +100,7 @@ struct PreStopTests {
 
     /// Hooks as users write them.
     @Test(
-        "A master finds its replica and hands over",
+        "A hook that finds the master's replica fails over to it",
         arguments: [
             "role=$(redis-cli role | head -n 1)\nif [ \"$role\" = master ]; then\nme=$(redis-cli cluster myid)\n"
                 + "heir=$(redis-cli cluster nodes | awk -v me=\"$me\" '$4 == me { print $2; exit }')\n"
@@ -138,7 +138,7 @@ struct PreStopTests {
     private static let asking = ", --requirepass, $(PASS)"
 
     @Test(
-        "A client with the password is heard",
+        "A hook that passes the password fails over",
         arguments: [
             "export REDISCLI_AUTH=\"$PASS\"\nredis-cli -h x cluster failover",
             "redis-cli -a $PASS -h x cluster failover",
@@ -155,7 +155,7 @@ struct PreStopTests {
     }
 
     @Test(
-        "A client without the password does nothing",
+        "A hook without the password does nothing, and is reported",
         arguments: [
             "redis-cli -h x cluster failover", "REDISCLI_AUTH=$PASS\nredis-cli -h x cluster failover",
             "redis-cli -h x -a \"$NO_SUCH_VARIABLE\" cluster failover",

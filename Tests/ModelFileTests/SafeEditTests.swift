@@ -6,7 +6,7 @@ import ScratchModels
 import SystemModel
 import Testing
 
-@Suite("A patch keeps what was there")
+@Suite("A patch preserves existing content")
 struct SafeEditTests {
     private static let hook = FileChange([.preStop(HookScript(definition: ["first() { true; }"], function: "first"))])
     private static let probe = FileChange([

@@ -22,7 +22,7 @@ struct SeveralSetsTests {
     private static let leaders = ["redis-leader-0", "redis-leader-1", "redis-leader-2"]
     private static let followers = ["redis-follower-0", "redis-follower-1", "redis-follower-2"]
 
-    @Test("Labels tell the masters' set from the replicas'")
+    @Test("Labels distinguish the masters' StatefulSet from the replicas'")
     func roles() throws {
         let loaded = try ScratchModel(copyOf: "leaders-and-followers").read()
         #expect(try pods(loaded) == SeveralSetsTests.leaders + SeveralSetsTests.followers)
@@ -34,7 +34,7 @@ struct SeveralSetsTests {
         #expect(assumed.contains { $0.contains("redis-follower-0 follows redis-leader-0") })
     }
 
-    @Test("So do names")
+    @Test("Names distinguish the masters' StatefulSet from the replicas'")
     func names() throws {
         let model = try ScratchModel(copyOf: "leaders-and-followers")
         try model.replace(", role: follower", by: "", in: "kubernetes/redis.yaml")
@@ -44,7 +44,7 @@ struct SeveralSetsTests {
         #expect(loaded.assumed.contains { $0.text.contains("as redis-leader and redis-follower tell") })
     }
 
-    @Test("What an operator writes on the pods wins over what it began with")
+    @Test("An operator's role labels on the pods override the initial roles")
     func rolesOfPods() throws {
         let model = try ScratchModel(copyOf: "leaders-and-followers")
         let pods = (SeveralSetsTests.leaders + SeveralSetsTests.followers).map { name in
@@ -61,7 +61,7 @@ struct SeveralSetsTests {
         #expect(loaded.model.shape.pairing == [0, 1, 2])
     }
 
-    @Test("A set for each shard: its first pod is the master, and the others follow it")
+    @Test("With one StatefulSet per shard, the first pod is the master and the others are its replicas")
     func shards() throws {
         let model = try ScratchModel(copyOf: "three-shards")
         let loaded = try model.read()
@@ -94,7 +94,7 @@ struct SeveralSetsTests {
         return model
     }
 
-    @Test("A set for each server: labels number shards and servers")
+    @Test("With one StatefulSet per server, labels number the shards and servers")
     func numberedServers() throws {
         func labels(_ index: Int) -> String {
             ", valkey.io/cluster: cache, shard-index: '\(index % 3)', node-index: '\(index / 3)'"
@@ -113,7 +113,7 @@ struct SeveralSetsTests {
         #expect(later.model.shape.pairing == [1, 0, 2])
     }
 
-    @Test("Names alone number them too", arguments: ["redis-shard%-", "cache-%-"])
+    @Test("Names alone also number the shards and servers", arguments: ["redis-shard%-", "cache-%-"])
     func numberedNames(pattern: String) throws {
         let name = { (index: Int) in pattern.replacingOccurrences(of: "%", with: "\(index / 2)") + "\(index % 2)" }
         let loaded = try servers(name) { _ in "" }.read()
@@ -121,7 +121,7 @@ struct SeveralSetsTests {
         #expect(loaded.model.shape.pairing == [0, 1, 2])
     }
 
-    @Test("The environment has the last word")
+    @Test("environment.yaml overrides the inferred layout")
     func stated() throws {
         let model = try ScratchModel(copyOf: "three-shards")
         let header = "apiVersion: rehearse/v1\nkind: Environment\nmetadata: {name: x}\nspec:\n"
@@ -143,7 +143,7 @@ struct SeveralSetsTests {
         #expect(try model.errors().first?.contains("an empty list as statefulSet") == true)
     }
 
-    @Test("--set cluster.… scales the sets that it concerns")
+    @Test("--set cluster.… scales the affected StatefulSets")
     func resized() throws {
         let roles = try ScratchModel(copyOf: "leaders-and-followers")
         let larger = try roles.read(["cluster.masters=4", "cluster.replicas-per-master=2"])
@@ -156,7 +156,7 @@ struct SeveralSetsTests {
 
     /// Standalone servers have similar names too, and so do two separate clusters.
     @Test(
-        "What is no part of a cluster is not taken for one",
+        "Unrelated StatefulSets are not treated as part of the cluster",
         arguments: [
             ("cluster-enabled yes", "cluster-enabled no"), ("replicas: 2", "replicas: 6"),
         ])
@@ -168,7 +168,7 @@ struct SeveralSetsTests {
         #expect(error.contains(old.hasPrefix("replicas") ? "it is unclear which" : "not a Redis Cluster"), "\(error)")
     }
 
-    @Test("Labels and owners tie sets together, or keep them apart")
+    @Test("Labels and owners decide which StatefulSets form one cluster")
     func ties() throws {
         let model = try ScratchModel(copyOf: "three-shards")
         try model.replace("metadata: {name: redis-shard-1}", by: "metadata: {name: other}", in: "kubernetes/redis.yaml")
@@ -198,7 +198,7 @@ struct SeveralSetsTests {
         #expect(try model.read(["cluster-node-timeout=700"]).model.longestNodeTimeout == 700)
     }
 
-    @Test("Each set's pods are stopped in their own way")
+    @Test("Each StatefulSet's pods use their own termination settings")
     func stops() throws {
         let model = try ScratchModel(copyOf: "leaders-and-followers")
         let leader = "terminationGracePeriodSeconds: 40\n      containers:\n        - name: redis\n"
@@ -212,7 +212,7 @@ struct SeveralSetsTests {
         #expect(said.map(\.subject) == ["stopping a pod of redis-leader"])
     }
 
-    @Test("They can be restarted one after another")
+    @Test("StatefulSets can be restarted one after another")
     func restartInTurn() throws {
         let model = try ScratchModel(copyOf: "three-shards")
         try model.write(

@@ -89,7 +89,7 @@ struct UnhealthyDumpTests {
         #expect(problem(of: "pod/redis-3, redis-4, redis-5", loaded).hasPrefix("not in CLUSTER NODES"))
     }
 
-    @Test("Pairs that are written down and no longer true are pointed out")
+    @Test("Stated pairs that are out of date are reported")
     func staleFollows() throws {
         let model = try model()
         try model.write(Self.environment("cluster: {follows: [1, 2, 0]}"), to: "environment.yaml")
@@ -160,7 +160,7 @@ struct UnhealthyDumpTests {
     }
 
     @Test(
-        "A silent master leaves its shard one copy, and a failed one that was not replaced none",
+        "A silent master leaves its shard one copy, and a failed master that was not replaced leaves none",
         arguments: [("master,fail?", ["w3"]), ("master,fail", ["w1", "w2", "w3"])])
     func failedMaster(_ flags: String, workers: [String]) throws {
         let loaded = try model(Self.listing([1: flags])).read()
@@ -175,7 +175,7 @@ struct UnhealthyDumpTests {
         #expect("\(String(describing: error))".contains("(10.0.0.7:6379) owns slots, and no pod has its address"))
     }
 
-    @Test("Without pods too flags count, and a master without slots has no vote")
+    @Test("Flags also count without pods, and a master without slots has no vote")
     func listingAlone() throws {
         func read(_ listing: String) throws -> LoadedModel {
             let model = try ScratchModel()

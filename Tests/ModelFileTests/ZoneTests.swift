@@ -7,7 +7,7 @@ import Testing
 @testable import ModelFile
 
 /// The workers' zones and racks, as targets of faults and in the output of `check`.
-@Suite("Zones are targets and places")
+@Suite("Zones as targets and locations")
 struct ZoneTests {
     private static let zone = "topology.kubernetes.io/zone"
 
@@ -40,7 +40,7 @@ struct ZoneTests {
     }
 
     @Test(
-        "A zone, a rack, and any label of the nodes stand for all nodes that have it",
+        "A zone, a rack or any node label selects all nodes that have it",
         arguments: [
             ("crash: {zone: eu-1a}", ["w1", "w4"]), ("cut: {zone: eu-1b, for: 1min}", ["w2", "w5"]),
             ("drain: {rack: r1}", ["w4", "w5", "w6"]), ("kill: {zone: eu-1c}", ["w3", "w6"]),
@@ -61,7 +61,7 @@ struct ZoneTests {
         }
     }
 
-    @Test("Zones are the sides of a partition, with and without a word before the list")
+    @Test("Zones can be the sides of a partition, with or without the groups key")
     func partitions() throws {
         for step in ["partition: [{zone: eu-1a}, {zone: eu-1b}]", "partition: {groups: [zone/eu-1a, zone/eu-1b]}"] {
             let model = try model()
@@ -77,7 +77,7 @@ struct ZoneTests {
     }
 
     @Test(
-        "Who names a place that is not there is told those that are",
+        "An unknown location is rejected with the list of known ones",
         arguments: [
             ("crash: {zone: eu-1d}", "no zone eu-1d: the model has eu-1a, eu-1b, eu-1c; did you mean \"eu-1a\"?"),
             ("crash: {zone: b}", "no zone b: the model has eu-1a, eu-1b, eu-1c; did you mean \"eu-1b\"?"),
@@ -105,7 +105,7 @@ struct ZoneTests {
         #expect(bare.contains { $0.contains("the files don't say which zone a host is in") }, "\(bare)")
     }
 
-    @Test("A parameter may be a zone, with those there are as its choices")
+    @Test("A parameter can be a zone, with the existing zones as its choices")
     func parameter() throws {
         let model = try model()
         try scenario(
@@ -127,7 +127,7 @@ struct ZoneTests {
     }
 
     /// redis-4 replicates redis-0, and both are in zone a, on two workers.
-    @Test("Of a known placement the zone is named that takes a shard, and who should follow whom instead")
+    @Test("For a known placement, check names the zone that holds a whole shard, and how to reassign replicas")
     func shardInOneZone() throws {
         let problems = try problems(model(pods: [1, 2, 3, 5, 4, 6]))
         #expect(problems.map(\.object) == ["zone/eu-1a"])
@@ -139,7 +139,7 @@ struct ZoneTests {
                 == "let redis-4 follow redis-1 and redis-5 follow redis-0 instead (rehearse advise has the commands)")
     }
 
-    @Test("A zone with the majority of the masters is named too, with the failover that mends it")
+    @Test("A zone with the majority of the masters is named too, with the failover that fixes it")
     func majorityInOneZone() throws {
         let problems = try problems(model(pods: [1, 4, 3, 2, 5, 6]))
         #expect(problems.map(\.object) == ["zone/eu-1a"])
@@ -147,13 +147,13 @@ struct ZoneTests {
         #expect(problems.first?.advice.contains("CLUSTER FAILOVER") == true)
     }
 
-    @Test("Where nobody says where the pods are, zones come with a probability")
+    @Test("If the placement is unknown, zone findings have a probability")
     func chance() throws {
         let sentences = try problems(model()).map(\.sentence)
         #expect(sentences.contains { $0.hasPrefix("a master can share a zone with its only replica") }, "\(sentences)")
     }
 
-    @Test("One zone, a zone for each worker, and no labels say nothing about zones")
+    @Test("There are no zone findings with one zone, with one zone per worker, or without labels")
     func silent() throws {
         for zones in [["a", "a", "a"], ["a", "b", "c"], ["", "", ""]] {
             let findings = try model(zones: zones).read().findings

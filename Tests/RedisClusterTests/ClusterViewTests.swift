@@ -11,7 +11,7 @@ struct ClusterViewTests {
     }
 
     @Test(
-        "what the reference deployment showed is printed back unchanged",
+        "the reference deployment's output is printed back unchanged",
         arguments: [
             "reference-cluster-nodes.txt", "reference-nodes.conf",
         ])
@@ -25,7 +25,7 @@ struct ClusterViewTests {
         }
     }
 
-    @Test("the reference's lines mean what they say")
+    @Test("the reference's lines are parsed into the right fields")
     func meaning() throws {
         let before = try ClusterView(parsing: try Self.fixture("reference-cluster-nodes.txt"))
         let after = try ClusterView(parsing: try Self.fixture("reference-nodes.conf"))
@@ -43,7 +43,7 @@ struct ClusterViewTests {
     }
 
     @Test(
-        "the forms of other versions",
+        "the formats of other versions are parsed",
         arguments: [
             "07c37dfeb235213a872192d90877d0cd55635b91 127.0.0.1:30004 slave,fail? - 1426238317239 0 0 disconnected",
             "07c37dfeb235213a872192d90877d0cd55635b91 127.0.0.1:30004@31004,host-4 master - 0 1 4 connected 7 9-10",
@@ -72,7 +72,7 @@ struct ClusterViewTests {
     private static let good = "07c37dfeb235213a872192d90877d0cd55635b91 1.2.3.4:1@2 master - 0 1 4 connected"
 
     @Test(
-        "what is wrong is said with its place",
+        "errors are reported with their location",
         arguments: [
             ("07c3 1.2.3.4:1@2 master - 0 1 4 connected", "2:1: node id 07c3"),
             ("07c37dfeb235213a872192d90877d0cd55635b91 1.2.3.4:1@2 master", "2:54: a node's line"),
@@ -98,7 +98,7 @@ struct ClusterViewTests {
         #expect(error?.description.hasPrefix(expected) == true, "\(error?.description ?? "no error")")
     }
 
-    @Test("no damaged text crashes; what is read prints to what reads the same", arguments: 0..<8 as Range<UInt64>)
+    @Test("damaged text never crashes the parser, and parsed text round-trips", arguments: 0..<8 as Range<UInt64>)
     func damage(_ seed: UInt64) throws {
         var dice = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 0)
         let original = Array(try Self.fixture("reference-nodes.conf").utf8)
@@ -117,7 +117,7 @@ struct ClusterViewTests {
         }
     }
 
-    @Test("a hostile size is refused, not held")
+    @Test("oversized input is rejected")
     func bounds() {
         let long = Self.good + String(repeating: " 1", count: ClusterView.maximumLineBytes)
         let error = #expect(throws: ClusterViewError.self) { try ClusterView(parsing: long) }
@@ -129,7 +129,7 @@ struct ClusterViewTests {
         #expect(second?.what == .tooManyNodes)
     }
 
-    @Test("transitions tell what changed, and nothing else")
+    @Test("transitions list exactly the changes")
     func transitions() throws {
         let before = try ClusterView(parsing: try Self.fixture("reference-cluster-nodes.txt"))
         var after = try ClusterView(parsing: try Self.fixture("reference-nodes.conf"))

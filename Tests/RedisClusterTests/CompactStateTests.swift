@@ -3,10 +3,12 @@ import Testing
 
 @testable import RedisCluster
 
-@Suite("What a large cluster keeps in little room is what it was")
+@Suite("The compact state of a large cluster loses no information")
 struct CompactStateTests {
     /// Tests both sides of the moment at which the half-word millisecond counter wraps around.
-    @Test("Reports expire after their time, whoever makes them", arguments: [1000, (1 << 31) - 5000, 1 << 31])
+    @Test(
+        "Failure reports expire after their validity period, whichever node sent them",
+        arguments: [1000, (1 << 31) - 5000, 1 << 31])
     func reports(start: Milliseconds) {
         var reports = FailureReports()
         var (one, other): (Int16, Int16) = (-1, -1)
@@ -26,7 +28,7 @@ struct CompactStateTests {
         #expect(reports.add(&one, from: 2, at: start) && reports.count(&one, at: start, validity: 1) == 1)
     }
 
-    @Test("A message has room for all that have failed, and keeps it when others are made")
+    @Test("A message holds gossip about all failed nodes, and keeps it when other messages are allocated")
     func room() {
         var bus = ClusterBus(layout: .evenly(masters: 100), nodes: 200)
         func message() -> ClusterMessage {
@@ -53,7 +55,7 @@ struct CompactStateTests {
     }
 
     /// A pulse covers about 18 hours. Servers can be cut off for longer, clocks are set back, and entries are reused.
-    @Test("Who was heard when is known to the second, however long ago", arguments: 0..<4 as Range<UInt64>)
+    @Test("Pong times are kept to the second, however old they are", arguments: 0..<4 as Range<UInt64>)
     func pongs(seed: UInt64) {
         var dice = RandomStream(key: seed)
         var bus = ClusterBus(layout: .evenly(masters: 3), nodes: 6)
@@ -86,7 +88,7 @@ struct CompactStateTests {
         }
     }
 
-    @Test("A line that stands in many files is kept once, and each file reads its own")
+    @Test("A line shared by many nodes.conf files is stored once, and each file restores its own lines")
     func savedLines() {
         var bus = ClusterBus(layout: .evenly(masters: 3), nodes: 6)
         var dice = NodeDice(

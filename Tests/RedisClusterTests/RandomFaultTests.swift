@@ -18,7 +18,7 @@ struct RandomFaultTests {
         return cluster
     }
 
-    @Test("invariants hold under faults; healed, the cluster agrees", arguments: 0..<10 as Range<UInt64>)
+    @Test("invariants hold under faults, and the cluster converges after healing", arguments: 0..<10 as Range<UInt64>)
     func convergence(_ seed: UInt64) {
         let cluster = Self.cluster(seed)
         let invariants = ClusterInvariants(watching: cluster)
@@ -46,7 +46,7 @@ struct RandomFaultTests {
         #expect(invariants.violations.isEmpty, "seed \(seed): \(invariants.violations.prefix(3))")
     }
 
-    @Test("remembering quiet ticks changes nothing", arguments: 200..<204 as Range<UInt64>)
+    @Test("caching quiet ticks changes nothing", arguments: 200..<204 as Range<UInt64>)
     func quietTicks(_ seed: UInt64) {
         let remembering = Self.cluster(seed)
         let forgetting = Self.cluster(seed)

@@ -14,10 +14,10 @@ struct TranscriptTests {
 
     private static let rewrites = ProcessInfo.processInfo.environment["UPDATE_TRANSCRIPTS"] == "1"
 
-    @Test("there are transcripts")
+    @Test("the transcripts are found")
     func some() { #expect(Self.names.count >= 30) }
 
-    @Test("a transcript happens as written", arguments: names)
+    @Test("the protocol follows each transcript", arguments: names)
     func transcript(_ name: String) throws {
         let url = Self.folder.appendingPathComponent(name)
         var transcript = Transcript(try String(contentsOf: url, encoding: .utf8))

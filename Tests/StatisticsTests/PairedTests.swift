@@ -15,7 +15,7 @@ import Testing
         #expect((estimate.interval.high - 0.3404).magnitude < 5e-5, "\(estimate)")
     }
 
-    @Test("Pairs that all agree still leave doubt")
+    @Test("Pairs that all agree still give an interval of nonzero width")
     func agreement() throws {
         let yes = [Bool](repeating: true, count: 50)
         let pairs = try #require(PairedProportions(first: yes, second: yes))
@@ -34,7 +34,7 @@ import Testing
         return (first, second)
     }
 
-    @Test("The interval of a difference of medians holds the truth, and pairing makes it narrow")
+    @Test("The interval of a difference of medians covers the true value, and pairing narrows it")
     func quantiles() throws {
         var (held, width, loose) = (0, 0.0, 0.0)
         for seed in 1...60 {
@@ -50,14 +50,14 @@ import Testing
         #expect(width < 0.7 * loose, "\(width) beside \(loose)")
     }
 
-    @Test("Where the sample is too small for a quantile, its difference has no end either")
+    @Test("If the sample is too small for a quantile, the interval of the difference is unbounded too")
     func tooFew() throws {
         let (first, second) = sample(9, 30)
         let found = try #require(PairedQuantiles.difference(first: first, second: second, p: 0.99, seed: 1))
         #expect(found.interval.low == -.infinity && found.interval.high == .infinity)
     }
 
-    @Test("Endless beside finite is endlessly more; endless beside endless is nothing")
+    @Test("Infinite minus finite is infinite, and infinite minus infinite has no value")
     func endless() throws {
         let (finite, never) = ([Double](repeating: 1, count: 50), [Double](repeating: .infinity, count: 50))
         let found = try #require(PairedQuantiles.difference(first: finite, second: never, p: 0.5, seed: 1))

@@ -14,7 +14,7 @@ import Testing
 @testable import Commands
 
 /// Draws a true cluster, prints its files, drops some of them, and reads the rest with the real readers.
-@Suite("Less evidence never passes what the true cluster fails")
+@Suite("With less evidence, a cluster that truly fails never passes")
 struct EvidencePropertyTests {
     private static func read(_ cluster: TrueCluster, _ evidence: Evidences) throws -> LoadedModel? {
         let scratch = try ScratchModel()

@@ -3,7 +3,7 @@ import ScratchModels
 import Survival
 import Testing
 
-@Suite("Trouble that the files show is not taken for health")
+@Suite("A cluster with visible problems is not treated as healthy")
 struct HiddenTroubleTests {
     private static let usual: Evidences = Evidences.all.subtracting(.reports)
 
