@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("rehearse advise: the answer is what was simulated")
+@Suite("rehearse advise reports simulated results")
 struct AdviseTests {
     private func advise(_ arguments: String...) throws -> String {
         let result = try Tool.run(["advise"] + arguments + ["--quiet"])
@@ -10,7 +10,7 @@ struct AdviseTests {
     }
 
     /// 36 placements are equally likely, and in two thirds of them some shard is on one worker.
-    @Test("Where the scheduler decides, the answer is over all placements")
+    @Test("If the scheduler places the pods, the result covers all placements")
     func placements() throws {
         let text = try advise("models/incidents/operator-pods", "--replications", "2")
         #expect(text.contains("The loss of some machine is fatal in 66.7 % of the placements"))
@@ -22,7 +22,7 @@ struct AdviseTests {
         )
     }
 
-    @Test("A master that wants a replica refuses writes once it is gone: the answer says so, and what to do")
+    @Test("Writes that min-replicas-to-write refuses after a replica's loss are reported with a fix")
     func minReplicas() throws {
         let text = try advise("models/two-hosts", "--set", "min-replicas-to-write=1", "--replications", "10")
         #expect(text.contains("if b dies a master refuses writes"))
@@ -30,7 +30,7 @@ struct AdviseTests {
         #expect(text.contains("min-replicas-to-write 0 instead of 1: it helps"))
     }
 
-    @Test("A verdict that hinges on guesses says so")
+    @Test("A verdict that depends on estimates says so")
     func guesses() throws {
         let text = try advise("models/two-hosts", "--replications", "20", "--set", "cluster-node-timeout=1000")
         #expect(
@@ -71,7 +71,7 @@ struct AdviseTests {
                 spec: {containers: [{name: redis, image: "redis:7.0", args: [--cluster-enabled, "yes"]}]}
             """
 
-    @Test("First replicas are promised only where their pods land apart from their masters, and the script finds them")
+    @Test("First replicas are advised only if they land apart from their masters, and the script finds them")
     func firstReplicas() throws {
         let scratch = try Scratch()
         let file = try scratch.write("cluster.yaml", Self.alone)
@@ -87,7 +87,7 @@ struct AdviseTests {
         #expect(patch.contains("replicas: 6") && !script.contains("set the same replicas"))
     }
 
-    @Test("Pods that were never added to the cluster are no replicas, and the advice is to add them")
+    @Test("Pods that never joined the cluster don't count as replicas, and the advice is to add them")
     func neverAdded() throws {
         let scratch = try Scratch()
         let grown = (3..<6).map { number in
@@ -164,7 +164,7 @@ struct AdviseTests {
     }
 
     @Test(
-        "A new pod follows its own set's master: its affinity, or else a cordon, keeps it away",
+        "A new pod replicates its StatefulSet's master, and affinity or a cordon keeps the two apart",
         arguments: [true, false])
     func replicasOfOwnSet(hasAffinity: Bool) throws {
         let grown = try firstReplicasOfSets(hasAffinity: hasAffinity)

@@ -22,7 +22,7 @@ struct AvailabilityCommandTests {
         path.split(separator: ".").reduce(answer as Any?) { ($0 as? [String: Any])?[String($1)] }
     }
 
-    @Test("The exposure leads, and every figure has its range, with any number of threads")
+    @Test("Exposure comes first, and every figure has a range, with any number of threads")
     func answer() throws {
         let result = try Self.ask(Self.safe, ["--slo", "99,95 %", "-o", "json", "--jobs", "1"])
         let answer = try result.object()
@@ -50,14 +50,14 @@ struct AvailabilityCommandTests {
         #expect(try Self.ask(Self.safe, Self.rates(rates) + ["--fail-on", "availability:\(target)"]).status == status)
     }
 
-    @Test("A target that the high default rates miss is undecided, and so is one without the roles")
+    @Test("A target is undecided if the high default rates miss it, or if the roles are unknown")
     func undecided() throws {
         let byRates = try Self.ask(Self.safe, ["--fail-on", "availability:99.95%"])
         #expect(byRates.status == 3 && byRates.output.contains("zoneFailure"))
         #expect(try Self.ask([ClusterDump().text], ["--fail-on", "availability:90%"]).status == 3)
     }
 
-    @Test("A cluster that is down now has no year, and fails the gate")
+    @Test("A cluster that is down now gets no yearly forecast, and fails the gate")
     func downAlready() throws {
         let roles = ClusterDump.roles().replacing(
             "master - 0 1 1 connected 0-", with: "master,fail - 0 1 1 disconnected 0-")

@@ -7,7 +7,7 @@ import Testing
 struct CapacityCommandTests {
     static let command = ["capacity", "models/two-nodes-six-pods", "--replications", "2"]
 
-    @Test("The page begins with the verdict; the JSON says the same, twice in the same bytes")
+    @Test("The output begins with the verdict, and the JSON agrees and is reproducible")
     func reference() throws {
         let page = try Tool.run(Self.command)
         #expect(page.status == 0, "\(page.errors)")
@@ -43,7 +43,7 @@ struct CapacityCommandTests {
         #expect(page.output.contains("\n| --- | ---: |"))
     }
 
-    @Test("Bare processes are no pods, and hosts no workers", arguments: ["table", "wide"])
+    @Test("Without Kubernetes the output mentions neither pods nor workers", arguments: ["table", "wide"])
     func processes(format: String) throws {
         let demand = "models/two-nodes-six-pods/demand.yaml"
         let page = try Tool.run(
@@ -53,7 +53,7 @@ struct CapacityCommandTests {
         #expect(!words.contains { ["pod", "pods", "worker", "workers"].contains($0) })
     }
 
-    @Test("Without Node objects and requests nobody knows what the workers have")
+    @Test("Without Node objects and requests, the workers' resources are unknown")
     func unknownWorkers() throws {
         let manifest = """
             kind: StatefulSet
@@ -75,7 +75,7 @@ struct CapacityCommandTests {
         #expect(!page.output.contains("cores of worker"))
     }
 
-    @Test("What does not fit has a status of its own")
+    @Test("A workload that does not fit has its own exit status")
     func tooSmall() throws {
         let page = try Tool.run(Self.command + ["--set", "maxmemory=3mb", "--set", "demand.keys=1M"])
         #expect(page.status == 2)
@@ -83,7 +83,7 @@ struct CapacityCommandTests {
         #expect(!page.errors.contains("changes nothing"))
     }
 
-    @Test("The headline and --fail-on full answer for the time that was asked")
+    @Test("The headline and --fail-on full cover the requested period")
     func horizon() throws {
         let command = Self.command + ["--set", "maxmemory=48mb", "--fail-on", "full", "--in"]
         let soon = try Tool.run(command + ["1month"])
@@ -107,7 +107,7 @@ struct CapacityCommandTests {
         #expect(full.status == 3 && full.output.contains("memory limit"), "\(full)")
     }
 
-    @Test("The screen and the patch have the same sizes, and they last")
+    @Test("The output and the patch have the same sizes, which last for the whole period")
     func patch() throws {
         let scratch = try Scratch()
         let folder = scratch.url.appending(path: "fix").path
@@ -132,7 +132,7 @@ struct CapacityCommandTests {
         }
     }
 
-    @Test("Without a demand, and with a wrong one, it says what to do")
+    @Test("A missing or invalid workload is reported with advice")
     func wrong() throws {
         let missing = try Tool.run("capacity", "models/six-processes")
         #expect(missing.status == 1)
@@ -147,7 +147,7 @@ struct CapacityCommandTests {
         #expect(nobody.errors.contains("no server answers"))
     }
 
-    @Test("Whether it fits on hosts of which nothing is said is not known; what they have is said in environment.yaml")
+    @Test("The fit is unknown until environment.yaml states the hosts' resources")
     func hosts() throws {
         let scratch = try Scratch()
         let demand = Tool.package.appending(path: "\(Tool.twoNodes)/demand.yaml")

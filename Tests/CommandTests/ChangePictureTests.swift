@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-@Suite("rehearse run draws what its best change comes to")
+@Suite("rehearse run draws the effect of its best change")
 struct ChangePictureTests {
-    @Test("The same case with a hook, in JSON and on the page")
+    @Test("The same run with a preStop hook appears in the JSON and on the page")
     func picture() throws {
         let scratch = try Scratch()
         let page = scratch.url.appending(path: "page.html")

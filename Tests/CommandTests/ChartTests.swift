@@ -20,7 +20,7 @@ struct ChartTests {
         return try Tool.shell("chmod +x bin/helm; PATH=$PWD/bin:$PATH; \(line)", in: scratch.url)
     }
 
-    @Test("Helm runs once, results are the same each time, and their command has the options")
+    @Test("Helm runs once, results are reproducible, and the recorded command includes the chart options")
     func repeatable() throws {
         let scratch = try Scratch()
         let line = "\"$REHEARSE\" run --chart chart -f v.yaml -n shop kill-master --replications 2 -o json"

@@ -29,7 +29,7 @@ struct CompareTests {
 
     /// Only `record` calls kubectl. Pod names come from the manifests, or are looked up by address.
     @Test(
-        "Whoever runs in a pod is hit there",
+        "For a server in a pod, the suggested command targets that pod",
         arguments: [
             ("delete: {pod: redis-app-1}", ["kubectl delete pod redis-app-1\n"]),
             (
@@ -55,7 +55,7 @@ struct CompareTests {
         #expect(!result.output.contains("INFO server"))
     }
 
-    @Test("The command for a process ends that process")
+    @Test("The suggested command for a server ends that server's process")
     func process() throws {
         let result = try compare(
             Tool.sixProcesses, step: "kill: {role: master}",
@@ -85,7 +85,7 @@ struct CompareTests {
             result.output.contains("caught 2\nended 130\n") && !result.output.contains("r.jsonl"), "\(result.output)")
     }
 
-    @Test("It ends when its recording can't be written any more")
+    @Test("The command ends if its recording can no longer be written")
     func fullDisk() throws {
         let result = try compare(
             Tool.sixProcesses, step: "kill: {role: master}",

@@ -42,7 +42,7 @@ struct DesignCommandTests {
         #expect(run.status == 2 && run.output.hasPrefix("No design on the menu meets lose-zone."), "\(run)")
     }
 
-    @Test("A goal that can't be met is named, and nothing is written")
+    @Test("An unreachable goal is reported, and nothing is written")
     func unmet() throws {
         let scratch = try Scratch()
         let run = try Tool.shell("\(Self.capacity) --goal drain,lose-worker:1s --patch new", in: scratch.url)

@@ -2,11 +2,11 @@ import Foundation
 import Testing
 
 @Suite(
-    "The users that help recommends are enough, and servers take them",
+    "The ACLs that the help recommends are valid and sufficient",
     .enabled(if: LoneServer.canRun, LoneServer.advice))
 struct DocumentedUserTests {
     @Test(
-        "Nothing is refused",
+        "No command is denied",
         arguments: [
             ("capacity", "capacity \"$MODEL\" --replications 2 --from $HOST"), ("import", "import $HOST -o mine"),
         ])

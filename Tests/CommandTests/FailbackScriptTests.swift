@@ -32,7 +32,7 @@ struct FailbackScriptTests {
         until run FAILBACK_DRY_RUN=true | grep -q '^dry run'; do sleep 0.3; done
         """#
 
-    @Test("It waits while it is unsure, and then spreads the masters")
+    @Test("The script waits while the state is uncertain, and then spreads the masters")
     func failback() throws {
         let result = try Tool.shell(
             Self.cluster + "\n" + #"""

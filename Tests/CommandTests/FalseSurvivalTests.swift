@@ -1,11 +1,11 @@
 import Foundation
 import Testing
 
-@Suite("No answer says survived where that is not so")
+@Suite("No command falsely reports survival")
 struct FalseSurvivalTests {
     private static func few(_ count: Int) -> [String] { ["--replications", "\(count)", "--quiet"] }
 
-    @Test("The worker that is lost unasked holds pods, also where the scheduler places them")
+    @Test("The worker that is lost by default has pods, even if the scheduler places them")
     func defaultWorker() throws {
         let manifests = "Tests/FixedModels/two-nodes-six-pods/kubernetes"
         let answer = try Tool.run(["run", manifests, "lose-worker", "-o", "json"] + Self.few(8)).object()
@@ -25,7 +25,7 @@ struct FalseSurvivalTests {
         #expect(!text.contains("writes come back by themselves") && !text.contains("survives all"))
     }
 
-    @Test("Without CLUSTER NODES nothing is OK, and a failure is still one")
+    @Test("Without CLUSTER NODES no event is OK, but failures are still reported")
     func assumedRoles() throws {
         let scratch = try Scratch()
         let dump = try scratch.write("dump.yaml", ClusterDump(workers: 6).text)
@@ -56,7 +56,7 @@ struct FalseSurvivalTests {
         #expect(answer?.hasPrefix("Right now, no replica can take over from ") == true)
     }
 
-    @Test("A cluster that is down already is said to be, and no host is blamed for it")
+    @Test("A cluster that is already down is reported as down, and no host is blamed")
     func downAlready() throws {
         let scratch = try Scratch()
         let listing = ClusterDump.roles().replacing(
@@ -95,7 +95,7 @@ struct FalseSurvivalTests {
         #expect((first["dangerous"] as? [String])?.count == 1 && first["verdict"] as? String == "helps")
     }
 
-    @Test("A master that does not answer leads every answer, and fails a gate")
+    @Test("An unresponsive master is reported first by every command, and fails a gate")
     func silentMaster() throws {
         let scratch = try Scratch()
         let nodes = try scratch.write("nodes.txt", Self.failingOver)
@@ -114,7 +114,7 @@ struct FalseSurvivalTests {
         #expect(Int(result.status) == status && !result.output.contains("does not apply"), "\(result.output)")
     }
 
-    @Test("A rolling restart has one length, and its stages are a master's")
+    @Test("run and maintenance agree on a rolling restart's duration, and its milestones are a master's")
     func rollingRestart() throws {
         let run = try Tool.run(["run", Tool.twoNodes, "rolling-restart", "-o", "json"] + Self.few(4)).object()
         let works = try Tool.run(["maintenance", Tool.twoNodes, "-o", "json"] + Self.few(4)).object()["works"]

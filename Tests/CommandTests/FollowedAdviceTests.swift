@@ -76,7 +76,7 @@ struct FollowedAdviceTests {
         #expect(result.output == "master\n", "\(result.errors)")
     }
 
-    @Test("Only what a release knows is advised", arguments: [("v1.20.4", false), ("v1.31.4", true)])
+    @Test("Only features that the release supports are advised", arguments: [("v1.20.4", false), ("v1.31.4", true)])
     func release(kubelet: String, isNew: Bool) throws {
         let scratch = try Scratch()
         let paths = try files(ClusterDump(kubelet: kubelet), in: scratch)
@@ -85,7 +85,7 @@ struct FollowedAdviceTests {
         #expect(lines.contains("apiVersion: policy/\(isNew ? "v1" : "v1beta1")"), "\(lines)")
     }
 
-    @Test("A later step is shown as it is after the earlier ones")
+    @Test("A later step is shown with the earlier steps applied")
     func steps() throws {
         // PinnedAnswerTests checks that advise prints this.
         let answer = try Tool.shell("cat Tests/CommandTests/Answers/advise.json").object()

@@ -20,7 +20,7 @@ struct ImportTests {
         """
 
     @Test(
-        "Wrong command lines are refused, and say why",
+        "Invalid command lines are rejected with a reason",
         arguments: [
             (["127.0.0.1:1"], "Missing expected argument '--output"),
             (["-o", "x"], "host:port"),
@@ -34,7 +34,7 @@ struct ImportTests {
         #expect(result.errors.contains(words), "\(result.errors)")
     }
 
-    @Test("Nobody answers: 69, and no directory; one that is in the way: 1, before anybody is asked")
+    @Test("No answer exits with 69 and writes nothing, and a nonempty directory exits with 1 before connecting")
     func nothing() throws {
         let scratch = try Scratch()
         let mine = scratch.url.appending(path: "mine").path
@@ -47,7 +47,7 @@ struct ImportTests {
     }
 
     @Test(
-        "A cluster with a password becomes a model that every command takes, without the password",
+        "A cluster with a password becomes a model that every command accepts and that omits the password",
         .enabled(if: LoneServer.canRun, LoneServer.advice))
     func cluster() throws {
         let result = try LoneServer.shell(
@@ -78,7 +78,7 @@ struct ImportTests {
     }
 
     @Test(
-        "What the user may not ask is said, and the rest is told by INFO; pods' workers are the hosts",
+        "Denied commands are reported, INFO fills the gaps, and the pods' workers become the hosts",
         .enabled(if: LoneServer.canRun, LoneServer.advice))
     func limited() throws {
         let result = try LoneServer.shell(
@@ -113,7 +113,7 @@ struct ImportTests {
         #expect(result.output.contains(":6380: repl-timeout is 77, not 60"))
     }
 
-    @Test("A server that is no cluster is none to rehearse", .enabled(if: LoneServer.canRun, LoneServer.advice))
+    @Test("A server without cluster mode is rejected", .enabled(if: LoneServer.canRun, LoneServer.advice))
     func noCluster() throws {
         let result = try LoneServer.shell(#""$REHEARSE" import $HOST -o mine --watch 1s; echo "$?"; ls -a"#)
         #expect(result.errors.contains("no master owns slots"), "\(result.errors)")

@@ -118,7 +118,7 @@ struct KubectlRoleTests {
         #expect(unasked.output.contains("has no fixed tag") && !unasked.output.contains("-rc"), "\(unasked.output)")
     }
 
-    @Test("An image that only has valkey-cli is asked with that")
+    @Test("valkey-cli is used if the image has no redis-cli")
     func valkeyClient() throws {
         let scratch = try Scratch()
         defer { withExtendedLifetime(scratch) {} }
@@ -143,7 +143,7 @@ struct KubectlRoleTests {
         #expect(!result.output.isEmpty && !result.output.contains("Roles are assumed"), "\(result.errors)")
     }
 
-    @Test("What CLUSTER NODES says counts")
+    @Test("The roles come from CLUSTER NODES")
     func asked() throws {
         let result = try ask("advise -n prod --replications 2 --quiet", answer: Self.nodes)
         #expect(result.status == 0, "\(result.errors)")
@@ -151,7 +151,7 @@ struct KubectlRoleTests {
         #expect(!result.output.contains("Roles are assumed"))
     }
 
-    @Test("A real server's answers count, without its password", .enabled(if: LoneServer.canRun, LoneServer.advice))
+    @Test("A real server's answers are used, without its password", .enabled(if: LoneServer.canRun, LoneServer.advice))
     func realServer() throws {
         let login = "env: [{name: REDISCLI_AUTH, valueFrom: {secretKeyRef: {name: a, key: b}}}], args:"
         let set = Self.objects.replacing("replicas: 6", with: "replicas: 1").replacing("args:", with: login)
@@ -179,7 +179,7 @@ struct KubectlRoleTests {
         #expect(answer.output.contains("cluster-node-timeout 4321") && answer.output.hasSuffix("\n0\n"))
     }
 
-    @Test("Who is not to ask, or gets no answer, is told that roles are assumed")
+    @Test("With --no-exec, or without an answer, the output says that roles are assumed")
     func refused() throws {
         let left = try ask("check -n prod --no-exec", answer: Self.nodes)
         #expect(left.output.hasPrefix("Roles are assumed"), "\(left.output.prefix(300))")

@@ -29,7 +29,7 @@ struct KubectlTests {
             """)
     }
 
-    @Test("It reads the objects of a namespace, and asks")
+    @Test("The plugin reads a namespace's objects and runs the command on them")
     func run() throws {
         let result = try ask("kubectl rehearse run -n prod delete-master --replications 20 --quiet")
         #expect(result.status == 0, "\(result.errors)")
@@ -37,7 +37,7 @@ struct KubectlTests {
         #expect(result.errors.contains("going on with what may be read"), "\(result.errors)")
     }
 
-    @Test("Words that are none of a model's questions are refused, and nobody is asked")
+    @Test("Commands that take no model are rejected before anything is queried")
     func refused() throws {
         let result = try ask("kubectl rehearse record -n prod")
         #expect(result.status == 64 && result.errors.contains("\"record\" asks no model"), "\(result.errors)")

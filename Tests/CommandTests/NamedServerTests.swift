@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 @Suite(
-    "Servers whose certificates are for names", .enabled(if: LoneServer.canRun, LoneServer.advice),
+    "Servers whose certificates are issued for host names", .enabled(if: LoneServer.canRun, LoneServer.advice),
     .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/openssl"), "NO OPENSSL: install openssl"))
 struct NamedServerTests {
     /// Two masters at `$NET.1` and `$NET.2` that accept only TLS and announce the names in their certificates.
@@ -30,7 +30,7 @@ struct NamedServerTests {
 
         """
 
-    @Test("One name is enough: the others are those that the nodes announce")
+    @Test("One host name is enough, because the nodes announce the others")
     func names() throws {
         let result = try Tool.shell(
             Self.pair + """

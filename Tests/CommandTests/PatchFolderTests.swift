@@ -175,7 +175,7 @@ struct PatchFolderTests {
         }
     }
 
-    @Test("diff lays a patch over the old side, with its new workers")
+    @Test("diff applies a patch to the old side, including its new workers")
     func difference() throws {
         let result = try run(
             """

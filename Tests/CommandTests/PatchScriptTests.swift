@@ -13,7 +13,7 @@ struct PatchScriptTests {
         }.joined()
     }
 
-    @Test("For bare hosts it names the hosts, asks for addresses, and has no kubectl")
+    @Test("For bare hosts the script names the hosts, looks up addresses, and does not use kubectl")
     func bareHosts() throws {
         let scratch = try Scratch()
         try scratch.write("nodes.txt", Self.listing(of: 3))
@@ -28,7 +28,7 @@ struct PatchScriptTests {
         #expect(result.output.contains("MANUAL STEP: start a new, empty server (process 3) on host 192.0.2.2"))
     }
 
-    @Test("It stops at NOAUTH and at ERR", .enabled(if: LoneServer.canRun))
+    @Test("The script stops at NOAUTH and at ERR", .enabled(if: LoneServer.canRun))
     func stops() throws {
         let result = try LoneServer.shell(
             """
@@ -48,7 +48,7 @@ struct PatchScriptTests {
         #expect(result.output.contains("ERR Unknown node") && !result.output.contains("went on"))
     }
 
-    @Test("New workers and roles show when the patch is laid over the input")
+    @Test("New workers and roles appear when the patch is applied to the input")
     func outcome() throws {
         let scratch = try Scratch()
         try scratch.write("dump.yaml", ClusterDump(workers: 2).text)

@@ -4,7 +4,7 @@ import Testing
 /// Pins the exact output of commands on the shipped models, so that the effects of a code change are visible.
 ///
 /// `make answers` regenerates the files, and git shows what has changed.
-@Suite("Answers stay as they are")
+@Suite("Results match the pinned files")
 struct PinnedAnswerTests {
     static let directory = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Answers")
 
@@ -72,7 +72,7 @@ struct PinnedAnswerTests {
         try hold(try printed(as: "csv"), against: "\(command.name).csv")
     }
 
-    @Test("What is asked of a pod that waits, of pods whose roles nobody knows, and of recordings")
+    @Test("Results for a pending pod, for pods with unknown roles and for recordings are unchanged")
     func files() throws {
         let scratch = try Scratch()
         try scratch.write("pod.yaml", PlaceTests.objects.replacing("CPU", with: "1"))

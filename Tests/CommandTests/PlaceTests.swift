@@ -3,7 +3,7 @@ import Testing
 
 @Suite("rehearse place")
 struct PlaceTests {
-    @Test("The reference placement is one of eight, exactly")
+    @Test("The reference placement has a probability of exactly 1/8")
     func reference() throws {
         let json = try Tool.run("place", Tool.twoNodes, "-o", "json").object()
         #expect(json["exact"] as? Bool == true)
@@ -24,7 +24,7 @@ struct PlaceTests {
         #expect((json["pods"] as? [String])?.last == "redis-follower-2")
     }
 
-    @Test("Trials agree with the walk, and carry an interval")
+    @Test("Trials match the exact enumeration, and have a confidence interval")
     func trials() throws {
         let json = try Tool.run("place", Tool.twoNodes, "--trials", "300", "--seed", "5", "-o", "json").object()
         #expect(json["exact"] as? Bool == false)
@@ -80,7 +80,7 @@ struct PlaceTests {
         #expect(scores == [37, 75])
     }
 
-    @Test("The nodes' kubelet tells which scheduler it is, and the answer says so")
+    @Test("The kubelet version selects the scheduler, and the output names it")
     func release() throws {
         for (version, rules) in [("v1.31.2", "current"), ("v1.17.4", "1.17")] {
             let objects = PlaceTests.objects.replacing("CPU", with: "1").replacing(
@@ -97,7 +97,7 @@ struct PlaceTests {
         }
     }
 
-    @Test("A spread that v1.17 ignores is said to be ignored")
+    @Test("A spread constraint that v1.17 ignores is reported as ignored")
     func ignoredSpread() throws {
         let spread =
             "topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, "

@@ -80,7 +80,7 @@ struct PullRequestTests {
     }
 
     @Test(
-        "Another number of pods keeps the three masters",
+        "Changing the number of pods keeps the three masters",
         arguments: [
             (7, 0, "3 masters with 4 replicas in all"), (5, 0, "3 masters with 2 replicas in all"),
             (2, 1, "its slots and their keys would be lost"),
@@ -176,7 +176,7 @@ struct PullRequestTests {
 
     // MARK: Other gates
 
-    @Test("check fails from a severity on", arguments: [("problem", 0), ("warning", 2)])
+    @Test("check fails at or above a given severity", arguments: [("problem", 0), ("warning", 2)])
     func checkGate(severity: String, status: Int) throws {
         let pr = Self.main.replacing("maxUnavailable: 1", with: "maxUnavailable: 3")
         let result = try run("check dump.yaml nodes.txt pr.yaml --fail-on \(severity) -o junit", pr: pr)

@@ -4,7 +4,7 @@ import Testing
 @Suite("rehearse record")
 struct RecordTests {
     @Test(
-        "Wrong command lines are refused, and say why",
+        "Invalid command lines are rejected with a reason",
         arguments: [
             (["127.0.0.1:1", "-o", "x", "--interval", "4ms"], "--interval 4ms is not from 5ms to 60s"),
             (["127.0.0.1:1", "-o", "x", "--append", "--force"], "--append and --force exclude each other"),
@@ -21,7 +21,7 @@ struct RecordTests {
         #expect(result.errors.contains(words), "\(result.errors)")
     }
 
-    @Test("Nobody answers: 69, and no file; a password that can't be read: 1")
+    @Test("No answer exits with 69 and writes no file, and an unreadable password exits with 1")
     func nobody() throws {
         let scratch = try Scratch()
         let file = scratch.url.appending(path: "r.jsonl").path
@@ -33,7 +33,7 @@ struct RecordTests {
     }
 
     @Test(
-        "Records until interrupted, takes notes from its input, sums up, and overwrites nothing",
+        "Records until interrupted, reads notes from standard input, prints a summary, and overwrites nothing",
         .enabled(if: LoneServer.canRun, LoneServer.advice))
     func session() throws {
         let result = try LoneServer.shell(
@@ -59,7 +59,7 @@ struct RecordTests {
     }
 
     @Test(
-        "Notes that come by a pipe keep their order", .enabled(if: LoneServer.canRun, LoneServer.advice))
+        "Piped notes keep their order", .enabled(if: LoneServer.canRun, LoneServer.advice))
     func order() throws {
         let result = try LoneServer.shell(
             """
@@ -73,7 +73,7 @@ struct RecordTests {
     }
 
     @Test(
-        "What was recorded when it is killed -9 is a recording",
+        "The recording is still valid after kill -9",
         .enabled(if: LoneServer.canRun, LoneServer.advice))
     func killed() throws {
         let result = try LoneServer.shell(
@@ -108,7 +108,7 @@ struct RecordTests {
     }
 
     @Test(
-        "The live view is for terminals: on one it shows the node, elsewhere nothing",
+        "The live view appears only on a terminal",
         .enabled(if: LoneServer.canRun, LoneServer.advice))
     func watching() throws {
         let result = try LoneServer.shell(
@@ -122,7 +122,9 @@ struct RecordTests {
         #expect(lines.first == "0" && lines.count == 2 && lines[1] != "0", "\(result.output) \(result.errors)")
     }
 
-    @Test("What is watched can't control the terminal", .enabled(if: LoneServer.canRun, LoneServer.advice))
+    @Test(
+        "The live view does not pass escape sequences to the terminal",
+        .enabled(if: LoneServer.canRun, LoneServer.advice))
     func escapes() throws {
         let result = try LoneServer.shell(
             """

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("rehearse replay")
 struct ReplayCommandTests {
-    @Test("What is wrong with a recording stands on a line of its own, not behind the progress bar")
+    @Test("A recording's error is printed on its own line, not after the progress bar")
     func progress() throws {
         let scratch = try Scratch()
         let result = try Tool.shell(
@@ -17,7 +17,7 @@ struct ReplayCommandTests {
         #expect(result.output.contains("\r\u{1b}[Kall/b.jsonl:1:1: "), "\(result.output)")
     }
 
-    @Test("A recording that begins while a master is down is too little data; a file that is none is wrong")
+    @Test("A recording that begins with a master down is too little data, and an invalid file is an error")
     func late() throws {
         let scratch = try Scratch()
         let result = try Tool.shell(
@@ -32,7 +32,7 @@ struct ReplayCommandTests {
         #expect(result.output == "3\n1\n", "\(result.output) \(result.errors)")
     }
 
-    @Test("Shipped trials agree: what a fault takes from a replica it had before")
+    @Test("The shipped trials match the forecast, including their promotions")
     func shipped() throws {
         let scratch = try Scratch()
         let result = try Tool.shell(
@@ -46,7 +46,7 @@ struct ReplayCommandTests {
         #expect(promoted["reached"] as? Int == 9 && (promoted["expected"] as? Double ?? 0) > 8.5, "\(promoted)")
     }
 
-    @Test("A single recording can be played: who died, what clients heard, and who took over")
+    @Test("A single recording's story shows the failed server, the clients' replies and the new master")
     func story() throws {
         let scratch = try Scratch()
         let recording = try Tool.shell(

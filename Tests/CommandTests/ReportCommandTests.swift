@@ -6,7 +6,7 @@ import Testing
 struct ReportCommandTests {
     private static let forecast = ["run", Tool.sixProcesses, "--scenario", "kill-master", "--replications", "4"]
 
-    @Test("A report with the run is the report of its result", arguments: ["html", "md"])
+    @Test("A report written during a run equals the report of its saved result", arguments: ["html", "md"])
     func same(form: String) throws {
         let scratch = try Scratch()
         let direct = scratch.url.appending(path: "direct.\(form)").path
@@ -28,7 +28,7 @@ struct ReportCommandTests {
     }
 
     @Test(
-        "Whatever answers writes its report too",
+        "--report writes the same page as the command's saved result gives",
         arguments: [
             "check models/six-processes", "scenarios models/six-processes", "place models/two-nodes-six-pods",
             "timeline models/six-processes --scenario kill-master", "losses models/two-hosts --replications 1",
@@ -45,7 +45,7 @@ struct ReportCommandTests {
     /// The pinned output of commands on the shipped models, also with `-o markdown`. Commands whose tables are shorter
     /// there are left out.
     @Test(
-        "A result that is read from a file draws the page of the command that made it",
+        "A result read from a file gives the same page as the command that produced it",
         arguments: [
             "maintenance", "restart", "losses", "tradeoff", "advise", "place", "sweep", "run-pod",
             "run-restart", "rare", "scenarios", "check",
@@ -75,7 +75,7 @@ struct ReportCommandTests {
         #expect(inputs["digest"] as? String == expected.trimmingCharacters(in: .newlines))
     }
 
-    @Test("Guesses come first, and each is halved and doubled")
+    @Test("Estimates are listed first, and each is halved and doubled")
     func sensitivity() throws {
         let json = try Tool.Result(status: 0, output: SavedResult(pinned: "run-guesses").json, errors: "").object()
         let kinds = try #require(json["assumptions"] as? [[String: String]]).compactMap { $0["kind"] }
@@ -92,7 +92,7 @@ struct ReportCommandTests {
         #expect(reaches == reaches.sorted(by: >))
     }
 
-    @Test("What can't be reported is refused with its reason")
+    @Test("Input that can't be reported is rejected with a reason")
     func refusals() throws {
         let scratch = try Scratch()
         let result = try scratch.write("result.json", "{\n \"format\": \"rehearse.run/v1\",}\n")
@@ -123,7 +123,7 @@ struct ReportCommandTests {
         #expect(!FileManager.default.fileExists(atPath: page))
     }
 
-    @Test("Results come by standard input, and the answer by standard output")
+    @Test("report reads results from standard input and writes to standard output")
     func streams() throws {
         let line =
             "\"$REHEARSE\" \(ReportCommandTests.forecast.joined(separator: " ")) -o json | \"$REHEARSE\" report -"
@@ -131,7 +131,7 @@ struct ReportCommandTests {
         #expect(report.status == 0 && report.output.hasPrefix("# six-processes: kill-master\n"), "\(report.errors)")
     }
 
-    @Test("Shells learn the commands", arguments: ["bash", "zsh", "fish"])
+    @Test("Shell completion includes the commands", arguments: ["bash", "zsh", "fish"])
     func completion(shell: String) throws {
         let script = try Tool.run("completion", shell)
         #expect(script.status == 0)
@@ -142,7 +142,7 @@ struct ReportCommandTests {
         #expect(try Tool.shell("\"$REHEARSE\" completion bash | bash -n").status == 0)
     }
 
-    @Test("A shell offers a model's scenarios, what can be set, and files")
+    @Test("Shell completion offers a model's scenarios, settings and files")
     func offers() throws {
         let result = try Tool.shell(
             """
@@ -181,7 +181,7 @@ struct ReportCommandTests {
                 """, "\(result.output) \(result.errors)")
     }
 
-    @Test("The manual has every command and option, and roff takes it without a complaint")
+    @Test("The man page has every command and option, and roff accepts it without warnings")
     func manual() throws {
         let page = try Tool.run("man")
         #expect(page.status == 0)
@@ -196,7 +196,7 @@ struct ReportCommandTests {
         #expect(check.status == 0, "\(check.output)")
     }
 
-    @Test("A mistyped command gets the nearest one")
+    @Test("A mistyped command suggests the closest one")
     func suggestion() throws {
         let near = try Tool.run("timelin")
         #expect(

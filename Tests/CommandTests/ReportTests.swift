@@ -3,7 +3,7 @@ import Testing
 
 @Suite("check, scenarios and timeline")
 struct ReportTests {
-    @Test("check says what it understood and finds the majority on one worker")
+    @Test("check summarises the model and finds the majority of masters on one worker")
     func check() throws {
         let json = try Tool.run("check", Tool.twoNodes, "-o", "json").object()
         #expect(json["format"] as? String == "rehearse.check/v1")
@@ -35,7 +35,7 @@ struct ReportTests {
         }
     }
 
-    @Test("The README's way from kubectl to a forecast works, on other names than the reference's")
+    @Test("The README's steps from kubectl to a forecast work with names other than the reference's")
     func ownCluster() throws {
         let scratch = try Scratch()
         let mine = scratch.url.appending(path: "mine").path
@@ -55,7 +55,7 @@ struct ReportTests {
         #expect(result.output.contains("cache") && result.output.contains("A replica is promoted"))
     }
 
-    @Test("scenarios shows what each parameter may be")
+    @Test("scenarios lists the allowed values of each parameter")
     func choices() throws {
         let text = try Tool.run("scenarios", "models/six-on-nfs").output
         #expect(text.contains("--set scenario.kind=") && text.contains("stall, drop, restart"))
@@ -68,7 +68,7 @@ struct ReportTests {
         #expect(try Tool.shell("\"$REHEARSE\" \(arguments) > /dev/full").status == 74)
     }
 
-    @Test("Servers that storage stops are told, with how long")
+    @Test("Servers that stall on storage are reported with the duration")
     func stalls() throws {
         let outage = ["run", "models/six-on-nfs", "--scenario", "nfs-outage", "--replications", "5", "--quiet"]
         let busy = ["--set", "environment.load=60", "--set", "scenario.for=20s", "--set", "scenario.kind=stall"]
@@ -79,7 +79,7 @@ struct ReportTests {
         #expect(try Tool.run(outage + busy).output.contains("frozen by storage"))
     }
 
-    @Test("A story tells the same replication that run counts")
+    @Test("A story shows the same run that the run command counts")
     func story() throws {
         let scenario = [Tool.sixProcesses, "--scenario", "kill-master", "--seed", "9"]
         let run = try Tool.run(["run"] + scenario + ["--replications", "3", "--samples", "-o", "json"]).object()
@@ -102,7 +102,7 @@ struct ReportTests {
         }
     }
 
-    @Test("Slots that move are drawn as the ranges that they become")
+    @Test("Migrated slots are drawn as their resulting ranges")
     func movedSlots() throws {
         let scratch = try Scratch()
         let move = try scratch.write(

@@ -66,7 +66,7 @@ struct ResultReportTests {
 
     private func duration(_ value: Any?) throws -> String { Phrase.duration(try #require(value as? Double) * 1e6) }
 
-    @Test("restart: where a promotion gets likelier than not, and every point")
+    @Test("restart: every point, and the time at which a promotion becomes more than 50 % likely")
     func restart() throws {
         let reported = try report(
             ["restart", Tool.sixProcesses, "--times", "1s,4s,8s,16s", "--replications", "6"])
@@ -85,7 +85,7 @@ struct ResultReportTests {
         try checkRepetition(reported)
     }
 
-    @Test("tradeoff: outage and false failovers of each timeout")
+    @Test("tradeoff: downtime and false failovers for each node timeout")
     func tradeoff() throws {
         let reported = try report(
             ["tradeoff", Tool.sixProcesses, "--timeouts", "2s,5s,15s", "--replications", "3"])
@@ -98,7 +98,7 @@ struct ResultReportTests {
         try checkRepetition(reported)
     }
 
-    @Test("advise: what to type is there to be copied, and what makes no difference is not called anything")
+    @Test("advise: commands can be copied, and measures without an effect have no label")
     func advise() throws {
         let reported = try report(of: SavedResult(pinned: "advise"))
         let measures = try reported.list("proposals").flatMap { try #require($0["measures"] as? [[String: Any]]) }
@@ -148,7 +148,7 @@ struct ResultReportTests {
         }
     }
 
-    @Test("run: the outages of the answer")
+    @Test("run: the result's downtimes")
     func run() throws {
         let reported = try report(
             [
@@ -173,7 +173,7 @@ struct ResultReportTests {
         try checkRepetition(reported)
     }
 
-    @Test("clients: when each is back, and what it does")
+    @Test("clients: each client's recovery time and behaviour")
     func clients() throws {
         let reported = try report(["clients", Tool.sixProcesses, "--client", "jedis", "--replications", "2"])
         for client in try reported.list("clients") {
@@ -184,7 +184,7 @@ struct ResultReportTests {
         try checkRepetition(reported)
     }
 
-    @Test("maintenance: every way to do the work, and each pod's turn")
+    @Test("maintenance: every method, and each pod's turn")
     func maintenance() throws {
         let reported = try report(["maintenance", Tool.twoNodes, "--replications", "2"])
         for work in try reported.list("works") {
@@ -199,7 +199,7 @@ struct ResultReportTests {
         try checkRepetition(reported)
     }
 
-    @Test("maintenance: what is never done costs no 0, and is not the best")
+    @Test("maintenance: work that never finishes shows no cost, and is not ranked best")
     func maintenanceInVain() throws {
         let settings = ["--set", "cluster.replicas-per-master=2", "--replications", "2"]
         let reported = try report(["maintenance", Tool.twoNodes] + settings)
@@ -209,14 +209,14 @@ struct ResultReportTests {
         #expect(answer.contains("would make the drain of node1 hang") && !answer.contains("with a PodDisruptionBudget"))
     }
 
-    @Test("place: what is likely, and every placement")
+    @Test("place: the probabilities, and every placement")
     func place() throws {
         let reported = try report(of: SavedResult(pinned: "place"))
         #expect(reported.page.contains("a master shares a node with its own replica in 75.0 % of the cases"))
         #expect(reported.page.contains("| 12.5 % | 1/8 | node1 node2 node2 node1 node2 node1 |"))
     }
 
-    @Test("rare: the probability as it is written")
+    @Test("rare: the formatted probability")
     func rare() throws {
         let reported = try report(
             [

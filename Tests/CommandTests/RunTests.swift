@@ -24,7 +24,7 @@ struct RunTests {
         }
     }
 
-    @Test("The scenario may be named behind the model, before it, or by an option")
+    @Test("The scenario can be given after the model, before it, or as an option")
     func order() throws {
         let answers = try [
             ["run", Tool.sixProcesses, "kill-master"], ["run", "kill-master", Tool.sixProcesses],
@@ -47,7 +47,7 @@ struct RunTests {
         }
     }
 
-    @Test("Another seed gives another sample, more replications keep the first ones")
+    @Test("Another seed gives another sample, and adding runs keeps the first ones")
     func seeds() throws {
         let three = try run("--replications", "3", "-o", "csv", "--samples")
         let five = try run("--replications", "5", "-o", "csv", "--samples")
@@ -85,7 +85,7 @@ struct RunTests {
         #expect(milestones["demoted"]?["count"] as? Int == 0)
     }
 
-    @Test("What recovers without a replica left is not called well without a word about it")
+    @Test("A recovery that leaves a master without a replica says so")
     func withoutReplica() throws {
         let text = try run("--replications", "5").output
         #expect(text.contains("but then some master has no replica  100.0 %"), "\(text)")
@@ -97,7 +97,7 @@ struct RunTests {
         #expect(probabilities["withoutReplica"]?["count"] as? Int == 0)
     }
 
-    @Test("A sample's milestones come in their order, and are absent where they did not happen")
+    @Test("A sample's milestones are in order, and are absent if they were not reached")
     func samples() throws {
         let json = try run("--replications", "5", "--seed", "4", "-o", "json", "--samples").object()
         let samples = try #require(json["samples"] as? [[String: Any]])
@@ -115,7 +115,7 @@ struct RunTests {
         }
     }
 
-    @Test("CSV has one row a milestone, or one a replication")
+    @Test("CSV has one row per milestone, or one per run")
     func csv() throws {
         let stages = try run("--replications", "3", "-o", "csv").output.split(separator: "\n")
         #expect(stages[0].hasPrefix("milestone,count,mean,mean_low,mean_high,p50,"))
@@ -136,7 +136,7 @@ struct RunTests {
         #expect(!result.output.contains("\u{1b}"), "no colours where the output is no terminal")
     }
 
-    @Test("What a loss of the majority costs is said with its reason")
+    @Test("Losing the majority is reported with its cost and its reason")
     func neverRecovered() throws {
         let json = try Tool.run(
             "run", Tool.sixProcesses, "--scenario", "kill-two-masters", "--replications", "3", "-o", "json"
@@ -151,7 +151,7 @@ struct RunTests {
         #expect(outage["anySlot"]?["p50"] is NSNull)
     }
 
-    @Test("What was observed of an incident stands beside the forecast")
+    @Test("An incident's observations appear beside the forecast")
     func observed() throws {
         let command = [
             "run", "models/incidents/redis62-5s", "--scenario", "nt-sweep-5s", "--replications", "20", "--quiet",
@@ -185,7 +185,7 @@ struct RunTests {
             probabilities["promoted"]?["count"] as? Int == 0, "a freeze shorter than the node timeout promotes nobody")
     }
 
-    @Test("Ctrl-C prints what is known")
+    @Test("Ctrl-C prints the results so far")
     func interruption() throws {
         let result = try Tool.interrupt(
             after: 8,
@@ -196,7 +196,7 @@ struct RunTests {
         #expect(known > 0 && known < 10_000_000)
     }
 
-    @Test("A reader that leaves is no error, a full disk is one")
+    @Test("A closed pipe is not an error, but a full disk is")
     func brokenOutput() throws {
         let command = "\"$REHEARSE\" run models/six-processes --scenario kill-master --replications 2 -o json --samples"
         let left = try Tool.shell("set -o pipefail; \(command) | true")

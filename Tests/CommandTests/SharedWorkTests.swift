@@ -1,14 +1,14 @@
 import Foundation
 import Testing
 
-@Suite("rehearse beyond one machine, and in other people's CI")
+@Suite("rehearse on several machines and in CI systems")
 struct SharedWorkTests {
     private static let sweep = [
         "sweep", Tool.sixProcesses, "--scenario", "kill-master", "--vary", "cluster-node-timeout=2000,5000",
         "--replications", "6",
     ]
 
-    @Test("Parts give the answer of one machine; a queue says which part it is")
+    @Test("Merged parts equal a single machine's result, and a job queue selects the part")
     func parts() throws {
         let scratch = try Scratch()
         let files = (1...2).map { scratch.url.appending(path: "\($0).jsonl").path }
@@ -27,7 +27,7 @@ struct SharedWorkTests {
         #expect(alone.status == 1 && alone.errors.contains("of 2 parts this one is missing: 2"), "\(alone.errors)")
     }
 
-    @Test("So do parts of a rare event")
+    @Test("Merged parts of a rare event equal a single machine's result")
     func rareParts() throws {
         let scratch = try Scratch()
         let files = (1...3).map { scratch.url.appending(path: "\($0).jsonl").path }
@@ -52,7 +52,7 @@ struct SharedWorkTests {
         #expect(mixed.status == 1 && mixed.errors.contains("of 3 parts this one is missing: 3"), "\(mixed.errors)")
     }
 
-    @Test("What can't be a part is refused")
+    @Test("Invalid parts are rejected")
     func refusedParts() throws {
         for (part, words) in [
             ("3/2", "there is no part 3 of 2"), ("/2", "is set: write --part 1/2"), ("x", "is not NUMBER/COUNT"),
@@ -62,7 +62,7 @@ struct SharedWorkTests {
         }
     }
 
-    @Test("Job files do all parts")
+    @Test("Job files run all parts")
     func jobs() throws {
         let slurm = try Tool.run(SharedWorkTests.sweep + ["--slurm", "40"])
         #expect(slurm.output.contains("#SBATCH --array=1-40\n") && slurm.output.contains("--part /40\n"))
@@ -70,7 +70,7 @@ struct SharedWorkTests {
         #expect(job.output.contains("completionMode: Indexed") && job.output.contains("            - \"/40\"\n"))
     }
 
-    @Test("Findings stand beside their lines as SARIF")
+    @Test("SARIF gives each finding's line")
     func findings() throws {
         let sarif = try Tool.run("check", Tool.twoNodes, "-o", "sarif").object()
         let run = try #require((sarif["runs"] as? [[String: Any]])?.first)
@@ -94,7 +94,7 @@ struct SharedWorkTests {
         #expect(files.isSuperset(of: ["nodes", "redis"].map { "\(Tool.twoNodes)/kubernetes/\($0).yaml" }), "\(files)")
     }
 
-    @Test("Expectations are tests as JUnit has them")
+    @Test("Expectations are written as JUnit tests")
     func expectations() throws {
         let result = try Tool.run(
             "run", Tool.sixProcesses, "--scenario", "kill-master", "--replications", "30", "-o", "junit", "--expect",

@@ -10,7 +10,7 @@ struct SweepCommandTests {
 
     private func sweep(_ more: String...) throws -> Tool.Result { try Tool.run(SweepCommandTests.arguments + more) }
 
-    @Test("JSON has alternatives, differences and what repeats it")
+    @Test("JSON has the alternatives, their differences and the data to reproduce them")
     func json() throws {
         let json = try sweep("--replications", "10", "-o", "json").object()
         #expect(json["format"] as? String == "rehearse.sweep/v1")
@@ -25,7 +25,7 @@ struct SweepCommandTests {
         #expect(difference["visible"] as? Bool == true)
     }
 
-    @Test("What all alternatives are warned of is told once, by whatever command lets servers run")
+    @Test("Every simulating command prints a warning that all alternatives share only once")
     func warnings() throws {
         let tooMany = ["--set", "cluster.replicas-per-master=4", "--replications", "2", "--quiet"]
         let sweep = try Tool.run(
@@ -36,7 +36,7 @@ struct SweepCommandTests {
         #expect(comparison.errors.contains("pods never start"), "\(comparison.errors)")
     }
 
-    @Test("A grid has a row a value of the first key, and a column a value of the second")
+    @Test("A grid has a row for each value of the first key, and a column for each value of the second")
     func grid() throws {
         let text = try Tool.run(
             "sweep", Tool.sixProcesses, "--scenario", "kill-and-return", "--vary", "cluster-node-timeout=2000,5000",
@@ -69,7 +69,7 @@ struct SweepCommandTests {
         #expect(input.output == options.output, "\(input.errors)")
     }
 
-    @Test("Killed in the middle and repeated, a sweep ends with the same bytes")
+    @Test("A sweep that is killed and rerun produces the same bytes")
     func killed() throws {
         let scratch = try Scratch()
         let (whole, killed) = (scratch.url.appending(path: "a.jsonl"), scratch.url.appending(path: "b.jsonl"))
@@ -96,7 +96,7 @@ struct SweepCommandTests {
         #expect(other.status == 1 && other.errors.contains("other inputs"), "\(other.errors)")
     }
 
-    @Test("Expectations come first, and the exit status says which")
+    @Test("Expectations are printed first, and set the exit status")
     func expectations() throws {
         func run(_ expectations: String...) throws -> Tool.Result {
             try Tool.run(
@@ -112,7 +112,7 @@ struct SweepCommandTests {
         #expect(wrong.status == 1 && wrong.errors.contains(":1: no quantity") && wrong.output.isEmpty)
     }
 
-    @Test("Two models: what differs and what that does")
+    @Test("compare-models lists the differences and their effects")
     func models() throws {
         let scratch = try Scratch()
         let copy = scratch.url.appending(path: "mine")
@@ -134,7 +134,8 @@ struct SweepCommandTests {
         #expect((difference["value"] as? Double).map { $0 < -1000 } == true, "\(difference)")
     }
 
-    @Test("Markdown has tables, and nothing of a terminal", arguments: ["run", "sweep", "place", "scenarios", "check"])
+    @Test(
+        "Markdown has tables, and no terminal formatting", arguments: ["run", "sweep", "place", "scenarios", "check"])
     func markdown(command: String) throws {
         let arguments: [String]
         switch command {
@@ -164,7 +165,7 @@ struct SweepCommandTests {
         "capacity": "table, wide, markdown, json, yaml, junit", "timeline": "table, markdown, json, yaml",
     ]
 
-    @Test("Help lists the formats that a command has, and others are refused with those", arguments: known)
+    @Test("Help lists a command's formats, and so does the error for an unsupported one", arguments: known)
     func formats(command: String, formats: String) throws {
         let help = try Tool.run(command, "--help").output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         #expect(help.contains("(values: \(formats); default: table)"))

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Rules about the code itself that a compiler does not check.
-@Suite("The house is tidy")
+@Suite("Source code conventions")
 struct TidyTests {
     struct File: Sendable {
         var path: String
@@ -43,7 +43,7 @@ struct TidyTests {
     /// Targets that read or write files, or run threads, while they compute such results.
     static let studyTargets: Set = ["Capacity", "Experiments", "Advice", "Replay"]
 
-    @Test("The files are found at all")
+    @Test("The source files are found")
     func found() { #expect(TidyTests.files.count > 100) }
 
     @Test("No file is longer than 400 lines")
@@ -82,7 +82,7 @@ struct TidyTests {
     }
 
     @Test(
-        "Models know no wall clock, no global dice, no files and no console",
+        "Models use no wall clock, global random generator, files or console",
         arguments: modelTargets.union(studyTargets).sorted())
     func purity(target: String) {
         let forbidden =
@@ -108,7 +108,7 @@ struct TidyTests {
     }
 
     @Test(
-        "The cores import nothing but what they may",
+        "The core modules import only their allowed dependencies",
         arguments: [("Randomness", []), ("RedisCluster", ["Randomness"]), ("Kubernetes", ["Randomness"])])
     func imports(target: String, allowed: [String]) throws {
         let statement = /^(?:[a-z@_]+ )*import (?:struct |enum |class |func )?([A-Za-z_]+)/
@@ -120,7 +120,7 @@ struct TidyTests {
         }
     }
 
-    @Test("Nothing is left for later")
+    @Test("No to-do markers are left")
     func leftovers() {
         // The strings are split, so that this file does not match them.
         let marks = ["TO" + "DO:", "TO" + "DO(", "// TO" + "DO", "FIX" + "ME", "XX" + "X:", "HA" + "CK"]
@@ -131,7 +131,7 @@ struct TidyTests {
         }
     }
 
-    @Test("No test is switched off")
+    @Test("No test is disabled")
     func switchedOff() {
         // The string is split, so that this file does not match it.
         let mark = ".dis" + "abled("

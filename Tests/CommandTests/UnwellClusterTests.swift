@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// The output of commands for live clusters that are unhealthy, or are not clusters.
-@Suite("Clusters that are not well", .enabled(if: LoneServer.canRun, LoneServer.advice))
+@Suite("Unhealthy clusters", .enabled(if: LoneServer.canRun, LoneServer.advice))
 struct UnwellClusterTests {
     /// A master with all slots and a key at `$HOST`, and its replica at port 6380, which announces another port if
     /// `$ANNOUNCED` is set. `serve PORT` restarts a server.
@@ -25,7 +25,7 @@ struct UnwellClusterTests {
 
         """
 
-    @Test("A master that is cut off is not believed: neither who is master, nor its keys beside its heir's")
+    @Test("A partitioned master's view is ignored, and its keys are not added to its successor's")
     func cutOff() throws {
         let model = Tool.package.appending(path: Tool.sixProcesses).path
         let result = try LoneServer.shell(
@@ -48,7 +48,7 @@ struct UnwellClusterTests {
         #expect(told.count == 2 && told[0].contains(":6380 is used"), "\(result.errors)")
     }
 
-    @Test("Nodes that can't be reached are named in a recording's summary, and as soon as that is certain")
+    @Test("Unreachable nodes are reported as soon as that is certain, and in the recording's summary")
     func unreachable() throws {
         let result = try LoneServer.shell(
             "ANNOUNCED='--cluster-announce-port 7'\n" + Self.pair + """
@@ -60,7 +60,9 @@ struct UnwellClusterTests {
         #expect(result.errors.contains("r.jsonl: 1 of 2 nodes, "), "\(result.errors)")
     }
 
-    @Test("What may not be asked of keys is guessed, and said to be", arguments: ["strlen", "type", "memory|usage"])
+    @Test(
+        "If commands on keys are denied, the values are estimated and marked as estimates",
+        arguments: ["strlen", "type", "memory|usage"])
     func missingRights(command: String) throws {
         let result = try LoneServer.shell(
             """
@@ -74,7 +76,7 @@ struct UnwellClusterTests {
         #expect(result.errors.contains("sizes of keys and values are guessed"), "\(result.errors)")
     }
 
-    @Test("A Sentinel is no server to record, import or size")
+    @Test("record, import and capacity reject a Sentinel")
     func sentinel() throws {
         let model = Tool.package.appending(path: Tool.sixProcesses).path
         let result = try LoneServer.shell(

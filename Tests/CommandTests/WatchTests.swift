@@ -4,7 +4,7 @@ import Testing
 @Suite("rehearse watch")
 struct WatchTests {
     @Test(
-        "Wrong command lines are refused, and say why",
+        "Invalid command lines are rejected with a reason",
         arguments: [
             ([], "host:port"),
             (["127.0.0.1:1", "--web.listen-address", ":9720"], "write HOST:PORT"),
@@ -22,7 +22,7 @@ struct WatchTests {
         #expect(result.errors.contains(words), "\(result.errors)")
     }
 
-    @Test("A web configuration that is wrong is refused with its place, before anybody is asked")
+    @Test("An invalid web configuration is rejected with its location, before any server is contacted")
     func webConfiguration() throws {
         let scratch = try Scratch()
         for (text, words) in [
@@ -75,7 +75,7 @@ struct WatchTests {
     }
 
     @Test(
-        "A killed master is one incident, also where the recorder is killed in the middle of it, and is judged",
+        "A killed master is one incident with a verdict, even if the recorder is killed during it",
         .enabled(if: LoneServer.canRun, LoneServer.advice))
     func incident() throws {
         let result = try Self.shell(
@@ -101,7 +101,7 @@ struct WatchTests {
     }
 
     @Test(
-        "NOREPLICAS, OOM and MISCONF are outages, which a recorder finds again although its seed is dead",
+        "NOREPLICAS, OOM and MISCONF are downtime, which a restarted recorder finds although its seed is dead",
         .enabled(if: LoneServer.canRun, LoneServer.advice))
     func refusals() throws {
         let result = try Self.shell(
@@ -133,7 +133,8 @@ struct WatchTests {
     }
 
     @Test(
-        "--once tells what would be fatal, in the collector's text", .enabled(if: LoneServer.canRun, LoneServer.advice))
+        "--once reports fatal losses in the textfile collector's format",
+        .enabled(if: LoneServer.canRun, LoneServer.advice))
     func once() throws {
         let result = try Self.shell(
             """

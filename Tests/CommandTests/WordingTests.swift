@@ -13,7 +13,7 @@ struct WordingTests {
         #expect(Phrase.change(value, low: low, high: high) == text)
     }
 
-    @Test("What somebody chose has no zeros behind the point")
+    @Test("Values that the user chose are printed without trailing zeros")
     func settings() {
         #expect([5e9, 1.5e9, 250e6, 600e9].map(Phrase.setting) == ["5 s", "1.5 s", "250 ms", "10 min"])
     }

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("Wrong input is refused in words, with a status of its own")
+@Suite("Invalid input is rejected with a message and its own exit status")
 struct WrongInputTests {
     struct Case: Sendable, CustomTestStringConvertible {
         var arguments: [String]
@@ -107,7 +107,7 @@ struct WrongInputTests {
     }
 
     @Test(
-        "Help and version are answers, not errors",
+        "Help and version are not errors",
         arguments: [["--help"], ["--version"], ["run", "--help"], ["help", "place"]])
     func help(arguments: [String]) throws {
         let result = try Tool.run(arguments)

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("Zones stand beside machines in what check, place and advise say")
+@Suite("check, place and advise report zones as well as workers")
 struct ZoneCommandTests {
     /// Six pods on six workers, w0 to w5, in zones a, b, c, a, b, c. redis-4 is in the same zone as its master,
     /// redis-0.
@@ -53,7 +53,7 @@ struct ZoneCommandTests {
         return result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }
 
-    @Test("check names the zone that takes a shard, and gathers what holds for most clusters")
+    @Test("check names the zone whose loss takes a shard, and groups findings that apply to most clusters")
     func check() throws {
         let scratch = try Scratch()
         try Self.write(into: scratch)
@@ -66,7 +66,7 @@ struct ZoneCommandTests {
         #expect(verbose.contains("note: statefulset/redis: no preStop hook"))
     }
 
-    @Test("place says what the loss of a zone takes, or how likely it takes a shard")
+    @Test("place reports the effect of a zone's loss, or the probability that it takes a shard")
     func place() throws {
         let scratch = try Scratch()
         try Self.write(into: scratch)
@@ -82,7 +82,7 @@ struct ZoneCommandTests {
         #expect((json["answer"] as? String)?.contains("a zone holds a master and all its replicas in") == true)
     }
 
-    @Test("advise does not say that any machine may be lost without the zone that may not")
+    @Test("advise mentions a fatal zone when it says that any worker may be lost")
     func advise() throws {
         let scratch = try Scratch()
         try Self.write(into: scratch)

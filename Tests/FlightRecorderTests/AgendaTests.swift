@@ -2,11 +2,11 @@ import Testing
 
 @testable import FlightRecorder
 
-@Suite("What the simulation is asked next")
+@Suite("Scheduling the recorder's simulations")
 struct AgendaTests {
     private static let second: Int64 = 1_000_000
 
-    @Test("A forecast once the cluster has settled, again when it changed, within a tenth of a core")
+    @Test("A forecast runs once the cluster has settled and after each change, within 10 % of a core")
     func forecasts() {
         var agenda = Agenda(share: 0.1)
         agenda.see("a", at: 0)
@@ -23,7 +23,7 @@ struct AgendaTests {
         #expect(agenda.next(at: 90_000 * Self.second) == .forecast)
     }
 
-    @Test("What an earlier forecast was about is not asked again, and what failed is, later")
+    @Test("A state that has a forecast is not simulated again, and a failed forecast is retried later")
     func known() {
         var agenda = Agenda(known: "a")
         agenda.see("a", at: 0)

@@ -58,7 +58,7 @@ struct FlightRecorderTests {
         #expect(flight.recorder.history.standing.shards.map(\.replicasInSync) == [1, 1, 1])
     }
 
-    @Test("A killed master is one recording, from half a minute before to two minutes after")
+    @Test("A killed master gives one recording, from 30 s before to 2 min after")
     func incident() throws {
         var flight = Flight()
         flight.pass(seconds: 100)
@@ -83,7 +83,7 @@ struct FlightRecorderTests {
         #expect(try RecordingReader.read(Array(text.utf8), file: "it").entries == entries)
     }
 
-    @Test("A server that comes back later, and learns what happened, is no incident of its own")
+    @Test("A server that returns later and catches up is not a separate incident")
     func belated() {
         var flight = Flight()
         flight.pass(seconds: 60)
@@ -105,7 +105,7 @@ struct FlightRecorderTests {
         #expect(flight.recordings.count == 1)
     }
 
-    @Test("A connection that is lost and made again is no incident, and no outage")
+    @Test("A connection that is lost and restored is neither an incident nor downtime")
     func lostConnection() {
         var flight = Flight()
         flight.pass(seconds: 60)
@@ -121,7 +121,7 @@ struct FlightRecorderTests {
         #expect(flight.recordings.count == 1)
     }
 
-    @Test("A master that rejects the recorder, as after a change of passwords, is unknown and no outage")
+    @Test("A master that rejects the recorder, as after a password change, counts as unknown and not as down")
     func barred() {
         var flight = Flight()
         flight.pass(seconds: 60)
@@ -134,7 +134,7 @@ struct FlightRecorderTests {
         #expect(flight.recorder.history.timeWithoutWrites(at: flight.cluster.now).allSatisfy { $0.microseconds == 0 })
     }
 
-    @Test("Outages are counted by shard, and a promotion as elected or ordered")
+    @Test("Downtime is counted by shard, and promotions as elected or manual")
     func history() {
         var flight = Flight()
         flight.pass(seconds: 60)
@@ -150,7 +150,7 @@ struct FlightRecorderTests {
         #expect(flight.recordings.count == 2)
     }
 
-    @Test("A recorder that hears nobody takes it for its own trouble")
+    @Test("A recorder that reaches no server assumes its own fault and counts no downtime")
     func blind() {
         var flight = Flight()
         flight.pass(seconds: 60)
@@ -163,7 +163,7 @@ struct FlightRecorderTests {
         #expect(flight.recorder.history.timeWithoutWrites(at: flight.cluster.now).allSatisfy { $0.microseconds == 0 })
     }
 
-    @Test("A week in fast motion: an incident each hour, and memory as on the first day")
+    @Test("Memory does not grow over a simulated week with an incident every hour")
     func week() {
         var flight = Flight()
         var first = 0
@@ -181,7 +181,7 @@ struct FlightRecorderTests {
         #expect(flight.recorder.history.outages.isEmpty)
     }
 
-    @Test("Memory has a limit in bytes too, and keeps the newest")
+    @Test("The history also has a limit in bytes, and keeps the newest entries")
     func memory() throws {
         var memory = FlightMemory(longest: 600_000_000, heaviest: 50_000)
         var cluster = SmallCluster()
@@ -193,7 +193,7 @@ struct FlightRecorderTests {
         #expect(try #require(memory.since(cluster.now, lead: 0)).start == cluster.now - 50_000)
     }
 
-    @Test("The oldest incidents are removed, by age and by size, never the one that grows")
+    @Test("The oldest incidents are removed by age and by size, but never the one being written")
     func retention() {
         let rule = Retention(longest: 100, largest: 50)
         let kept = (0..<6).map { Retention.Kept(name: "\($0)", bytes: 20, time: Int64($0) * 30) }

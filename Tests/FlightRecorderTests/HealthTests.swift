@@ -19,7 +19,9 @@ struct HealthTests {
         return history
     }
 
-    @Test("A master that refuses writes is an outage and an incident", arguments: ["NOREPLICAS", "OOM", "MISCONF"])
+    @Test(
+        "A master that refuses writes counts as downtime and as an incident",
+        arguments: ["NOREPLICAS", "OOM", "MISCONF"])
     func refusal(error: String) throws {
         var flight = Flight()
         flight.pass(seconds: 60)
@@ -35,7 +37,7 @@ struct HealthTests {
         #expect(IncidentAccount(recording).sentence(forecast: nil) == "shard 2: 200.0 s without writes (\(error))")
     }
 
-    @Test("A full replica stops no writes")
+    @Test("A replica that is out of memory stops no writes")
     func fullReplica() {
         var flight = Flight()
         flight.pass(seconds: 60)
@@ -56,7 +58,7 @@ struct HealthTests {
         #expect(metrics(history(cluster.whole())).contains("rehearse_cluster_observed 1"))
     }
 
-    @Test("A recorder that starts during an outage sees it")
+    @Test("A recorder that starts during downtime detects it")
     func startsDuringOutage() {
         var cluster = SmallCluster()
         cluster.failed = [1, 4]
@@ -116,7 +118,7 @@ struct HealthTests {
         #expect(!lines.contains { $0.contains("redis:6379") })
     }
 
-    @Test("An outage that began between two slow polls is given as a range")
+    @Test("Downtime that began between two slow polls is given as a range")
     func uncertainBeginning() {
         var cluster = SmallCluster()
         var entries = cluster.whole()
@@ -144,7 +146,7 @@ struct HealthTests {
         #expect(recordings.map { IncidentAccount($0).failovers }.reduce(0, +) == 20)
     }
 
-    @Test("An incident that never pauses is split too, and an outage in which nothing changes is not")
+    @Test("An incident that never pauses is split too, but downtime without changes is not")
     func splitWithoutPause() {
         for (isBusy, count) in [(true, 3), (false, 1)] {
             var flight = Flight()

@@ -2,9 +2,9 @@ import Testing
 
 @testable import FlightRecorder
 
-@Suite("How fast keys grow")
+@Suite("Key growth rate")
 struct KeyGrowthTests {
-    @Test("From the oldest of thirty days on, one a day, and as a text")
+    @Test("Growth is measured over 30 daily samples, which round-trip as text")
     func growth() throws {
         var growth = KeyGrowth()
         #expect(growth.perMonth(at: 0, keys: 10) == nil)

@@ -55,7 +55,7 @@ struct LiveSurvivalTests {
         #expect(ratios(survival(cluster.whole() + [strict.server(2)]).workers) == ["a": 1, "b": 1, "c": 0])
     }
 
-    @Test("No loss is survived during an outage")
+    @Test("No loss is survived while the cluster is down")
     func outage() {
         for trouble in [cluster.silence(1, .refused), cluster.status(1, ["write_error": "NOREPLICAS"])] {
             #expect(ratios(survival(cluster.whole() + [trouble]).workers) == ["a": 0, "b": 0, "c": 0])

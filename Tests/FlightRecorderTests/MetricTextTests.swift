@@ -2,7 +2,7 @@ import Testing
 
 @testable import FlightRecorder
 
-@Suite("The text of metrics")
+@Suite("The metrics exposition format")
 struct MetricTextTests {
     private static let metrics = [
         Metric("rehearse_build", kind: .info, "The program.", [.init([.init("version", "1.0")], 1)]),
@@ -12,7 +12,7 @@ struct MetricTextTests {
             [.init([.init("shard", "a\"b\\c\nd")], 1.5), .init([], .infinity)]),
     ]
 
-    @Test("OpenMetrics: the name without its ending in TYPE, the unit, and an end")
+    @Test("OpenMetrics omits the name's suffix in TYPE, and has UNIT and EOF lines")
     func openMetrics() {
         #expect(
             MetricText(accepting: "application/openmetrics-text;version=1.0.0,*/*;q=0.1").text(of: Self.metrics) == #"""
@@ -29,7 +29,7 @@ struct MetricTextTests {
                 """#)
     }
 
-    @Test("0.0.4: the whole name in TYPE, and no end")
+    @Test("Format 0.0.4 has the whole name in TYPE, and no EOF line")
     func plain() {
         #expect(
             MetricText(accepting: "text/plain").text(of: Self.metrics) == #"""

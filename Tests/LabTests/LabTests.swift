@@ -9,7 +9,7 @@ import Testing
 @testable import Lab
 
 /// Serialized, because each test runs a cluster of six servers and the machine may be small.
-@Suite("Labs are real", .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(5)))
+@Suite("Labs with real servers", .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(5)))
 struct LabTests {
     static let package = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent()
@@ -87,7 +87,7 @@ struct LabTests {
         #expect(abs(after - promoted) < 500_000, "\(after) against \(promoted)")
     }
 
-    @Test("A frozen master that goes on becomes a replica of the one promoted meanwhile")
+    @Test("A frozen master that resumes becomes a replica of the newly promoted master")
     func freeze() async throws {
         let scratch = try Scratch()
         let step = "    - at: 0s\n      freeze: {role: master, for: 5s}"
@@ -129,7 +129,7 @@ struct LabTests {
         #expect(try #require(outcome.milestones[.promoted]) < 2_000_000)
     }
 
-    @Test("The recording of a takeover says that it was one")
+    @Test("The recording of a takeover marks it as a takeover")
     func takeover() async throws {
         let scratch = try Scratch()
         let (_, recording) = try await hold(
@@ -137,7 +137,7 @@ struct LabTests {
         #expect(recording.notes.map(\.action) == ["failover"] && recording.notes.map(\.mode) == ["takeover"])
     }
 
-    @Test("Operators' commands reach the servers that are meant")
+    @Test("Administrative commands reach the intended servers")
     func orders() async throws {
         let scratch = try Scratch()
         let steps = """
@@ -161,7 +161,7 @@ struct LabTests {
         }
     }
 
-    @Test("A trial whose line can't be written keeps its recording, and is not held again")
+    @Test("A trial whose result can't be written keeps its recording, and is not repeated")
     func fullDisk() async throws {
         let scratch = try Scratch()
         let lab = try lab("    - at: 0s\n      failover: {role: replica}", in: scratch)

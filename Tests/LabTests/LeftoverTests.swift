@@ -6,7 +6,7 @@ import Testing
 @testable import Lab
 
 /// A lab that ends early leaves nothing behind.
-@Suite("A lab that is ended leaves nothing", .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(3)))
+@Suite("A terminated lab leaves nothing behind", .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(3)))
 struct LeftoverTests {
     /// `swift test` builds products into the directory of the test bundle.
     private static let tool = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()
@@ -26,7 +26,7 @@ struct LeftoverTests {
         return process
     }
 
-    @Test("By whatever signal", arguments: [SIGINT, SIGTERM, SIGKILL])
+    @Test("Nothing is left after any signal", arguments: [SIGINT, SIGTERM, SIGKILL])
     func signals(number: Int32) async throws {
         let scratch = try Scratch()
         let process = try start(in: scratch)
@@ -43,7 +43,7 @@ struct LeftoverTests {
         #expect(process.terminationStatus == (number == SIGKILL ? SIGKILL : 130))
     }
 
-    @Test("A cluster that can't be prepared leaves no keeper")
+    @Test("A cluster that can't be prepared leaves no keeper process")
     func unprepared() async throws {
         let scratch = try Scratch()
         // The keeper's arguments name it.
@@ -60,7 +60,7 @@ struct LeftoverTests {
         #expect(keepers.isEmpty)
     }
 
-    @Test("A foreign process in the lab's directory is left alone, its directory is not")
+    @Test("An unrelated process in the lab's directory keeps running, but the directory is removed")
     func foreigner() async throws {
         let binary = try #require(Servers.binary)
         let directory = try LabDirectory(for: binary)

@@ -4,7 +4,7 @@ import Testing
 @testable import Lab
 
 /// Lines as servers wrote them, except that each ID is replaced by one digit repeated 40 times.
-@Suite("What servers' logs say")
+@Suite("Parsing server logs")
 struct LogEventTests {
     static let a = NodeName(String(repeating: "a", count: 40))!
     static let b = NodeName(String(repeating: "b", count: 40))!
@@ -64,7 +64,7 @@ struct LogEventTests {
         line("valkey 9.1.2", "* Ready to accept connections tcp", .ready),
     ]
 
-    @Test("Every version's words are understood", arguments: lines)
+    @Test("Every version's log messages are parsed", arguments: lines)
     func kinds(line: Line) throws {
         let event = try #require(LogEvent(line: Substring(line.text)))
         #expect(event.kind == line.kind)
@@ -73,7 +73,7 @@ struct LogEventTests {
     }
 
     @Test(
-        "Lines that say nothing about the cluster, or are no lines, say nothing",
+        "Unrelated and malformed lines yield no events",
         arguments: [
             "", " ", "537:S", "537:S 22 Nov 2026 19:26:51.320 * ", "                    _._",
             "537:S 22 Nov 2026 19:26:51.320 . --- Processing packet of type pong, 2512 bytes",
@@ -93,7 +93,7 @@ struct LogEventTests {
         }
     }
 
-    @Test("A tail gives each line once, when it is whole")
+    @Test("Tailing a log yields each line once, when it is complete")
     func tail() throws {
         let scratch = try Scratch()
         let path = scratch.path + "/log"

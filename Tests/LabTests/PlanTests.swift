@@ -7,7 +7,7 @@ import Testing
 
 @testable import Lab
 
-@Suite("What a lab does and to whom")
+@Suite("A lab's actions and targets")
 struct PlanTests {
     /// Masters 0, 1, 2 with replicas 3, 4, 5. Server 1 is down, and 4 has replaced it.
     static let targets = LabTargets(
@@ -21,7 +21,7 @@ struct PlanTests {
         struckSlots: [[100...199]])
 
     @Test(
-        "Targets are resolved by the roles of the moment",
+        "Targets are resolved by the current roles",
         arguments: [
             (Target.masters(count: 5), [0, 2, 4]), (.replicas(count: 9), [3, 5]), (.process(1), [1]), (.process(6), []),
             (.sameAs(step: 0), [1]), (.sameAs(step: 1), []), (.successorOf(step: 0), [4]),
@@ -55,7 +55,7 @@ struct PlanTests {
         }
     }
 
-    @Test("The agenda gives what is due, by time and then in order")
+    @Test("The agenda returns due actions by time, and then in their original order")
     func agenda() {
         let kill = Action.kill(.masters(count: 1), restartAfter: nil, newAddress: false)
         let scenario = Scenario(
@@ -77,14 +77,14 @@ struct PlanTests {
         .partition([], duration: nil),
     ]
 
-    @Test("What can't be inflicted is refused before anything starts", arguments: impossible)
+    @Test("Unsupported faults are rejected before anything starts", arguments: impossible)
     func refusal(action: Action) {
         let scenario = Scenario(
             name: "x", question: "", parameters: [], timeline: [Scenario.Step(at: 0, action: action)], horizon: 1)
         #expect(throws: LabError.self) { try Feasibility.check(scenario, hosts: 1) }
     }
 
-    @Test("A cut is possible between two hosts")
+    @Test("Two hosts can be partitioned")
     func cut() throws {
         let scenario = Scenario(
             name: "x", question: "", parameters: [],
@@ -92,7 +92,7 @@ struct PlanTests {
         try Feasibility.check(scenario, hosts: 2)
     }
 
-    @Test("Versions are read from what servers say of themselves")
+    @Test("Versions are parsed from the servers' own output")
     func identity() throws {
         let redis = try #require(ServerBinary.identity("Redis server v=7.0.15 sha=00000000:0 malloc=jemalloc"))
         #expect(redis.product == "redis" && redis.version == "7.0.15")
@@ -104,7 +104,7 @@ struct PlanTests {
     }
 
     @Test(
-        "Suspicions are logged as each version does it",
+        "The log level for PFAIL messages depends on the version",
         arguments: [
             ("redis", "7.0.15", "debug", true), ("redis", "19.0.0", "debug", true), ("valkey", "7.2.7", "debug", true),
             ("valkey", "8.0.1", "notice", true), ("valkey", "8.1.3", "notice", false), ("redis", "?", "debug", true),
@@ -114,13 +114,13 @@ struct PlanTests {
         #expect(binary.logLevel == level && binary.logsEverySuspicion == isComplete)
     }
 
-    @Test("Nothing is given up before it was looked at often, however late it is")
+    @Test("A wait times out only after 20 checks, even if its deadline has passed")
     func patience() {
         var patience = Patience(.zero)
         #expect((1...20).map { _ in patience.isOver() } == Array(repeating: false, count: 19) + [true])
     }
 
-    @Test("Only what a server knows is written into its configuration, and the model's port is not")
+    @Test("A server's configuration has only directives that it supports, and not the model's port")
     func directives() {
         var conf = RedisConf()
         conf.savePoints = false
@@ -139,7 +139,7 @@ struct PlanTests {
         }
     }
 
-    @Test("A table of quantiles rises, and ends where the distribution's body does")
+    @Test("A quantile table is increasing, and ends at p99.99")
     func quantileTable() throws {
         let table = SlowStorageSettings.table(.lognormal(p50: 1e6, p99: 1e7))
         let points = try table.split(separator: ",").map { point in

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Lab
 
-@Suite("Slow storage is really slow", .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(3)))
+@Suite("Injected storage latency", .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(3)))
 struct SlowStorageTests {
     /// The durations in ms of a command whose reply waits for a save of nodes.conf, and of PING.
     private func measure(_ settings: [String], isSlow: Bool) async throws -> (save: Double, ping: Double) {
@@ -34,7 +34,7 @@ struct SlowStorageTests {
         return (ContinuousClock.now - start) / .milliseconds(1)
     }
 
-    @Test("A save of nodes.conf costs an open, a stable write, and a truncation where it shrinks; sockets cost nothing")
+    @Test("Saving nodes.conf delays the open, the synced write and any truncation, and sockets are not delayed")
     func nfs() async throws {
         let settings = ["environment.nfs.rtt=200ms", "environment.nfs.commit=100ms", "environment.nfs.service=0ms"]
         let slow = try await leastOf(settings, isSlow: true) { $0.save < 1100 && $0.ping < 190 }
@@ -57,7 +57,7 @@ struct SlowStorageTests {
         return least
     }
 
-    @Test("A local disk delays only what is synced")
+    @Test("A local disk delays only synced writes")
     func disk() async throws {
         let settings = ["environment.disk.sync=300ms"]
         let model = try ModelReader.read(

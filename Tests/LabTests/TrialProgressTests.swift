@@ -5,7 +5,7 @@ import Testing
 
 @testable import Lab
 
-@Suite("What a trial's logs come to")
+@Suite("Milestones from a trial's logs")
 struct TrialProgressTests {
     static let victim = LogEventTests.a
     static let other = LogEventTests.b
@@ -28,7 +28,7 @@ struct TrialProgressTests {
         (2550, 1, .stateOk),
     ]
 
-    @Test("Milestones are the survivors' first, and last where the name says so")
+    @Test("A milestone is the first time that a survivor logs it, or the last if its name says so")
     func milestones() {
         let milestones = progress(Self.failover).milestones
         #expect(milestones[.firstSuspected] == 1_100_000)
@@ -43,7 +43,7 @@ struct TrialProgressTests {
         #expect(milestones.promotions == 1 && milestones.elections == 1)
     }
 
-    @Test("What happened before the fault counts for nothing, but for the fault's own millisecond")
+    @Test("Events before the fault are ignored, except in the fault's own millisecond")
     func before() {
         #expect(progress([(-2, 1, .suspected(Self.victim))]).milestones[.firstSuspected] == nil)
         var progress = progress([])
@@ -51,7 +51,7 @@ struct TrialProgressTests {
         #expect(progress.milestones[.firstSuspected] == 0)
     }
 
-    @Test("The victim's own opinions count only for its demotion and synchronisation")
+    @Test("The victim's own log counts only for its demotion and its resync")
     func victimsOwn() {
         var progress = progress(Self.failover + [(3000, 0, .stateOk), (2600, 0, .stateFail)])
         #expect(progress.milestones[.healed] == 2_550_000)
@@ -62,7 +62,7 @@ struct TrialProgressTests {
         #expect(progress.milestones[.resynchronised] == 5_000_000)
     }
 
-    @Test("A failover is over when every state is ok and it has been quiet for 2 s")
+    @Test("A failover is over when every cluster state is ok and no event has occurred for 2 s")
     func settled() {
         let done = progress(Self.failover)
         #expect(!done.isSettled(at: 4_500_000, lastStep: 0))
@@ -72,7 +72,7 @@ struct TrialProgressTests {
         #expect(!downStill.isSettled(at: 5_000_000, lastStep: 0))
     }
 
-    @Test("Who came back must be in sync")
+    @Test("A server that has returned must be in sync")
     func returning() {
         var progress = progress(Self.failover)
         progress.comeBack(0)
@@ -81,7 +81,7 @@ struct TrialProgressTests {
         #expect(progress.isSettled(at: 8_000_000, lastStep: 3_000_000))
     }
 
-    @Test("Where nobody is promoted, two node timeouts and 10 s must pass; after a lost election four and 5 s")
+    @Test("Without a promotion a trial lasts 2 node timeouts plus 10 s, or 4 plus 5 s after a lost election")
     func nothing() {
         let quiet = progress([])
         #expect(!quiet.isSettled(at: 11_999_000, lastStep: 0))
@@ -91,7 +91,7 @@ struct TrialProgressTests {
         #expect(lost.isSettled(at: 17_000_000, lastStep: 0))
     }
 
-    @Test("A line of trials.jsonl holds what is known, and leaves out what did not happen")
+    @Test("A line of trials.jsonl has the known values, and omits milestones that were not reached")
     func line() throws {
         var milestones = Milestones()
         // Masters of this version do not log PFAIL, so the logs can't give the first one.

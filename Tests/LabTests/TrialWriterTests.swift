@@ -38,7 +38,7 @@ struct TrialWriterTests {
         }
     }
 
-    @Test("A line for which there is no room leaves nothing that the next one would continue")
+    @Test("A write that runs out of space leaves no partial line")
     func fullDisk() async throws {
         let scratch = try Scratch()
         let disk = Disk(room: TrialWriterTests.line(1).text.utf8.count + 20)

@@ -6,14 +6,14 @@ import Testing
 
 @testable import Lab
 
-@Suite("Two hosts can be cut apart", .serialized, .enabled(if: Servers.canRun && NetworkNamespaces.areAllowed))
+@Suite("Partitioning two hosts", .serialized, .enabled(if: Servers.canRun && NetworkNamespaces.areAllowed))
 struct TwoHostsTests {
     private static var spaces: Set<String> {
         let names = try? FileManager.default.contentsOfDirectory(atPath: "/run/netns")
         return Set((names ?? []).filter { $0.hasPrefix("rlab") })
     }
 
-    @Test("The majority promotes, the minority's master stands down when it is heard again, and the hosts are gone")
+    @Test("The majority promotes a replica, the old master is demoted after healing, and the hosts are removed")
     func cut() async throws {
         let scratch = try Scratch()
         let before = Self.spaces

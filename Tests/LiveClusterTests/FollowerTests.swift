@@ -74,7 +74,7 @@ struct FollowerTests {
         return world
     }
 
-    @Test("With a dead seed, former members lead to the cluster, and a stranger at a former address is ignored")
+    @Test("With a dead seed, former members lead to the cluster, and another server at an old address is ignored")
     func formerMembers() throws {
         var world = World()
         let former = Self.three.map { (Self.id($0.key), ServerAddress(host: $0.value, port: 6379)) }
@@ -100,7 +100,7 @@ struct FollowerTests {
         #expect(world.follower.show(pods, at: 3000).entries.compactMap(\.server).map(\.pod) == ["pod-1", "pod-2"])
     }
 
-    @Test("From one seed everybody is found, and described once")
+    @Test("All nodes are discovered from one seed, and each is described once")
     func discovery() throws {
         let world = try started()
         #expect(world.hosts == ["10.0.0.1", "10.0.0.2", "10.0.0.3"])
@@ -108,7 +108,7 @@ struct FollowerTests {
         #expect(world.entries.compactMap(\.server).map(\.address.ip) == ["10.0.0.1", "10.0.0.2", "10.0.0.3"])
     }
 
-    @Test("A seed by name is the node that answers there, not another one")
+    @Test("A seed given by host name is identified with the node that answers there")
     func seedByName() throws {
         var world = World()
         world.take(world.follower.begin(seeds: [ServerAddress(host: "redis.example", port: 6379)]))
@@ -121,7 +121,7 @@ struct FollowerTests {
         #expect(second.hosts == ["10.0.0.2", "10.0.0.3", "redis.example"])
     }
 
-    @Test("Changes lie between the question answered last with the old and the first answer with the new")
+    @Test("A change is dated between the last request that saw the old state and the first reply with the new")
     func intervals() throws {
         var world = try started()
         let before = world.entries.count
@@ -134,7 +134,7 @@ struct FollowerTests {
         #expect(change.lines.map(\.id) == [FollowerTests.id(2)])
     }
 
-    @Test("Where nothing changes a sign of life comes every second")
+    @Test("A heartbeat is recorded every second if nothing changes")
     func heartbeat() throws {
         var world = try started()
         let before = world.entries.count
@@ -147,7 +147,7 @@ struct FollowerTests {
         #expect(signs.allSatisfy { $0.fields.isEmpty } && signs.count == 5)
     }
 
-    @Test("A silent node is looked for where it was and where others see it; its silences follow each other")
+    @Test("A silent node is polled at its old and its gossiped address, and its silences are consecutive")
     func silence() throws {
         var world = try started()
         let place = try #require(world.places[ServerAddress(host: "10.0.0.2", port: 6379)])
@@ -169,7 +169,7 @@ struct FollowerTests {
         #expect(world.entries.compactMap(\.server).last?.runID == "another")
     }
 
-    @Test("A node that moves is followed to where others see it, and its old address let go")
+    @Test("A node that moves is followed to its gossiped address, and its old address is dropped")
     func move() throws {
         var world = try started()
         try world.fail("10.0.0.3", .refused, at: 60_000)
@@ -182,7 +182,7 @@ struct FollowerTests {
         #expect(world.entries.compactMap(\.silence).map(\.kind) == [.refused, .answers])
     }
 
-    @Test("Who joins is asked, who is forgotten is not any more; handshakes and nodes without an address never")
+    @Test("New nodes are polled and forgotten ones dropped, and handshake and noaddr nodes are never polled")
     func joinAndLeave() throws {
         var world = try started()
         var four = FollowerTests.three
@@ -202,7 +202,7 @@ struct FollowerTests {
         #expect(world.follower.nodes.count == 3)
     }
 
-    @Test("A server that loads tells whom to ask instead, and nothing else")
+    @Test("A loading server's view is used only to discover other nodes")
     func loading() throws {
         var world = World()
         world.take(world.follower.begin(seeds: [ServerAddress(host: "10.0.0.1", port: 6379)]))
@@ -218,7 +218,7 @@ struct FollowerTests {
         #expect(world.entries.compactMap(\.silence).map(\.kind) == [.loading])
     }
 
-    @Test("Each node is asked under the name that it announces, once others have heard of it")
+    @Test("Each node is polled at its announced host name, once other nodes report it")
     func announcedNames() throws {
         var world = try started()
         try world.fail("10.0.0.3", .refused, at: 5000)
@@ -243,14 +243,14 @@ struct FollowerTests {
         #expect(second != first && world.follower.places[second]?.address.announcedName == "d.test")
     }
 
-    @Test("With everybody gone, everybody is still looked for")
+    @Test("Polling continues when all nodes are gone")
     func allGone() throws {
         var world = try started()
         for number in 1...3 { try world.fail("10.0.0.\(number)", .refused, at: 50_000) }
         #expect(world.hosts == ["10.0.0.1", "10.0.0.2", "10.0.0.3"])
     }
 
-    @Test("Pods are known by their addresses, and by their names while they have none")
+    @Test("Pods are identified by address, or by name while they have no address")
     func pods() throws {
         var world = try started()
         let running = PodObservation(
@@ -269,7 +269,7 @@ struct FollowerTests {
         #expect(world.entries.last?.server?.podPhase == "Pending" && world.entries.last?.server?.worker == nil)
     }
 
-    @Test("Status is recorded where it changes; offsets with the rest, or every ten seconds")
+    @Test("Status is recorded when it changes, and offsets with other changes or every 10 s")
     func status() throws {
         var world = try started()
         let before = world.entries.count
@@ -291,7 +291,7 @@ struct FollowerTests {
         #expect(recorded[2].fields.map(\.name) == ["slave_repl_offset"])
     }
 
-    @Test("What is no view is told, and changes nothing")
+    @Test("An invalid CLUSTER NODES reply is reported, and changes nothing")
     func nonsense() throws {
         var world = try started()
         let before = world.entries
@@ -306,7 +306,7 @@ struct FollowerTests {
     }
 
     @Test(
-        "Replies are the same but for pings and pongs",
+        "Replies that differ only in ping and pong times are equal",
         arguments: [
             ("a b c d 1 2 e\n", "a b c d 99 2222 e\n", true), ("a b c d 1 2 e\n", "a b c d 1 2 f\n", false),
             ("a b c d 1 2 e\n", "a b c d 1 2 e\nx", false), ("a b c d 1", "a b c d 12", true), ("", "", true),
@@ -319,7 +319,7 @@ struct FollowerTests {
         #expect(ClusterNodesReply.areSame(Array(b.utf8), Array(a.utf8)) == areSame)
     }
 
-    @Test("Servers are asked for what the simulation takes from them, and not where their files are")
+    @Test("Servers are queried for the settings that the simulation uses, and not for file paths")
     func directives() {
         let asked = StatusFields.directives
         #expect(asked.contains("min-replicas-max-lag") && asked.contains("cluster-replica-no-failover"))

@@ -18,7 +18,7 @@ struct LiveTableTests {
                 """)
     }
 
-    @Test("Shows nodes, who answers, what the others say, and what happened last")
+    @Test("Shows the nodes, their reachability, their peers' flags and the latest events")
     func story() throws {
         var table = LiveTable()
         let start = ObservedInterval(after: 0, before: 1000)

@@ -53,7 +53,7 @@ struct PodTests {
         return path
     }
 
-    @Test("kubectl is asked for the selector in the namespace, again and again")
+    @Test("kubectl is polled with the selector and the namespace")
     func asking() async throws {
         let directory = try ScratchDirectory()
         let script = """
@@ -97,7 +97,7 @@ struct PodTests {
         #expect(Kubectl.reason(in: log) == "couldn't get the API groups")
     }
 
-    @Test("A kubectl that fails is told of with its own words, one that is not there by name")
+    @Test("A failing kubectl is reported with its own message, and a missing one by name")
     func failing() async throws {
         let directory = try ScratchDirectory()
         let script = "echo 'error: You must be logged in' >&2; exit 1"

@@ -11,7 +11,7 @@ import Testing
     "Real clusters are recorded", .serialized,
     .enabled(if: RealServer.isAvailable, Comment(rawValue: RealServer.none)))
 struct RealClusterTests {
-    @Test("A master dies while it is recorded: silence, suspicion, failure, promotion, in that order")
+    @Test("A master's death is recorded as silence, PFAIL, FAIL and promotion, in that order")
     func death() async throws {
         let cluster = try await RealCluster(masters: 3, replicas: 3)
         defer { cluster.stop() }
@@ -85,7 +85,7 @@ struct RealClusterTests {
         #expect(Set(log.entries.compactMap(\.observer)).count == 3)
     }
 
-    @Test("A frozen node is silent and delays nobody; it answers as soon as it can")
+    @Test("A frozen node is silent, does not delay polls of other nodes, and answers once it resumes")
     func freeze() async throws {
         let cluster = try await RealCluster(masters: 3, replicas: 0)
         defer { cluster.stop() }
@@ -184,7 +184,7 @@ struct RealClusterTests {
         #expect(view.nodes.contains { $0.id == replica.master && $0.flags.has(.master) })
     }
 
-    @Test("Nobody answers: the reasons are given, and no file is left")
+    @Test("If no server answers, the reasons are reported and no file is left")
     func nobody() async throws {
         let scratch = try ScratchDirectory()
         let path = scratch.path(of: "r.jsonl")
@@ -195,7 +195,7 @@ struct RealClusterTests {
         #expect(!FileManager.default.fileExists(atPath: path))
     }
 
-    @Test("A server without cluster support is no cluster")
+    @Test("A server without cluster support is rejected")
     func standalone() async throws {
         let directory = FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID().uuidString)")
         let host = "127.\(Int.random(in: 1...254)).\(Int.random(in: 1...254)).1"
@@ -210,7 +210,7 @@ struct RealClusterTests {
         #expect(error?.description.contains("cluster support disabled") == true)
     }
 
-    @Test("Servers that turn us away are not pestered")
+    @Test("Servers that reject the connection are not retried rapidly")
     func unwelcome() async throws {
         let cluster = try await RealCluster(masters: 3, replicas: 0)
         defer { cluster.stop() }

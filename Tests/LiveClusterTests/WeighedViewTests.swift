@@ -3,7 +3,7 @@ import Testing
 
 @testable import LiveCluster
 
-@Suite("Several views of one cluster are weighed")
+@Suite("Merging several views of one cluster")
 struct WeighedViewTests {
     /// A view of node `observer`. Each line: number, flags, master's number or 0, epoch, slots.
     private static func view(_ observer: Int, _ lines: [(Int, String, Int, Int, String)]) throws -> ClusterView {
@@ -35,7 +35,7 @@ struct WeighedViewTests {
         (3, "master,fail?", 0, 3, "10923-16383"), (4, "slave,fail?", 1, 1, ""),
     ]
 
-    @Test("Of a healthy cluster the first view is taken as it is")
+    @Test("A healthy cluster's first view is used unchanged")
     func healthy() throws {
         let views = try [2, 1, 3, 4].map { try Self.view($0, Self.healthy) }
         let weighed = WeighedView(views)
@@ -43,7 +43,7 @@ struct WeighedViewTests {
     }
 
     @Test(
-        "A master that is cut off is not believed, whoever is asked first",
+        "A partitioned master's view is ignored, whichever server is queried first",
         arguments: [[1, 2, 3, 4], [1, 4], [4, 1]])
     func cutOff(asked: [Int]) throws {
         let weighed = WeighedView(try asked.map { try Self.view($0, $0 == 1 ? Self.old : Self.replaced) })
@@ -52,7 +52,7 @@ struct WeighedViewTests {
         #expect(weighed.view[try Self.name(1)]?.slots == [])
     }
 
-    @Test("One that is suspected by nobody yet, and has lost its slots unheard, is found by the epochs")
+    @Test("Epochs reveal a master that has lost its slots without knowing it, even if it is not flagged")
     func justBack() throws {
         let returned = Self.replaced.map { ($0.0, $0.0 == 1 ? "master" : $0.1, $0.2, $0.3, $0.4) }
         let weighed = WeighedView([try Self.view(1, Self.healthy), try Self.view(4, returned)])
@@ -60,7 +60,7 @@ struct WeighedViewTests {
         #expect(weighed.view[try Self.name(1)]?.slots == [])
     }
 
-    @Test("Of itself a node knows first: that it is master now, or follows somebody")
+    @Test("A node's own report of its role takes precedence")
     func news() throws {
         let views = [
             try Self.view(2, Self.healthy), try Self.view(3, Self.healthy),
@@ -75,7 +75,7 @@ struct WeighedViewTests {
         #expect(followed.view[try Self.name(4)]?.master == (try Self.name(1)))
     }
 
-    @Test("A node that was never known to the others is an outsider")
+    @Test("A node that the others have never known is an outsider")
     func stranger() throws {
         let views = [
             try Self.view(9, [(9, "master", 0, 0, "")]), try Self.view(1, Self.healthy), try Self.view(2, Self.healthy),

@@ -13,7 +13,7 @@ struct WriteCheckTests {
     }
 
     @Test(
-        "Each check of the server",
+        "Each of the server's write checks is detected",
         arguments: [
             ("", [:], "none"),
             ("maxmemory:900 maxmemory_policy:noeviction", [:], "OOM"),
@@ -49,7 +49,7 @@ struct WriteCheckTests {
     }
 }
 
-@Suite("A recorder's own time")
+@Suite("The recorder's clock")
 struct RecorderTimeTests {
     private let start = Instant.distantPast
 

@@ -6,7 +6,7 @@ import Testing
 @testable import LiveCapacity
 @testable import LiveModel
 
-@Suite("redis.conf as live servers tell it")
+@Suite("redis.conf from live servers")
 struct FoundConfigurationTests {
     static func server(_ configuration: [String: String], info: String = "") -> ServerReading {
         ServerReading(
@@ -14,7 +14,7 @@ struct FoundConfigurationTests {
             seconds: 5, configuration: configuration, keys: [])
     }
 
-    @Test("Each line is one that the servers' version takes")
+    @Test("Each line is valid for the servers' version")
     func lines() {
         let configuration = FoundConfiguration(
             [
@@ -33,14 +33,14 @@ struct FoundConfigurationTests {
         #expect(FoundConfiguration([Self.server(["save": ""])], engine: .redis70).lines == [#"save """#])
     }
 
-    @Test("Neither secrets nor what holds for one server only is asked for")
+    @Test("Neither secrets nor per-server settings are queried")
     func names() {
         let names = ServerReport.directiveNames
         #expect(names.contains("cluster-node-timeout") && names.contains("maxmemory"))
         #expect(!names.contains { $0.contains("auth") || $0.contains("pass") || $0 == "port" || $0 == "dir" })
     }
 
-    @Test("The commonest value is written, and one that can't be simulated is reported")
+    @Test("The most common value is written, and one that can't be simulated is reported")
     func remarks() {
         let servers = ["15000", "5000", "5000"].map { Self.server(["cluster-node-timeout": $0]) }
         let configuration = FoundConfiguration(servers, engine: .redis70)
@@ -51,7 +51,7 @@ struct FoundConfigurationTests {
         #expect(absurd.lines.isEmpty && absurd.remarks.first?.contains("left out") == true)
     }
 
-    @Test("Where CONFIG GET is refused INFO tells some of it")
+    @Test("If CONFIG GET is denied, INFO supplies some of the settings")
     func refused() {
         let info = "aof_enabled:1\r\nconfigured_hz:10\r\nmaxmemory:1048576\r\nmaxmemory_policy:noeviction\r\n"
         let configuration = FoundConfiguration([Self.server([:], info: info)], engine: .redis70)

@@ -3,7 +3,7 @@ import Testing
 
 @testable import LiveModel
 
-@Suite("What an import keeps of Kubernetes' objects")
+@Suite("Kubernetes objects in an import")
 struct KubernetesObjectsTests {
     /// A fake kubectl, which has a reply for each kind and may not list volumes.
     ///
@@ -45,7 +45,7 @@ struct KubernetesObjectsTests {
         try body(path)
     }
 
-    @Test("Passwords and unused ConfigMaps stay behind, what kubectl may not list is told")
+    @Test("Passwords and unused ConfigMaps are omitted, and kinds that kubectl may not list are reported")
     func reading() throws {
         try Self.withKubectl { kubectl in
             let objects = try KubernetesObjects.read(selector: "app=redis", namespace: "prod", kubectl: kubectl)
@@ -68,7 +68,7 @@ struct KubernetesObjectsTests {
         }
     }
 
-    @Test("An import of pods is replaced by the next one, manifests of others are not")
+    @Test("A new import replaces an earlier import's pods, but not the user's manifests")
     func folders() throws {
         let path = FileManager.default.temporaryDirectory.appending(path: "rehearse-import-\(UUID().uuidString)").path
         defer { try? FileManager.default.removeItem(atPath: path) }

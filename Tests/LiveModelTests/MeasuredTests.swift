@@ -5,12 +5,12 @@ import Testing
 
 @testable import LiveModel
 
-@Suite("What is measured of a live cluster, as settings")
+@Suite("Measurements of a live cluster as settings")
 struct MeasuredTests {
     private static let day = CivilDate(days: 20_808)
 
     @Test(
-        "As many quantiles as samples tell",
+        "The number of quantiles depends on the number of samples",
         arguments: [
             ([], nil), ([123_456], "123us"), ([40_000, 40_040], "40us"),
             ([10_000, 30_000, 20_000], "quantiles(p0 10us, p50 20us, p100 30us)"),
@@ -23,7 +23,7 @@ struct MeasuredTests {
         #expect(MeasuredSettings.distribution(of: samples)?.description == text)
     }
 
-    @Test("Half a round trip is one way, and says from where it was measured")
+    @Test("One-way latency is half a round trip, and records where it was measured")
     func oneWay() {
         var settings = MeasuredSettings()
         settings.add(
@@ -36,7 +36,7 @@ struct MeasuredTests {
             ])
     }
 
-    @Test("Of slow writes of the AOF the longest is told")
+    @Test("The longest slow AOF write is reported")
     func slowWrites() {
         func event(_ name: String, _ longest: Int64) -> RESPValue {
             .array([.bulkString(Array(name.utf8)), .integer(1_797_811_200), .integer(3), .integer(longest)])

@@ -19,7 +19,7 @@ struct ModelFolderTests {
 
     private static let files = ["environment.yaml", "redis.conf"].map { LiveModel.File(name: $0, text: "new\n") }
 
-    @Test("It appears with its files, and nothing else is left")
+    @Test("The directory is created with its files, and nothing else is left behind")
     func new() throws {
         try Self.scratch { path in
             let folder = try ModelFolder("\(path)/models/mine/", replaces: false)
@@ -30,7 +30,7 @@ struct ModelFolderTests {
         }
     }
 
-    @Test("What is there stays, unless the user says otherwise; then only what an import writes is replaced")
+    @Test("Existing files are kept unless the user forces the import, which replaces only its own files")
     func present() throws {
         try Self.scratch { path in
             for name in ["demand.yaml", "environment.yaml", "notes.txt"] {

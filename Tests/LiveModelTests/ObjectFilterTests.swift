@@ -55,7 +55,7 @@ struct ObjectFilterTests {
         #expect(try filtered(items, selected: [], members: ["10.0.0.4"]) == filtered(items))
     }
 
-    @Test("A second cluster in the namespace is not taken for the servers")
+    @Test("A second cluster in the namespace is not mistaken for the servers")
     func secondCluster() throws {
         let items = try SharedNamespace.items()
         let data = try JSONSerialization.data(withJSONObject: items.filter { $0.kind == "StatefulSet" })

@@ -75,7 +75,7 @@ struct RedactorTests {
         #expect(redactor.redact("echo Xy7-long-one | redis-cli") == "echo replaced-by-rehearse | redis-cli")
     }
 
-    @Test("Unbalanced quotes and cut lines are handled")
+    @Test("Unbalanced quotes and truncated lines are handled")
     func cutLines() {
         let line = #"sed 's/a/requirepass "x\"/' "$(redis-cli -a '${PASS:-y}' AUTH z)" user a on ">p" a://b:c@d \"#
         for length in 0...line.count {

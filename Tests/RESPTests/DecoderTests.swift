@@ -4,7 +4,7 @@ import Testing
 
 @Suite("RESP decoder")
 struct DecoderTests {
-    @Test("A reply that comes whole", arguments: Fixture.all)
+    @Test("A complete reply is decoded", arguments: Fixture.all)
     func whole(fixture: Fixture) {
         let decoded = Decoded(whole: fixture.bytes)
         #expect(decoded.values == [fixture.value])
@@ -12,7 +12,7 @@ struct DecoderTests {
         #expect(decoded.isComplete)
     }
 
-    @Test("A reply that comes byte by byte is there with its last byte and not before", arguments: Fixture.all)
+    @Test("A reply that arrives byte by byte is decoded at its last byte, and not before", arguments: Fixture.all)
     func byteByByte(fixture: Fixture) throws {
         var decoder = RESPDecoder()
         for byte in fixture.bytes.dropLast() {
@@ -27,7 +27,7 @@ struct DecoderTests {
         #expect(decoder.offset == fixture.bytes.count)
     }
 
-    @Test("Replies that come joined, cut anywhere", arguments: 0..<200)
+    @Test("Concatenated replies are decoded wherever they are split", arguments: 0..<200)
     func randomChunks(seed: Int) {
         var dice = SeededGenerator(seed: UInt64(seed))
         let fixtures = (0..<20).compactMap { _ in Fixture.all.randomElement(using: &dice) }
@@ -37,7 +37,7 @@ struct DecoderTests {
         #expect(decoded.error == nil && decoded.isComplete, "seed \(seed)")
     }
 
-    @Test("A damaged reply gives the same values and the same error, however it is cut", arguments: 0..<400)
+    @Test("A damaged reply gives the same values and the same error wherever it is split", arguments: 0..<400)
     func damaged(seed: Int) {
         var dice = SeededGenerator(seed: UInt64(seed))
         var bytes = (0..<5).compactMap { _ in Fixture.all.randomElement(using: &dice) }.flatMap(\.bytes)

@@ -1,9 +1,9 @@
 import RESP
 import Testing
 
-@Suite("RESP encoder and readings")
+@Suite("RESP encoder and accessors")
 struct EncoderTests {
-    @Test("What is printed reads back the same", arguments: Fixture.all)
+    @Test("Encoded values round-trip", arguments: Fixture.all)
     func roundTrip(fixture: Fixture) {
         var bytes: [UInt8] = []
         RESPEncoder.append(fixture.value, to: &bytes)

@@ -73,11 +73,12 @@ struct Malformed: Sendable, CustomTestStringConvertible {
     ]
 }
 
-@Suite("RESP that is none")
+@Suite("Malformed RESP")
 struct MalformedTests {
     static let limits = RESPLimits(depth: 3, elements: 20, bulkBytes: 50, lineBytes: 70, valueBytes: 100)
 
-    @Test("Says what is wrong and where, whole and byte by byte", arguments: Malformed.all)
+    @Test(
+        "The error has its cause and offset, whether the input arrives whole or byte by byte", arguments: Malformed.all)
     func says(malformed: Malformed) {
         let bytes = Array(malformed.wire.utf8)
         let expected = RESPError(malformed.fault, at: malformed.offset)
@@ -85,14 +86,14 @@ struct MalformedTests {
         #expect(Decoded(bytes, chunks: [1], limits: MalformedTests.limits).error == expected)
     }
 
-    @Test("The values before the fault are given")
+    @Test("The values before the error are returned")
     func before() {
         let decoded = Decoded(whole: Array("+OK\r\n:1\r\n?".utf8))
         #expect(decoded.values == [.simple("OK"), .integer(1)])
         #expect(decoded.error == RESPError(.unknownType(0x3F), at: 9))
     }
 
-    @Test("An error stays, whatever comes after it")
+    @Test("An error persists, whatever input follows")
     func stays() {
         var decoder = RESPDecoder()
         decoder.feed(Array("?".utf8))
@@ -102,7 +103,7 @@ struct MalformedTests {
         }
     }
 
-    @Test("Offsets count from the first byte of the stream, limits from each value's")
+    @Test("Offsets count from the start of the stream, and limits from the start of each value")
     func offsets() throws {
         var decoder = RESPDecoder(limits: MalformedTests.limits)
         for _ in 0..<1000 {

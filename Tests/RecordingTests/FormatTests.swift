@@ -6,7 +6,7 @@ import Testing
 
 @Suite("A recording's file")
 struct FormatTests {
-    @Test("What is written is read")
+    @Test("A recording round-trips")
     func roundTrip() throws {
         let recording = try SampleRecording.whole()
         let read = try RecordingReader.read(Array(recording.text.utf8), file: "r")
@@ -14,7 +14,7 @@ struct FormatTests {
         #expect(read.text == recording.text)
     }
 
-    @Test("Cut at any byte after its header it reads, without what was cut")
+    @Test("A file truncated at any byte after its header is read up to the truncation")
     func cut() throws {
         let recording = try SampleRecording.whole()
         let bytes = Array(recording.text.utf8)
@@ -28,7 +28,7 @@ struct FormatTests {
         }
     }
 
-    @Test("No bytes crash the reader")
+    @Test("No input crashes the reader")
     func damage() throws {
         let whole = Array(try SampleRecording.whole().text.utf8)
         var generator = SplitMix(state: 7)
@@ -86,7 +86,7 @@ struct FormatTests {
         #expect(error?.description == message)
     }
 
-    @Test("Members that are not known are let pass, escapes of all kinds understood")
+    @Test("Unknown members are ignored, and all escapes are decoded")
     func leniency() throws {
         let line =
             #"{ "kind" : "note", "later": [1.5e3, null, {"a": true}], "at": 7, "text": "\ud83e\uddea\u00e9\/\b\f" }"#
@@ -94,7 +94,7 @@ struct FormatTests {
         #expect(read.entries == [.note(Note(at: 7, text: "\u{1F9EA}é/\u{8}\u{c}"))])
     }
 
-    @Test("A file is created, refused, replaced and continued; a torn line does not survive a continuation")
+    @Test("A file is created, replaced or continued as requested, and continuing drops a partial line")
     func modes() throws {
         let directory = try ScratchDirectory()
         let path = directory.path(of: "r.jsonl")
@@ -125,7 +125,7 @@ struct FormatTests {
         #expect(throws: RecordingError.self) { try RecordingReader.read(path: directory.path(of: "none")) }
     }
 
-    @Test("What never ends, or is too large to be held, is refused")
+    @Test("Endless or oversized input is rejected")
     func endless() throws {
         let directory = try ScratchDirectory()
         let (pipe, large) = (directory.path(of: "pipe"), directory.path(of: "large"))
@@ -140,7 +140,7 @@ struct FormatTests {
         #expect(error?.what.hasPrefix("more than 512 MiB") == true)
     }
 
-    @Test("What is no recording is not continued")
+    @Test("A file that is not a recording is not continued")
     func stranger() throws {
         let directory = try ScratchDirectory()
         let path = directory.path(of: "notes.txt")

@@ -28,7 +28,7 @@ struct RedactorTests {
         return (recording, after)
     }
 
-    @Test("Nothing that identifies is left, notes included")
+    @Test("No identifying data is left, even in notes")
     func leaks() throws {
         let text = try redacted().after.text
         var secrets = [
@@ -39,7 +39,7 @@ struct RedactorTests {
         for secret in secrets { #expect(!text.contains(secret), "\(secret)") }
     }
 
-    @Test("The same stays the same, and everything else stays")
+    @Test("Equal values get equal replacements, and other data is unchanged")
     func consistency() throws {
         let (before, after) = try redacted()
         #expect(after.entries.map(\.time) == before.entries.map(\.time))
@@ -63,14 +63,14 @@ struct RedactorTests {
         )
     }
 
-    @Test("It reads as any recording; another redactor gives other ids")
+    @Test("A redacted file is a valid recording, and another redactor gives other IDs")
     func others() throws {
         let (_, after) = try redacted()
         #expect(try RecordingReader.read(Array(after.text.utf8), file: "r") == after)
         #expect(try redacted().after.observers != after.observers)
     }
 
-    @Test("More than 256 addresses stay apart")
+    @Test("More than 256 addresses stay distinct")
     func many() {
         var redactor = Redactor()
         var seen: Set<String> = []

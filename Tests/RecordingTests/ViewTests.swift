@@ -3,9 +3,9 @@ import Testing
 
 @testable import Recording
 
-@Suite("What a recording says of views")
+@Suite("Views in a recording")
 struct ViewTests {
-    @Test("Transitions carry observer and interval; first views are none")
+    @Test("Transitions have an observer and an interval, and first views are not transitions")
     func transitions() throws {
         let recording = try SampleRecording.whole()
         let id = SampleRecording.id
@@ -24,7 +24,7 @@ struct ViewTests {
             ])
     }
 
-    @Test("A view at a time is what was known then")
+    @Test("The view at a given time has only the changes known by then")
     func viewAt() throws {
         let recording = try SampleRecording.whole()
         let id = SampleRecording.id
@@ -38,7 +38,7 @@ struct ViewTests {
         #expect(recording.end == 301)
     }
 
-    @Test("Pings and pongs alone are no change; a slot on its way is one")
+    @Test("Ping and pong times are not changes, but a migrating slot is")
     func changes() throws {
         let view = try SampleRecording.view()
         var pinged = view

@@ -11,7 +11,7 @@ struct AuthenticationTests {
     private static let guarded =
         ["--requirepass", "sesame", "--user"] + "eve on >open ~* -@all +ping".split(separator: " ").map(String.init)
 
-    @Test("The right password lets in, by either name of the default user", arguments: ServerBinaries.all)
+    @Test("The right password authenticates, with either name of the default user", arguments: ServerBinaries.all)
     func right(binary: String) async throws {
         let server = try RealServer(binary, AuthenticationTests.guarded)
         defer { server.stop() }
@@ -24,7 +24,9 @@ struct AuthenticationTests {
         }
     }
 
-    @Test("A wrong password, a wrong user and none are told apart from other faults", arguments: ServerBinaries.all)
+    @Test(
+        "A wrong password, a wrong user and missing credentials are distinguished from other errors",
+        arguments: ServerBinaries.all)
     func wrong(binary: String) async throws {
         let server = try RealServer(binary, AuthenticationTests.guarded)
         defer { server.stop() }
@@ -44,7 +46,7 @@ struct AuthenticationTests {
         }
     }
 
-    @Test("A user who may not do something learns what", arguments: ServerBinaries.all)
+    @Test("A permission error names the denied command", arguments: ServerBinaries.all)
     func forbidden(binary: String) async throws {
         let server = try RealServer(binary, AuthenticationTests.guarded)
         defer { server.stop() }
@@ -60,7 +62,7 @@ struct AuthenticationTests {
         await connection.close()
     }
 
-    @Test("A server without HELLO is spoken to in RESP2", arguments: ServerBinaries.all)
+    @Test("RESP2 is used with a server that lacks HELLO", arguments: ServerBinaries.all)
     func withoutHello(binary: String) async throws {
         let server = try RealServer(
             binary, AuthenticationTests.guarded + ["--rename-command", "HELLO", "goodbye"])
@@ -79,7 +81,7 @@ struct AuthenticationTests {
         }
     }
 
-    @Test("Where neither HELLO nor AUTH exists the error keeps the password", arguments: ServerBinaries.all)
+    @Test("If neither HELLO nor AUTH exists, the error does not reveal the password", arguments: ServerBinaries.all)
     func withoutAuth(binary: String) async throws {
         let server = try RealServer(
             binary, ["--rename-command", "HELLO", "goodbye", "--rename-command", "AUTH", "door"])

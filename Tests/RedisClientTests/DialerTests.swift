@@ -3,10 +3,10 @@ import Glibc
 import RedisClient
 import Testing
 
-@Suite("The way to a server")
+@Suite("Connecting to a server")
 struct DialerTests {
     /// `localhost` resolves to ::1 first if the system has both addresses.
-    @Test("A name's next address is tried where one refuses")
+    @Test("A host name's next address is tried if one refuses")
     func secondAddress() async throws {
         let server = try ScriptedServer(
             [.awaitRequest(endingWith: "3"), .send(ScriptedServerTests.helloReply), .awaitClose], host: "127.0.0.1")
@@ -17,7 +17,7 @@ struct DialerTests {
         await connection.close()
     }
 
-    @Test("A host that drops packets is given up at the time set")
+    @Test("A connection to a host that drops packets times out as configured")
     func noAnswer() async throws {
         let listener = try Listener()
         // Once the backlog of a listener that never accepts is full, the kernel drops further connections.
@@ -31,7 +31,7 @@ struct DialerTests {
         #expect(ContinuousClock.now - start >= limit)
     }
 
-    @Test("A connection that nobody holds any more is closed")
+    @Test("A connection is closed when its last reference is released")
     func dropped() async throws {
         let server = try ScriptedServer([
             .awaitRequest(endingWith: "3"), .send(ScriptedServerTests.helloReply), .awaitClose,

@@ -13,7 +13,7 @@ struct PasswordTests {
         try body(file.path)
     }
 
-    @Test("Whatever prints a password, it is not printed")
+    @Test("A password is hidden however it is printed")
     func redacted() {
         let credentials = Credentials(user: "eve", password: Password("sesame"))
         let options = ConnectionOptions(credentials: credentials)
@@ -35,7 +35,7 @@ struct PasswordTests {
         }
     }
 
-    @Test("A file without a password is named")
+    @Test("A file without a password is named in the error")
     func badFile() throws {
         try PasswordTests.withFile(Array("\nx".utf8)) { path in
             #expect(throws: PasswordError.empty(path)) { try PasswordSource.file(path).read() }
@@ -48,7 +48,7 @@ struct PasswordTests {
         #expect(throws: PasswordError.unreadable("/tmp")) { try PasswordSource.file("/tmp").read() }
     }
 
-    @Test("An environment variable is the password, an unset or empty one is not")
+    @Test("An environment variable supplies the password, unless it is unset or empty")
     func environment() throws {
         setenv("REHEARSE_TEST_PASSWORD", "sesame", 1)
         setenv("REHEARSE_TEST_EMPTY", "", 1)
@@ -97,7 +97,7 @@ struct PasswordTests {
     }
 
     @Test(
-        "A prompt takes a line, and shows none of it",
+        "A prompt reads a line without echoing it",
         arguments: [
             (Array("sesame\r".utf8), "sesame"), (Array("x\u{15}ses\u{20AC}\u{7F}amu\u{8}e\n".utf8), "sesame"),
             (Array("\u{20AC}\r".utf8), "\u{20AC}"),
@@ -108,7 +108,7 @@ struct PasswordTests {
         #expect(shown == "\r\n" || shown == "\r\r\n")
     }
 
-    @Test("A prompt can be left", arguments: [[3], [4], [13], [97, 3]] as [[UInt8]])
+    @Test("A prompt can be cancelled", arguments: [[3], [4], [13], [97, 3]] as [[UInt8]])
     func left(keys: [UInt8]) throws { #expect(try PasswordTests.type(keys).0 == .failure(.cancelled)) }
 
     @Test("A prompt needs a terminal")
@@ -118,7 +118,7 @@ struct PasswordTests {
         }
     }
 
-    @Test("Flags that contradict each other are named")
+    @Test("Conflicting flags are named in the error")
     func flags() throws {
         var flags = ConnectionFlags()
         flags.sni = "redis.test"

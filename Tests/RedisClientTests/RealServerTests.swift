@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Real servers", .enabled(if: !ServerBinaries.all.isEmpty, Comment(rawValue: ServerBinaries.none)))
 struct RealServerTests {
-    @Test("Greets, answers and closes", arguments: ServerBinaries.all)
+    @Test("Connects, gets a reply and closes", arguments: ServerBinaries.all)
     func answers(binary: String) async throws {
         let server = try RealServer(binary)
         defer { server.stop() }
@@ -23,7 +23,7 @@ struct RealServerTests {
         await #expect(throws: RedisError.closed) { try await connection.send(["PING"]) }
     }
 
-    @Test("Speaks every type of RESP3 that the server can be made to send", arguments: ServerBinaries.all)
+    @Test("Decodes every RESP3 type that the server can be made to send", arguments: ServerBinaries.all)
     func types(binary: String) async throws {
         // Since Redis 7.0, DEBUG must be enabled explicitly.
         let debug = ServerBinaries.knows("enable-debug-command", binary) ? ["--enable-debug-command", "yes"] : []
@@ -81,7 +81,7 @@ struct RealServerTests {
         await connection.close()
     }
 
-    @Test("A reply lies between the instants it came with", arguments: ServerBinaries.all)
+    @Test("A reply's send and receive times are in order", arguments: ServerBinaries.all)
     func instants(binary: String) async throws {
         let server = try RealServer(binary)
         defer { server.stop() }
@@ -126,7 +126,7 @@ struct RealServerTests {
         await #expect(throws: error) { try await connection.send(["PING"]) }
     }
 
-    @Test("A killed server resets what waits, and then refuses", arguments: ServerBinaries.all)
+    @Test("A killed server resets pending requests, and then refuses connections", arguments: ServerBinaries.all)
     func killed(binary: String) async throws {
         let server = try RealServer(binary)
         defer { server.stop() }
@@ -143,9 +143,9 @@ struct RealServerTests {
     }
 }
 
-@Suite("Nobody there")
+@Suite("Unreachable servers")
 struct NobodyThereTests {
-    @Test("A name that does not exist")
+    @Test("A host name that does not exist is an error")
     func unknownName() async throws {
         let address = ServerAddress(host: "no-such-host.invalid", port: 6379)
         let error = await #expect(throws: RedisError.self) { _ = try await RedisConnection.connect(to: address) }
@@ -155,7 +155,7 @@ struct NobodyThereTests {
         }
     }
 
-    @Test("A port that is none", arguments: [0, -1, 65_536, .max])
+    @Test("An invalid port is an error", arguments: [0, -1, 65_536, .max])
     func badPort(port: Int) async throws {
         let address = ServerAddress(host: "127.0.0.1", port: port)
         await #expect(throws: RedisError.unreachable("\(port) is not a valid port")) {

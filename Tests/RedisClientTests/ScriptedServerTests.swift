@@ -2,7 +2,7 @@ import RESP
 import RedisClient
 import Testing
 
-@Suite("What a server may say")
+@Suite("Scripted server replies")
 struct ScriptedServerTests {
     static let helloReply = "%1\r\n$5\r\nproto\r\n:3\r\n"
     static let credentials = Credentials(user: nil, password: Password("sesame"))
@@ -44,7 +44,7 @@ struct ScriptedServerTests {
         await connection.close()
     }
 
-    @Test("An error that repeats the words of AUTH does not give the password away")
+    @Test("An error that echoes the arguments of AUTH does not reveal the password")
     func discretion() async throws {
         let echo = "-ERR unknown command `AUTH`, with args beginning with: `sesame`, \r\n"
         let error = await #expect(throws: RedisError.self) {
@@ -57,14 +57,14 @@ struct ScriptedServerTests {
         #expect(error == .auth("unknown command `AUTH`"))
     }
 
-    @Test("A server that turns us away is quoted, though it does not wait for a question")
+    @Test("A server's rejection is quoted, even if it arrives before any request")
     func turnedAway() async throws {
         await #expect(throws: RedisError.server(code: "ERR", message: "max number of clients reached")) {
             _ = try await connect([.send("-ERR max number of clients reached\r\n"), .awaitClose])
         }
     }
 
-    @Test("Bytes that are no RESP end the connection, and say where")
+    @Test("Invalid RESP closes the connection with an error that has its offset")
     func garbage() async throws {
         await #expect(throws: RedisError.protocol(what: "no type begins with '?'", offset: 0)) {
             _ = try await connect([.awaitRequest(endingWith: "3"), .send("?\r\n"), .awaitClose])
@@ -80,7 +80,7 @@ struct ScriptedServerTests {
         await #expect(throws: expected) { try await connection.send(["PING"]) }
     }
 
-    @Test("A reply that nothing asked for ends the connection")
+    @Test("An unsolicited reply closes the connection")
     func unasked() async throws {
         let (_, connection) = try await connect([
             .awaitRequest(endingWith: "3"), .send(ScriptedServerTests.helloReply), .send("+OK\r\n"), .awaitClose,
@@ -89,7 +89,7 @@ struct ScriptedServerTests {
         await #expect(throws: RedisError.self) { try await connection.send(["PING"]) }
     }
 
-    @Test("A connection that ends within a reply is lost; all that waited learn it")
+    @Test("A connection that ends in the middle of a reply fails all pending requests")
     func cut() async throws {
         let (_, connection) = try await connect([
             .awaitRequest(endingWith: "3"), .send(ScriptedServerTests.helloReply), .awaitRequest(endingWith: "TIME"),
@@ -99,7 +99,7 @@ struct ScriptedServerTests {
         await connection.waitUntilClosed()
     }
 
-    @Test("A server that never answers is given up at the time set")
+    @Test("A server that never answers times out as configured")
     func silent() async throws {
         let start = ContinuousClock.now
         let limit = Duration.milliseconds(80)
@@ -109,7 +109,7 @@ struct ScriptedServerTests {
         #expect(ContinuousClock.now - start >= limit)
     }
 
-    @Test("Pushes come to their handler and disturb no reply")
+    @Test("Pushes go to their handler and don't affect replies")
     func pushes() async throws {
         let server = try ScriptedServer([
             .awaitRequest(endingWith: "3"), .send(">1\r\n+first\r\n" + ScriptedServerTests.helloReply),
@@ -129,7 +129,7 @@ struct ScriptedServerTests {
         await connection.close()
     }
 
-    @Test("What waits when we close is told so; closing twice does no harm")
+    @Test("Closing fails pending requests, and closing twice is harmless")
     func closing() async throws {
         let (_, connection) = try await connect([
             .awaitRequest(endingWith: "3"), .send(ScriptedServerTests.helloReply), .awaitClose,

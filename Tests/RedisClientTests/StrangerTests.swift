@@ -2,7 +2,7 @@ import Foundation
 import RedisClient
 import Testing
 
-@Suite("Who listens there is no server of a cluster, and that is said")
+@Suite("A listener of the wrong kind is reported")
 struct StrangerTests {
     private static func failure(
         at address: ServerAddress, _ options: ConnectionOptions = ConnectionOptions()
@@ -17,7 +17,7 @@ struct StrangerTests {
     }
 
     @Test(
-        "A server for the web, and one that wants TLS",
+        "An HTTP server and a server that requires TLS are recognised",
         arguments: [
             (
                 "HTTP/1.1 400 Bad Request\r\n\r\n",
@@ -32,7 +32,9 @@ struct StrangerTests {
         #expect(failure.contains(words), "\(failure)")
     }
 
-    @Test("A server without TLS says so long before the reply is given up", .enabled(if: !ServerBinaries.all.isEmpty))
+    @Test(
+        "A server without TLS is detected without waiting for the reply timeout",
+        .enabled(if: !ServerBinaries.all.isEmpty))
     func withoutTLS() async throws {
         let server = try RealServer(try #require(ServerBinaries.all.first))
         defer { server.stop() }

@@ -78,7 +78,7 @@ struct TLSTests {
         await expectUntrusted(server, try TLS(authority: authority))
     }
 
-    @Test("A server that wants a client's certificate gets it", arguments: ServerBinaries.withTLS)
+    @Test("A client certificate is sent if the server requests one", arguments: ServerBinaries.withTLS)
     func clientCertificate(binary: String) async throws {
         let host = TLSTests.host()
         let certificates = try Certificates(host: host)
@@ -97,7 +97,7 @@ struct TLSTests {
             "\(error as Any)")
     }
 
-    @Test("TLS and plain text don't understand each other, and that ends", arguments: ServerBinaries.withTLS)
+    @Test("A mismatch between TLS and plain text fails instead of hanging", arguments: ServerBinaries.withTLS)
     func mixed(binary: String) async throws {
         let host = TLSTests.host()
         let certificates = try Certificates(host: host)

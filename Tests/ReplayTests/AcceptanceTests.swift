@@ -34,7 +34,7 @@ struct AcceptanceTests {
         #expect(held.model.conf.nodeTimeout == 9000)
     }
 
-    @Test("Whom the lab cut off together shared one of its two hosts")
+    @Test("Servers that the lab cut off together are placed on the same host")
     func hosts() throws {
         var recording = try Self.recorder("kill-master").record(0)
         let names = try Reconstruction(recording, base: try Rehearsed.model()).names
@@ -49,7 +49,7 @@ struct AcceptanceTests {
     }
 
     @Test(
-        "The servers' version tells the rules; where the nearest ones are taken it is said",
+        "The servers' version selects the rules, and falling back to the nearest version is reported",
         arguments: [
             ("redis", "7.2.9", .redis72, false), ("valkey", "7.2.7", .valkey72, false),
             ("valkey", "8.1.3", .valkey81, false), ("valkey", "9.4.0", .newest(of: .valkey), true),
@@ -67,7 +67,7 @@ struct AcceptanceTests {
         #expect(found.caveats == (isNearest ? [caveat] : []))
     }
 
-    @Test("What a live cluster has otherwise than the forecast model is named as it can be set")
+    @Test("Differences between a live cluster and the model are reported as settings")
     func differences() throws {
         let recording = try Self.recorder("kill-master").record(0)
         let base = try Rehearsed.model(["cluster-node-timeout=9000", "cluster.masters=5"])
@@ -76,7 +76,7 @@ struct AcceptanceTests {
         #expect(comparison.differences == ["cluster-node-timeout=1000", "cluster.masters=3"])
     }
 
-    @Test("What people typed is kept beside what the nodes tell")
+    @Test("Typed notes are kept beside the inferred scenario")
     func typedNotes() throws {
         var recorder = try Self.recorder("kill-master")
         recorder.writesNotes = false
@@ -87,7 +87,7 @@ struct AcceptanceTests {
         #expect(replay.typedNotes.map(\.text) == ["now I pull the plug"])
     }
 
-    @Test("Without notes the nodes themselves tell what was done")
+    @Test("Without notes, the fault is inferred from the nodes' views")
     func inferredActions() throws {
         var recorder = try Self.recorder("kill-and-return", ["scenario.after=3s"])
         let noted = try Self.replay(recorder.record(0)).scenario
@@ -102,7 +102,7 @@ struct AcceptanceTests {
         #expect(abs(away - guessed) < 200_000_000, "\(away) and \(guessed) ns")
     }
 
-    @Test("Silence without a closed port is a freeze, and a promotion without a failure an order")
+    @Test("Silence without a closed port is a freeze, and a promotion without FAIL is a manual failover")
     func otherActions() throws {
         var frozen = try Self.recorder("freeze-master", ["scenario.for=3s"])
         frozen.writesNotes = false
@@ -118,7 +118,7 @@ struct AcceptanceTests {
         #expect(replay.violation == nil)
     }
 
-    @Test("A replica that loads a copy of its master's data was not harmed")
+    @Test("A replica that is loading after a full resync is not treated as a fault")
     func copies() throws {
         let still = Scenario(name: "still", question: "", parameters: [], timeline: [], horizon: 9_000_000_000)
         var recording = SimulatedRecorder(try Rehearsed.model(), still, seed: 8).record(0)
@@ -134,7 +134,7 @@ struct AcceptanceTests {
         #expect(try Self.replay(recording).scenario.steps.isEmpty)
     }
 
-    @Test("A recording in which nothing happened is too little")
+    @Test("A recording in which nothing happened is too little data")
     func nothingHappened() throws {
         let still = Scenario(name: "still", question: "", parameters: [], timeline: [], horizon: 3_000_000_000)
         let replay = try Self.replay(SimulatedRecorder(try Rehearsed.model(), still, seed: 8).record(0))
@@ -142,7 +142,7 @@ struct AcceptanceTests {
         #expect(Judgement([replay], Agreement([replay])).verdict == .tooLittleData)
     }
 
-    @Test("A recording torn before the failure is too little, and is no disagreement")
+    @Test("A recording truncated before the failure is too little data, and not a disagreement")
     func tornRecording() throws {
         var recording = try Self.recorder("kill-master").record(0)
         let end: Int64 = 1_400_000
@@ -152,7 +152,7 @@ struct AcceptanceTests {
         #expect(Judgement([replay], Agreement([replay])).verdict == .tooLittleData)
     }
 
-    @Test("Promotion without failure, an epoch that falls and a minority's verdict are refused")
+    @Test("A promotion without FAIL, a decreasing epoch and FAIL without a quorum are violations")
     func violations() throws {
         let recording = try Self.recorder("kill-master").record(0)
         let base = try Self.replay(recording)

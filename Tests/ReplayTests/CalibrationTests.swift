@@ -32,7 +32,7 @@ struct CalibrationTests {
     /// A constantly polled server ticks slightly more slowly. If runs are polled only from the fault on, their ticks
     /// are up to 30 ms early and pings fall on the other side of the fault: 13 of 188 PFAILs were outside the band,
     /// where 1 in 50 is expected.
-    @Test("What was recorded long before the fault does not mislead the prediction")
+    @Test("Entries from long before the fault don't affect the prediction")
     func longLead() throws {
         let model = try Rehearsed.model()
         var recorder = SimulatedRecorder(
@@ -49,7 +49,7 @@ struct CalibrationTests {
     }
 
     /// Users and the lab stop recording once the cluster has recovered, so a quick failover makes a short recording.
-    @Test("Recordings that end as soon as all is well agree with the model")
+    @Test("Recordings that end right after recovery agree with the model")
     func endedInTime() throws {
         let model = try Rehearsed.model()
         let whole = SimulatedRecorder(model, try Rehearsed.scenario("kill-master"), seed: 78)
@@ -69,7 +69,7 @@ struct CalibrationTests {
     }
 
     /// Changes later than 3 s after the start are seen 900 ms late: the recording machine stalled.
-    @Test("What a recorder that stands still sees late is not held against the model")
+    @Test("Late observations by a stalled recorder don't count against the model")
     func standstill() throws {
         let model = try Rehearsed.model()
         let recorder = SimulatedRecorder(

@@ -12,7 +12,7 @@ struct LatenessTests {
         try AcceptanceTests.replay(recording).stages
     }
 
-    @Test("A late answer counts from when it was due, and a suspicion is over when its line's pong came")
+    @Test("A late reply widens the interval back to when it was due, and PFAIL ends at the pong's time")
     func lateAnswers() throws {
         let recording = try AcceptanceTests.recorder("freeze-master", ["scenario.for=3s"]).record(0)
         let punctual = try Self.stages(recording)
@@ -34,7 +34,7 @@ struct LatenessTests {
         }
     }
 
-    @Test("An old master's late word is no promotion, unless it has a new epoch or slots")
+    @Test("Stale gossip from an old master is not a promotion, unless it has a new epoch or slots")
     func lateWord() throws {
         let recording = try AcceptanceTests.recorder("kill-and-return").record(0)
         let victim = try #require(recording.notes.first?.targets.first)

@@ -31,7 +31,7 @@ struct ManualFailoverTests {
         }
     }
 
-    @Test("A failover to a replica that was down at the beginning can't be replayed, so it is no disagreement")
+    @Test("A failover to a replica that was down at the start can't be replayed, so it is not a disagreement")
     func returningReplica() throws {
         var recording = try record([Scenario.Step(at: 3_000_000_000, action: .failover(.process(4), .plain))])
         let replica = try Reconstruction(recording, base: try Rehearsed.model()).names[4]

@@ -35,7 +35,7 @@ struct RecorderTroubleTests {
         return Judgement([replay], Agreement([replay]))
     }
 
-    @Test("A lost connection is no death where the same process goes on")
+    @Test("A lost connection is not a kill if the run ID stays the same")
     func lostConnection() throws {
         var recording = try Self.quiet()
         let node = try #require(recording.entries.compactMap(\.observer).first)
@@ -52,7 +52,7 @@ struct RecorderTroubleTests {
         #expect(try AcceptanceTests.replay(recording).scenario.steps.map(\.action.spoken) == ["killed"])
     }
 
-    @Test("Whoever turns the recorder away lives, unless its port was closed before")
+    @Test("A server that rejects the recorder is alive, unless its port was closed before")
     func turnedAway() throws {
         let quiet = try Self.quiet()
         let node = try #require(quiet.entries.compactMap(\.observer).first)
@@ -69,7 +69,7 @@ struct RecorderTroubleTests {
         #expect(try actions(refusedFrom: 3_700_000) == ["killed"])
     }
 
-    @Test("Who is silent for long and missed by nobody is there")
+    @Test("A server that is silent for long but not flagged by any peer counts as running")
     func lostWay() throws {
         var recording = try Self.quiet()
         let node = try #require(recording.entries.compactMap(\.observer).first)
@@ -81,7 +81,7 @@ struct RecorderTroubleTests {
         #expect(scenario.gaps == [gap])
     }
 
-    @Test("What the recorder could not see is not missing", arguments: ["kill-master", "freeze-master"])
+    @Test("Events that the recorder could not see are not a disagreement", arguments: ["kill-master", "freeze-master"])
     func blindSpots(scenario: String) throws {
         let recording = try Self.recording(scenario)
         let victim = try #require(try AcceptanceTests.replay(recording).victims.first)
@@ -107,7 +107,7 @@ struct RecorderTroubleTests {
     }
 
     /// Each poll waits for 1 s, as when a pod's address disappears with the pod.
-    @Test("Who comes back to its old address was back when it first heard from the others")
+    @Test("A server that returns to its old address counts as back from its first pong")
     func blindReturn() throws {
         let scenario = Scenario(
             name: "return", question: "", parameters: [],
@@ -139,7 +139,7 @@ struct RecorderTroubleTests {
         #expect(step.action.spoken == "killed" && abs(away - 3_000_000_000) < 200_000_000, "\(away) ns")
     }
 
-    @Test("A cut between nodes that all answer, and that nobody noted, is too little data")
+    @Test("A partition without a note, between nodes that all answer, is too little data")
     func unnotedCut() throws {
         let scenario = Scenario(
             name: "cut", question: "", parameters: [],
@@ -157,7 +157,7 @@ struct RecorderTroubleTests {
             judgement.reasons.contains { $0.contains("suspected though it kept answering") }, "\(judgement.reasons)")
     }
 
-    @Test("An old master's late word is no order to fail over")
+    @Test("Stale gossip from an old master is not a manual failover")
     func lateWord() throws {
         var recording = try Self.recording("kill-and-return", ["scenario.after=3s"])
         let victim = try #require(try AcceptanceTests.replay(recording).victims.first)
@@ -185,7 +185,7 @@ struct RecorderTroubleTests {
         #expect(judgement.verdict != .disagrees, "\(judgement.reasons)")
     }
 
-    @Test("Where CONFIG GET is refused, suspicions tell the node timeout", arguments: ["1000", "2500"])
+    @Test("If CONFIG GET is denied, the node timeout is inferred from PFAIL times", arguments: ["1000", "2500"])
     func unknownTimeout(milliseconds: String) throws {
         let model = try Rehearsed.model(["cluster-node-timeout=\(milliseconds)"])
         var recorder = SimulatedRecorder(
@@ -204,7 +204,7 @@ struct RecorderTroubleTests {
         #expect(held.model.conf.nodeTimeout == 15000 && held.nodeTimeoutSource == .set)
     }
 
-    @Test("Without a suspicion nobody knows the node timeout, and nothing is said")
+    @Test("Without a PFAIL the node timeout is unknown, so the recording is too little data")
     func noSuspicion() throws {
         var recorder = SimulatedRecorder(
             try Rehearsed.model(),

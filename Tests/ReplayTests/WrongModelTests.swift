@@ -26,7 +26,7 @@ struct WrongModelTests {
     }
 
     /// The transitions after the master's return have narrow bands, beside which the earlier ones may not look far out.
-    @Test("Thrice the node timeout leaves most transitions outside of all replications, though a master returns")
+    @Test("A tripled node timeout puts most transitions outside all runs, even if a master returns")
     func thriceTheTimeout() throws {
         let scenario = Scenario(
             name: "return", question: "", parameters: [],

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Charts")
 struct ChartTests {
-    @Test("Texts are legible on either background, marks can be told from it")
+    @Test("Text and marks have enough contrast on both backgrounds")
     func contrast() throws {
         for colour in Palette.inks where colour.name != "grid" {
             for (ink, ground, scheme) in [
@@ -38,7 +38,7 @@ struct ChartTests {
         Chart(x: Chart.Axis("x, s"), y: Chart.Axis("y", ticks: [Chart.Tick(0, "it's `here`")]), marks: marks)
     }
 
-    @Test("A script quotes every text and leaves out what is no number")
+    @Test("A gnuplot script quotes all text and omits non-finite numbers")
     func script() {
         let text = ChartScript(
             chart: chart([
@@ -54,14 +54,14 @@ struct ChartTests {
         #expect(text.contains("set label 'c' at first 1.0,1.0 left"))
     }
 
-    @Test("Texts find room between the largest numbers there are")
+    @Test("Labels are placed even at the largest possible numbers")
     func hugeNumbers() {
         let axis = Chart.Axis("", low: -1.7e308, high: 1.7e308)
         let points = [Chart.Point(1.7e308, -1.7e308), Chart.Point(-1.7e308, 1.7e308)]
         #expect(CurveLabels(points, x: axis, y: axis).marks([("a", .text), ("b", .text)]).count == 2)
     }
 
-    @Test("Each kind of mark is drawn, and nothing at all is no failure", .needsGnuplot)
+    @Test("Each kind of mark is drawn, and an empty chart is not an error", .needsGnuplot)
     func marks() throws {
         let points = [Chart.Point(0, 0), Chart.Point(4, 2)]
         let bars = [Chart.Bar(at: 1, value: 2, low: 1, high: 3)]
@@ -88,7 +88,7 @@ struct ChartTests {
         #expect(try gnuplot.draw(ChartScript(chart: empty).text).contains("</svg>"))
     }
 
-    @Test("Without gnuplot, or with one that fails, it says what to install")
+    @Test("If gnuplot is missing or fails, the error says what to install")
     func absence() throws {
         #expect(throws: Gnuplot.Failure.absent) { try Gnuplot(searching: "/nowhere") }
         #expect(Gnuplot.Failure.absent.description.contains("apt-get install gnuplot-nox"))

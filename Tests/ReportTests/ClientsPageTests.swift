@@ -2,7 +2,7 @@ import Testing
 
 @testable import Reports
 
-@Suite("When applications are back")
+@Suite("Client recovery times")
 struct ClientsPageTests {
     private func page(_ clients: String) throws -> Report {
         let result = try Samples.result(
@@ -26,7 +26,7 @@ struct ClientsPageTests {
         report.sections.flatMap(\.blocks).compactMap { if case .figure(let figure) = $0 { figure } else { nil } }.first
     }
 
-    @Test("Each client has its row, and what has no end reaches the edge")
+    @Test("Each client has a row, and a bar without an end reaches the edge")
     func rows() throws {
         let report = try page(
             [
@@ -44,7 +44,7 @@ struct ClientsPageTests {
         #expect(chart.marks.last == .verticalRule(8, "", .text))
     }
 
-    @Test("A client whose library was not run has a mark")
+    @Test("A client whose library was not measured is marked")
     func untried() throws {
         let report = try page(client("quick", "addresses", "8500", "9500"))
         let text = MarkdownPage([report]).text
@@ -52,7 +52,7 @@ struct ClientsPageTests {
         #expect(text.contains("and not measured"))
     }
 
-    @Test("Nothing is drawn where nobody is ever back")
+    @Test("No chart is drawn if no client ever recovers")
     func nobody() throws {
         #expect(figure(try page(client("lost", "addresses", "null", "null"))) == nil)
     }

@@ -25,7 +25,7 @@ struct PageTests {
         #expect(page.contains("longer than 60 s (95 %: 9.50 s or more) at the 99th percentile"))
     }
 
-    @Test("A pod that stays Pending keeps its place")
+    @Test("A Pending pod keeps its position in the placement")
     func pendingPod() throws {
         var result = try Samples.placement()
         result.placements = [.init(nodes: ["a", nil, "b"], probability: .init(value: 1))]
@@ -33,7 +33,7 @@ struct PageTests {
         #expect(page.contains("Placements of r-0 to r-2") && page.contains("| a Pending b |"), "\(page)")
     }
 
-    @Test("What is to be copied stays as it is: lines, blanks, and fences of its own")
+    @Test("Text to be copied keeps its lines, spaces and code fences")
     func code() throws {
         let lines = ["spec:", "  maxUnavailable: 1", "# ``` <b>"]
         var report = Report(title: "t", question: nil, answer: ["a"])
@@ -43,7 +43,7 @@ struct PageTests {
         #expect(html.contains("<code>spec:\n  maxUnavailable: 1\n# ``` &lt;b&gt;</code></pre>"))
     }
 
-    @Test("Many files of one directory are counted, few are named")
+    @Test("Many files in one directory are counted, and a few are listed by name")
     func inputs() {
         let recordings = (1...6).map { "lab/kill-\($0).jsonl" }
         #expect(
@@ -64,7 +64,7 @@ struct PageTests {
         #expect(reports[0].validation.count == 3 && reports[1].validation.count == 1)
     }
 
-    @Test("Names from a user's files are text and nothing else, in every form", .needsGnuplot)
+    @Test("Names from a user's files are escaped in every format", .needsGnuplot)
     func hostile() throws {
         let name = Samples.hostileName
         let reports = ReportBuilder.reports(of: [try Samples.forecast(named: name, worker: name)])
@@ -81,7 +81,7 @@ struct PageTests {
         #expect(markdown.contains("\\`touch owned\\`"))
     }
 
-    @Test("A page holds no script, no style sheet, image or font of elsewhere, and forbids them")
+    @Test("A page loads no external script, style sheet, image or font, and its policy forbids them")
     func selfContained() throws {
         let page = try HTMLPage(ReportBuilder.reports(of: [Samples.forecast()]), gnuplot: nil).text()
         for word in ["<script", "src=", "@import", "url(", "https://"] { #expect(!page.contains(word), "\(word)") }
@@ -102,7 +102,7 @@ struct PageTests {
         #expect(Set(names).count == names.count)
     }
 
-    @Test("A drawing says in words what it is")
+    @Test("A drawing has a text description")
     func alternatives() throws {
         let reports = ReportBuilder.reports(of: [try Samples.forecast(), try Samples.result(Samples.replay)])
         let figures = reports.flatMap(\.sections).flatMap(\.blocks).compactMap { block -> Report.Picture? in
@@ -120,7 +120,7 @@ struct PageTests {
         }
     }
 
-    @Test("A result of a command that this version lacks has its answer still")
+    @Test("The result of a command that this version lacks still shows its answer")
     func stranger() throws {
         let text =
             #"{"format": "rehearse.other/v1", "model": "m", "answer": "It fits.", "command": "rehearse other m"}"#
@@ -128,7 +128,7 @@ struct PageTests {
         #expect(markdown.hasPrefix("# m\n\n**It fits.**") && markdown.contains("`rehearse other m`"))
     }
 
-    @Test("What mends several findings is said once, after the last of them")
+    @Test("A fix for several findings is printed once, after the last of them")
     func findings() throws {
         func finding(_ words: String, _ object: String, _ advice: String, _ scope: String) -> String {
             let severity = scope == "this model" ? "problem" : "note"
@@ -157,7 +157,7 @@ struct PageTests {
             "\(brief)")
     }
 
-    @Test("A recording's stages stand beside their predictions, in letters where nothing is drawn")
+    @Test("A recording's stages appear beside their predictions, as text if no chart is drawn")
     func recorded() throws {
         let stage = """
             {"stage": "failed", "words": "declared failed", "after": 4000, "before": 6000, "rank": 0.5,
@@ -178,7 +178,7 @@ struct PageTests {
                 + String(repeating: "=", count: 24))
     }
 
-    @Test("An index has each answer in a line")
+    @Test("An index has one line for each answer")
     func index() throws {
         let text = ReportIndex([try Samples.forecast(), try Samples.result(Samples.replay, name: "a/live run.json")])
             .text
@@ -188,7 +188,7 @@ struct PageTests {
 }
 
 /// Cases in which a report once misled an engineer who had no other information.
-@Suite("Charts and answers say what is so")
+@Suite("Charts and answers match the results")
 struct TruthfulPageTests {
     private func figures(_ text: String) throws -> [Report.Picture] {
         ReportBuilder.reports(of: [try Samples.result(text)]).flatMap(\.sections).flatMap(\.blocks).compactMap {
@@ -203,7 +203,7 @@ struct TruthfulPageTests {
         return ends
     }
 
-    @Test("A case in which nobody was promoted lasts until its slots are served again")
+    @Test("A run without a promotion lasts until its slots are served again")
     func returned() throws {
         let text = try Samples.forecastText().replacing(
             "\"milestones\": {\"firstSuspected\": 5100, \"failed\": 6000, \"promoted\": 7000}",
@@ -214,7 +214,7 @@ struct TruthfulPageTests {
         #expect((cases.numbers?.rows ?? []).contains { $0[1] == "every slot takes writes again" && $0[2] == "9.64 s" })
     }
 
-    @Test("Machines without a server have no column")
+    @Test("Workers without a server have no column")
     func emptyMachines() throws {
         let text = try Samples.forecastText().replacing(
             "\"workers\": [", with: "\"workers\": [{\"name\": \"control\", \"servers\": []}, ")
@@ -222,7 +222,7 @@ struct TruthfulPageTests {
         #expect(map.chart.x.ticks?.map(\.text) == ["node1"])
     }
 
-    @Test("What the files leave open stands there unfolded, before the guesses")
+    @Test("Assumptions about gaps in the files appear unfolded, before the estimates")
     func decisions() throws {
         let text = try Samples.forecastText().replacing(
             "\"assumptions\": [",
@@ -246,7 +246,7 @@ struct TruthfulPageTests {
         #expect(try page(13).contains("<summary>All 13 rows</summary>"))
     }
 
-    @Test("Names that are too long to stand beside their bars stand above them, whole")
+    @Test("Names that are too long to fit beside their bars appear above them in full")
     func longNames() {
         let name = "draining node1 with a PodDisruptionBudget and CLUSTER FAILOVER first"
         let bar = Chart.Bar(at: 0, value: 1, low: 1, high: 1)
@@ -278,7 +278,7 @@ struct TruthfulPageTests {
         """
     }
 
-    @Test("A sweep answers in words: how much at most and with what, and with what not at all")
+    @Test("A sweep's summary names the largest downtime, its settings, and the settings without downtime")
     func sweepInWords() throws {
         let alternatives = [("2s", "0", 0), ("2s", "60", 0), ("60s", "0", 0), ("60s", "60", 57_680)]
             .map(TruthfulPageTests.alternative).joined(separator: ",")
@@ -293,7 +293,7 @@ struct TruthfulPageTests {
     }
 
     @Test(
-        "Every statistic has words, but an event, which says itself what it is",
+        "Every statistic has a description, except an event, which describes itself",
         arguments: [
             ("elections mean", "count", "Elections started on average: 2 in every case."),
             (
@@ -316,7 +316,7 @@ struct TruthfulPageTests {
         #expect(ReportBuilder.reports(of: [try Samples.result(text)])[0].answer.first == answer)
     }
 
-    @Test("A sweep over three numbers and more is drawn as curves, one for each of the other settings")
+    @Test("A sweep over three or more numbers is drawn as curves, one for each of the other settings")
     func curves() throws {
         let alternatives = ["2s", "10s", "60s"].flatMap { time in
             ["0", "60"].map { TruthfulPageTests.alternative(time, $0, $0 == "0" ? 0 : 5000) }
@@ -327,7 +327,7 @@ struct TruthfulPageTests {
         #expect(figures[0].chart.x.label == "for (how long it hangs)")
     }
 
-    @Test("Neighbours' labels of a curve lie apart, or are left out")
+    @Test("Neighbouring labels on a curve don't overlap, or are omitted")
     func labels() {
         let axes = (Chart.Axis("x", low: 0, high: 10), Chart.Axis("y", low: 1, high: 100, isLogarithmic: true))
         let points = [Chart.Point(2, 50), Chart.Point(8, 5), Chart.Point(8.01, 4.9), Chart.Point(8.02, 4.8)]
@@ -340,9 +340,9 @@ struct TruthfulPageTests {
     }
 }
 
-@Suite("What is no result")
+@Suite("Invalid results")
 struct DamagedResultTests {
-    @Test("What is wrong is said with its place")
+    @Test("Errors are reported with their location")
     func places() {
         func fault(_ text: String) -> ResultFile.Fault? {
             do throws(ResultFile.Fault) {

@@ -14,7 +14,7 @@ struct PlacedClusterTests {
         return try #require(PlacedCluster(placement, servers: servers, zones: []))
     }
 
-    @Test("A replica elsewhere takes over; one beside its master does not, and the others refuse")
+    @Test("A replica on another worker takes over, one beside its master does not, and the others refuse writes")
     func losses() throws {
         let apart = try cluster(replicaOfA: "w1").losing(["w0"])
         #expect(apart.scene.slots.map(\.master) == ["a1", "b0", "c0"])
@@ -24,14 +24,14 @@ struct PlacedClusterTests {
         #expect(together.verdict.hasPrefix("No copy is left of slots 0-99. The others refuse writes"))
     }
 
-    @Test("Without a majority nobody is elected")
+    @Test("Without a majority no replica is elected")
     func quorum() throws {
         let left = try cluster(replicaOfA: "w2").losing(["w0", "w1"])
         #expect(left.scene.slots.map(\.reply) == ["no election", "no copy is left", "CLUSTERDOWN"])
         #expect(left.verdict.contains("1 master of 3 left, but 2 must agree"))
     }
 
-    @Test("place draws where the pods are, without machines that hold none")
+    @Test("place draws the placement, and omits workers without pods")
     func today() throws {
         let servers: [ServerPlacement.Server] = [
             .init(name: "r-0", shard: 1, role: .master), .init(name: "r-1", shard: 1, role: .replica),

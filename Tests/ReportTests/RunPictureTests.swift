@@ -49,14 +49,14 @@ struct RunPictureTests {
         return RunPictures(result: result).all
     }
 
-    @Test("Where slots take writes all the time it is a moment at which some server is away")
+    @Test("Without downtime, the picture shows a moment at which a server is down")
     func restart() throws {
         let pictures = try pictures([Self.death, #"{"time": 3000, "server": "a0", "state": "running"}"#])
         #expect(pictures.map(\.title) == ["Before the fault", "3.00 s after it"])
         #expect(pictures[1].scene.away == [0] && pictures[1].text == "The median case: every slot takes writes.")
     }
 
-    @Test("Where all heals it is the stretch that costs most writes, and the same moment with the change")
+    @Test("After a recovery, the pictures show the worst period, and the same moment with the change")
     func healed() throws {
         let changes = [
             Self.death, Self.slots(0, "0-8191", nil), Self.slots(6000, "8192-16383", nil),
@@ -73,7 +73,7 @@ struct RunPictureTests {
                 == "A hook. Some slot takes no writes for 100 ms instead of 7.00 s. The notes below say how.")
     }
 
-    @Test("What does not heal is shown as it ends; no outage that lasts is shorter than the horizon")
+    @Test("Without a recovery, the picture shows the end, and the downtime is longer than the horizon")
     func left() throws {
         let pictures = try pictures(
             [Self.death, Self.slots(0, "0-8191", nil), Self.slots(9000, "8192-16383", nil)],
@@ -83,7 +83,7 @@ struct RunPictureTests {
         #expect(pictures[2].text.contains("for 100 ms instead of longer than 60 s"))
     }
 
-    @Test("Where something is missing in the end, the end is shown, whatever was on the way")
+    @Test("If a server is still missing at the end, the picture shows the end")
     func missing() throws {
         let changes = [Self.death, Self.slots(0, "0-8191", nil), Self.slots(7000, "0-8191", "b0")]
         let pictures = try pictures(
@@ -91,17 +91,17 @@ struct RunPictureTests {
         #expect(pictures.map(\.title) == ["Before the fault", "What is left 60 s after it"])
     }
 
-    @Test("A fault that nothing is seen of has no pictures")
+    @Test("A fault without visible effects has no pictures")
     func nothing() throws { #expect(try pictures([]).isEmpty) }
 
-    @Test("A master without slots is called so")
+    @Test("A master without slots is labelled as such")
     func withoutSlots() throws {
         let scene = try pictures([Self.death])[0].scene
         let shards = [0, 2].map { index in scene.traits(of: .server(index)).first { $0.name == "shard" }?.value }
         #expect(shards == ["shard 1", "no slots"])
     }
 
-    @Test("What was piped in goes by the name of a file")
+    @Test("Suggested commands use FILE in place of piped input")
     func piped() throws {
         var result = try Samples.result(Samples.forecastText(), as: RunResult.self)
         result.provenance.command = "rehearse run - --seed 1"

@@ -57,7 +57,7 @@ enum SampleStory {
 
 @Suite("Stories as pages")
 struct StoryTests {
-    @Test("Moments have what is told, what changes and what people look for")
+    @Test("Moments have their text, state changes and chapter titles")
     func moments() throws {
         let reel = try SampleStory.reel()
         #expect(
@@ -76,7 +76,7 @@ struct StoryTests {
     }
 
     /// Applies the data as the script does, which gives the picture that a reader sees after jumping to the end.
-    @Test("The data in the page has the whole picture, and leads to its end")
+    @Test("The page's data has the whole scene, and replays to the final state")
     func data() throws {
         let page = try SampleStory.page()
         let data = try #require(
@@ -98,7 +98,7 @@ struct StoryTests {
         #expect(shown["s3 place"] == "m1" && shown["s0 state"] == "down" && shown["r0 master"] == "a1")
     }
 
-    @Test("A headline says what was done and what that did")
+    @Test("A headline names the fault and its effect")
     func headline() throws {
         func headline(_ text: String) throws -> String {
             let page = try HTMLPage(ReportBuilder.reports(of: [try Samples.result(text)]), gnuplot: nil).text()
@@ -112,7 +112,7 @@ struct StoryTests {
         #expect(try headline(lost) == "w0 loses power: slots 0-8191 take no writes any more")
     }
 
-    @Test("Names are text in the picture, in the list and in the data, and the markup is well formed")
+    @Test("Names are escaped in the picture, the list and the data, and the markup is well formed")
     func hostile() throws {
         let page = try SampleStory.page(victim: Samples.hostileName)
         #expect(page.components(separatedBy: "<script").count == 3, "the data and the player")
@@ -125,7 +125,7 @@ struct StoryTests {
         #expect(Set(names).count == names.count)
     }
 
-    @Test("Results of before have their words still, and damaged ones a page")
+    @Test("Older results keep their text, and damaged ones still give a page")
     func damaged() throws {
         let text = SampleStory.text()
         let old = text.replacing("\"servers\": [", with: "\"others\": [")
@@ -152,7 +152,7 @@ struct StoryPlayerTests {
     }
 
     @Test(
-        "The player's script runs under the page's policy, and nothing is asked for", arguments: Browser.Scheme.allCases
+        "The player's script runs under the page's policy, and makes no requests", arguments: Browser.Scheme.allCases
     )
     func policy(scheme: Browser.Scheme) throws {
         let visit = try visit(try SampleStory.page(), scheme)

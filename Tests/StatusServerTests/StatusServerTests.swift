@@ -35,7 +35,7 @@ struct StatusServerTests {
         return String(decoding: answer, as: UTF8.self)
     }
 
-    @Test("Answers GET with a body and HEAD without, on one connection, and refuses what changes things")
+    @Test("Answers GET with a body and HEAD without, on one connection, and rejects methods that modify")
     func methods() throws {
         let server = try Self.server()
         defer { server.stop() }
@@ -62,7 +62,7 @@ struct StatusServerTests {
         #expect(post.hasPrefix("HTTP/1.1 501") || post.hasPrefix("HTTP/1.1 405"), "\(post)")
     }
 
-    @Test("With users only their passwords open the pages; whoever looks after the process needs none")
+    @Test("With users configured, pages need a password but the health check does not")
     func users() throws {
         var access = StatusAccess()
         // The hash of "secret".
@@ -87,7 +87,7 @@ struct StatusServerTests {
         #expect(try status("/there", "new:secret") == "200")
     }
 
-    @Test("A certificate that can't be read is told by its file, and changes nothing")
+    @Test("An unreadable certificate is reported with its file name, and changes nothing")
     func certificates() throws {
         var access = StatusAccess()
         access.tls = StatusAccess.TLS(certificate: "/nowhere/cert.pem", key: "/nowhere/key.pem")
@@ -99,7 +99,7 @@ struct StatusServerTests {
         }
     }
 
-    @Test("An address that is taken is refused in words; once stopped nothing listens")
+    @Test("An address in use is reported, and nothing listens after the server stops")
     func addresses() throws {
         let server = try Self.server()
         #expect(server.addresses[0].port != 0)
