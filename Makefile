@@ -1,7 +1,7 @@
-# Each target is enough on its own on a fresh Debian with Swift, git and make, and does nothing twice.
+# Each target works on a fresh Debian with Swift, git and make, and skips work that is already done.
 
 REHEARSE := .build/release/rehearse
-# An import that no target declares is an error, not a habit.
+# Makes it an error to import a module that the target does not declare.
 CHECKED  := --explicit-target-dependency-import-check error
 
 REPORTS  := failover advice availability placement timeout restart maintenance storage slow-storage capacity live
@@ -21,12 +21,12 @@ build: dependencies static-libraries
 	$(RELEASED) rehearse
 	$(RELEASED) SlowStorage
 
-# What is released is compiled with the same words for every target, so that none compiles again what another one has.
+# All release builds use the same flags, so that one target does not recompile the output of another.
 RELEASED = PKG_CONFIG_PATH="$(STATIC)" swift build -c release --static-swift-stdlib $(CHECKED) --product
 
-# Descriptions of GSL, OpenSSL, libyaml and libevent that lead to a folder with nothing but static libraries: the program
-# then needs glibc alone, and runs where neither Swift nor GSL is. Where the system has no static ones, or the path of
-# this folder has a blank, which such descriptions can't have, the shared ones are taken.
+# pkg-config files for GSL, OpenSSL, libyaml and libevent that point to a folder with only static libraries. The program
+# then needs only glibc, and runs without Swift or GSL installed. The shared libraries are used if the system has no
+# static ones, or if this folder's path contains a space, which pkg-config files don't support.
 STATIC := $(CURDIR)/.build/static
 static-libraries: dependencies
 	@mkdir -p "$(STATIC)"
@@ -42,14 +42,14 @@ static-libraries: dependencies
 	done; \
 	for library in /usr/lib/gcc/*/*/libstdc++.a; do if [ -f $$library ]; then ln -sf $$library $(STATIC)/; fi; done
 
-## Everything under PREFIX, and away from there; DESTDIR comes before it.
+## Installs into, or uninstalls from, $(DESTDIR)$(PREFIX).
 PREFIX := /usr/local
 PLACE := $(DESTDIR)$(PREFIX)
 install: $(REHEARSE) .build/release/libSlowStorage.so
 	@if mkdir -p "$(PLACE)" 2>/dev/null && [ -w "$(PLACE)" ]; then as_root=; else as_root=sudo; fi; \
 	$$as_root packaging/tree $(REHEARSE) .build/release/libSlowStorage.so "$(PLACE)"
 
-# Built where it is missing or older than a source: `sudo make install` after `make build` needs no compiler.
+# Built only if it is missing or older than a source file, so `sudo make install` after `make build` needs no compiler.
 $(REHEARSE) .build/release/libSlowStorage.so &: Package.swift $(shell find Sources -type f)
 	$(MAKE) --no-print-directory build
 	@touch $(REHEARSE) .build/release/libSlowStorage.so
@@ -57,50 +57,50 @@ $(REHEARSE) .build/release/libSlowStorage.so &: Package.swift $(shell find Sourc
 uninstall:
 	@if [ -w "$(PLACE)" ]; then as_root=; else as_root=sudo; fi; $$as_root packaging/remove "$(PLACE)"
 
-## A .deb, a tarball and a wheel in .build/packages, for any Linux: they hold a program that needs nothing of a system.
+## Builds a .deb, a tarball and a wheel in .build/packages. The program is statically linked, and runs on any Linux.
 package: standalone package-dependencies
 	packaging/packages $(STANDALONE) .build/release/libSlowStorage.so .build/packages
 
-# What `build` has compiled, linked once more, with glibc in it.
+# Links the objects from `build` again, with a static glibc.
 STANDALONE := .build/standalone/rehearse
 standalone: build
 	@mkdir -p $(dir $(STANDALONE))
 	swiftc -static-executable -use-ld=lld -L "$(STATIC)" @.build/release/rehearse.product/Objects.LinkFileList \
 		-Xlinker --gc-sections -Xlinker --defsym -Xlinker main=rehearse_main -o $(STANDALONE)
 
-## Installs each of them on a Debian of its own, asks it the main question there, and removes it again. Needs root.
+## Installs each package on a clean Debian, runs a forecast there, and removes the package. Needs root.
 package-test: package
 	packaging/test .build/packages
 
-## Follows the advice on a real Kubernetes of its own, and checks the promised results. Needs root and micromamba.
+## Applies the advice on a temporary Kubernetes cluster, and checks the promised results. Needs root and micromamba.
 ## REHEARSE=PATH tests that program instead of building one, and CASES="hook meet" runs only these cases.
 kubernetes-test: $(if $(filter file,$(origin REHEARSE)),build)
 	REHEARSE="$(REHEARSE)" Tests/Kubernetes/run.sh
 
-## BUILD_FLAGS go to swift build.
+## BUILD_FLAGS are passed to swift build.
 test: test-build
 	swift test --skip-build
 
 test-build: dependencies test-dependencies
 	swift build --build-tests $(CHECKED) $(BUILD_FLAGS)
 
-## What is worth running on each save: rules, files and words, without long simulations and without servers.
+## Fast tests of rules, file readers and wording, without long simulations or real servers.
 quick: dependencies
 	swift build --build-tests $(CHECKED)
 	swift test --skip-build --filter '^(KubernetesTests|SavedTextTests|ContainerScriptsTests|ModelFileTests|FindingsTests|RESPTests|RecordingTests|StatisticsTests)' \
 		--filter 'TidyTests|WordingTests|PageTests'
 
-## Writes anew what commands answer of the shipped models, as Tests/CommandTests/Answers has it: git shows what moved.
+## Regenerates the pinned output in Tests/CommandTests/Answers. `git diff` shows the changes.
 answers: dependencies
 	swift build --build-tests $(CHECKED)
 	REHEARSE_PIN_ANSWERS=1 swift test --skip-build --filter PinnedAnswerTests
 
-## Simulates with one seed after another until one fails, or Ctrl-C.
+## Simulates with one seed after another, until one fails or you press Ctrl-C.
 soak: dependencies
 	swift build --product rehearse $(CHECKED)
 	.ci/soak
 
-## The reports under reports/, each of them alone, and their index. A result that is there is drawn, not simulated again.
+## Builds the reports under reports/ and their index. An existing result is rendered without simulating it again.
 reports: $(REPORTS:%=%-report) reports/README.md
 
 failover-report:    reports/failover.html
@@ -115,7 +115,7 @@ slow-storage-report: reports/slow-storage.html
 capacity-report:    reports/capacity.html
 live-report:        reports/live.html
 
-# What each report asks.
+# The command for each report.
 asks_failover    := run models/two-nodes-six-pods --scenario delete-pod --sensitivity --quiet
 asks_advice      := advise models/two-nodes-six-pods --quiet
 asks_availability := availability models/two-nodes-six-pods --slo 99.95% --quiet
@@ -135,7 +135,7 @@ RESULTS := .build/results
 reports/%.json:
 	$(MAKE) --no-print-directory build
 	mkdir -p $(RESULTS)
-	@# What misses (2) or is undecided (3) is a result too.
+	@# A missed expectation (2) and an undecided one (3) are valid results too.
 	$(REHEARSE) $(asks_$*) -o json > $(RESULTS)/$*.json || case $$? in 2|3) ;; *) exit 1 ;; esac
 	mv $(RESULTS)/$*.json $@
 
@@ -143,7 +143,7 @@ reports/%.html: reports/%.json
 	$(MAKE) --no-print-directory build report-dependencies
 	$(REHEARSE) report $< -o $@
 
-# Every trial of six scenarios on two servers, replayed: a page for all and one result for each of the twelve.
+# Replays every trial of six scenarios on two engines. Writes one result for each of the twelve, and one page for all.
 LIVE := $(RESULTS)/live
 reports/live.html:
 	$(MAKE) --no-print-directory build report-dependencies
@@ -159,23 +159,23 @@ reports/README.md: $(INDEXED) $(REPORTS:%=reports/%.html)
 	@printf '| [Does the simulation agree with what was recorded of real clusters?](live.html) | %s of %s sets of trials on real servers agree with the simulation. | [in Markdown](live.md) |\n' \
 		"$$(grep -c '^\*\*Held against.*: agrees' reports/live.md)" "$$(grep -c '^\*\*Held against' reports/live.md)" >> $@
 
-## The kernel beside its rivals, the model on top of it, and the overview.
+## Benchmarks the event kernel against Cimba and SimPy, the cluster model, and the overview.
 bench: bench-overview bench-watch venv-dependencies
 	.build/release/rehearse-bench
 
-## The overview of 6 to 300 pods, and a year of 6 and 60. AGAINST names another build of rehearse to time beside this one.
+## Times the overview of 6 to 300 pods, and `availability` of 6 and 60. AGAINST names another build to compare with.
 bench-overview: build
 	$(RELEASED) rehearse-bench
 	.build/release/rehearse-bench --overview $(REHEARSE) $(AGAINST:%=--overview %)
 
-## CPU and memory of `watch` beside 60 idle servers, in five minutes.
+## Measures the CPU and memory of `watch` with 60 idle servers. Takes five minutes.
 bench-watch: build
 	@command -v redis-server >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=redis-server
 	$(RELEASED) rehearse-bench
 	.build/release/rehearse-bench --watch $(REHEARSE)
 
-## What the formulas of sizing predict, measured on this machine's redis-server in five minutes, and their memory on each
-## server of SERVERS in one: those that `make servers` has fetched, unless others are named.
+## Validates the sizing formulas against the local redis-server (five minutes), and the memory formulas against each
+## server in SERVERS (one minute). SERVERS defaults to the servers that `make servers` has downloaded.
 SERVERS ?= $(wildcard .build/servers/redis-*/bin/redis-server .build/servers/valkey-*/bin/valkey-server)
 capacity-checks: dependencies static-libraries
 	$(RELEASED) measure-capacity
@@ -191,7 +191,7 @@ sizing-test: $(if $(filter file,$(origin REHEARSE)),build) package-dependencies
 	python3 -B Tests/Sizing/run.py "$(REHEARSE)" redis-server $(filter-out .build/servers/redis-server=6.%,$(SERVERS)) \
 		$(if $(WORKLOADS),--workloads $(WORKLOADS))
 
-## Other versions of the servers, from conda-forge. Needs micromamba.
+## Downloads other server versions from conda-forge. Needs micromamba.
 servers:
 	for server in redis-server=6.2 redis-server=7.2 redis-server=7.4 redis-server=8.6 redis-server=8.8 \
 		valkey-server=9.0 valkey-server=9.1; do \
@@ -204,7 +204,7 @@ lint: python-lint
 	shellcheck Sources/Analysis/Advice/Scripts/*.sh Sources/Domain/Runbook/Scripts/*.sh
 	shellcheck --external-sources Tests/Kubernetes/*.sh Tests/Kubernetes/*/*.sh
 
-## Python files, and Python in the here-documents of shell scripts. A missing ruff is installed from PyPI into .build.
+## Lints Python files, and Python in here-documents. Installs ruff from PyPI into .build if it is missing.
 RUFF := $(or $(shell command -v ruff),.build/ruff/bin/ruff)
 python-lint: $(RUFF)
 	$(RUFF) check --quiet Sources Tests packaging
@@ -222,7 +222,7 @@ dependencies:
 	@pkg-config --exists gsl openssl yaml-0.1 libevent_openssl 2>/dev/null || \
 	$(MAKE) --no-print-directory system-packages PACKAGES="libgsl-dev libssl-dev libyaml-dev libevent-dev pkg-config"
 
-# Without one of these its tests are skipped, and say so.
+# If one of these programs is missing, its tests are skipped with a message.
 test-dependencies:
 	@for need in redis-server:redis-server kubectl:kubernetes-client gnuplot:gnuplot-nox chromium:chromium mandoc:mandoc \
 		promtool:prometheus; do \

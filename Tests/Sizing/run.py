@@ -44,7 +44,7 @@ class Study:
             "--set", "cluster.replicas-per-master=1", "--set", f"engine={self.engine}", *arguments,
             "--replications", "2", "-o", "json"]
         answer = subprocess.run(command, capture_output=True, text=True)
-        # With 2 and 3 there is an answer too.
+        # Exit statuses 2 and 3 come with a result too.
         if answer.returncode not in (0, 2, 3):
             sys.exit(f"rehearse capacity exited with {answer.returncode}: {answer.stderr}")
         needed = {size["resource"]: int(size["needed"]) for size in json.loads(answer.stdout)["sizes"]}

@@ -93,7 +93,7 @@ groups:
     annotations:
       summary: "{{ $labels.job }}: servers disagree on who owns the slots"
       description: "{{ $value }} different views for over two minutes. Clients may write to a master that was replaced. Look for a cut network or a server that was not told to forget another."
-  # increase() extrapolates, and makes more than two of two elections. The second part counts across restarts.
+  # increase() extrapolates, so two elections can count as more than two. The second part counts across restarts.
   - alert: RedisFailsOverRepeatedly
     expr: |
       sum without (reason) (

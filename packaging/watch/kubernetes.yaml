@@ -4,7 +4,7 @@ apiVersion: v1
 kind: ServiceAccount
 metadata: {name: rehearse, namespace: redis}
 ---
-# The servers' pods, and the objects that decide where they can run. The servers tell their configuration themselves.
+# The servers' pods, and the objects that decide where they can run. The configuration is read from the servers.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: rehearse, namespace: redis}

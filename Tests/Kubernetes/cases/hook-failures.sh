@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# A hook that can't hand over must leave an event, and say why in the pod's status, which kubectl describe shows.
+# A hook that can't fail over must leave an event, and say why in the pod's status, which kubectl describe shows.
 add_workers node1 node2 node3
 deploy node1 node2 node3 node2 node3 node1
 ask kubectl rehearse run -n shop delete-master --patch fix

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Manifests alone, with a preStop hook of the user's. The advice: a hook that hands over, and a readiness probe.
+# Manifests alone, with a preStop hook of the user's. The advice: a failover hook, and a readiness probe.
 sed -i '/^          ports:/i\
           lifecycle:\
             preStop:\

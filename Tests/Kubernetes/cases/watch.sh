@@ -34,7 +34,7 @@ check "Prometheus still scrapes it" has_series 'up == 1'
 apply_watch
 wait_until "watch is Ready again" watch_is_ready True
 
-# From now on the seed's name only leads to a server that is about to die.
+# From now on the seed's name resolves only to a server that is about to die.
 kube patch service cache --patch '{"spec": {"selector": {"apps.kubernetes.io/pod-index": "0"}}}'
 begin_fault "power off node1"
 worker off node1

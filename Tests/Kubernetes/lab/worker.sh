@@ -82,7 +82,7 @@ power_on() {
     echo $! >"$state/pid"
 }
 
-# The link goes first, so that the other servers don't see the connections close.
+# The link is removed first, so that the other servers don't see the connections close.
 power_off() {
     ip link set "$name" down
     kill -KILL "$(cat "$state/pid")"
@@ -107,7 +107,7 @@ mount_private_folders() {
     done
 }
 
-# The kubelet changes these settings of the whole machine unless they have these values. It sees copies.
+# The kubelet would change these host-wide settings unless they have these values, so it is given copies.
 hide_kernel_settings() {
     local setting value
     while read -r setting value; do

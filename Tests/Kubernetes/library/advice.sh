@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Asks Rehearse, and does what it says.
+# Runs Rehearse, and applies its advice.
 
 # ask COMMAND...: runs rehearse or its kubectl plug-in, and saves the answer as answer.json.
 ask() {
@@ -16,7 +16,7 @@ promised() {
     answer ".clusters[0].events | map(select(.id == \"$1\") | (.fix // .).downtime.p90 // infinite) | max"
 }
 
-# Saves what manifests and charts don't show: the workers, the volumes, the pods' places and the servers' roles.
+# Saves what manifests and charts don't show: the workers, the volumes, the placement and the servers' roles.
 save_state() {
     kube get nodes,storageclasses,persistentvolumes,persistentvolumeclaims,pods -o yaml >state.yaml
     redis 0 CLUSTER NODES >nodes.txt
@@ -95,7 +95,7 @@ run_failback_job() {
 
 job_has() { kube get job "$1" -o json | jq -e ".status | $2"; }
 
-# Types the commands of the answer's intervention, as long after the fault as Rehearse assumes, and checks its promise.
+# Runs the intervention's commands after the delay that Rehearse assumes, and checks the promised downtime.
 intervene() {
     local delay
     delay=$(answer '.intervention.at / 1000 | floor')
