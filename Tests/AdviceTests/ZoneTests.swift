@@ -124,7 +124,7 @@ struct ZoneTests {
         #expect(table.domains.count == 3 && (table.machines + table.domains).allSatisfy { $0.verdict.recovers })
     }
 
-    // MARK: Files that vanish
+    // MARK: Ephemeral storage
 
     @Test("Servers that lose nodes.conf get volume claims first, judged by recovery from a master's deletion")
     func claims() throws {

@@ -9,7 +9,7 @@ import Testing
 struct PodsMachineTests {
     private func world(_ simulation: ClusterSimulation) throws -> PodWorld { try #require(simulation.pods) }
 
-    // MARK: For good
+    // MARK: Permanent losses
 
     @Test func node1TakesAMasterWithItsOnlyReplica() throws {
         let simulation = try PodsReference.simulation("lose-node1", horizon: 400)
@@ -113,7 +113,7 @@ struct PodsMachineTests {
         #expect(story.times("node2 is back") == [210])
     }
 
-    // MARK: And back
+    // MARK: Workers that return
 
     @Test func aRebootBeforeTheEvictionKeepsThePods() throws {
         let simulation = try PodsReference.simulation(
@@ -233,7 +233,7 @@ struct PodsMachineTests {
         #expect(repairedPods[0].ready)
     }
 
-    // MARK: The machine of the control plane and of the volumes
+    // MARK: Losing the control plane or the NFS server
 
     @Test func withoutAControlPlaneNothingIsDeletedOrRepaired() throws {
         let simulation = try PodsReference.simulation(

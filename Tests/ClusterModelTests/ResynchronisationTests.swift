@@ -248,7 +248,7 @@ struct ResynchronisationTests {
         }
     }
 
-    // MARK: Loading a full copy
+    // MARK: Loading after a full resync
 
     /// Server 3 is back after 1 s and loads its own files until 16 s. Its full resync is transferred until 31 s and
     /// loaded until 46 s.

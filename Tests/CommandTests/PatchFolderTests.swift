@@ -33,7 +33,7 @@ struct PatchFolderTests {
             "chmod +x bin/*; PATH=$PWD/bin:$PATH; rehearse() { \"$REHEARSE\" \"$@\"; }\n\(lines)", in: scratch.url)
     }
 
-    // MARK: Applying it
+    // MARK: Applying a patch
 
     @Test("A file with a Secret is patched, and not applied whole")
     func secrets() throws {
@@ -137,7 +137,7 @@ struct PatchFolderTests {
         #expect(hook == ["# the operator of Cache carts writes the pod template, and would undo an added hook"])
     }
 
-    // MARK: Laying it over a cluster
+    // MARK: Reading a cluster with its patch
 
     @Test("A patch with only settings is refused over another cluster")
     func otherCluster() throws {

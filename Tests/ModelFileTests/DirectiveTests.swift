@@ -54,7 +54,7 @@ struct DirectiveTests {
         #expect(timeout?.take(&taken, "5s") == false && taken == conf)
     }
 
-    // MARK: What servers know
+    // MARK: Directives by version
 
     private func read(_ text: String, _ release: ServerVersion?) -> (reader: RedisConfReader, errors: [String]) {
         let log = DiagnosticLog()

@@ -110,7 +110,7 @@ struct HostLayoutTests {
         #expect(loss?.description.contains("label the Nodes in kubernetes/ with topology.kubernetes.io/rack") == true)
     }
 
-    // MARK: Where nobody says how they stand
+    // MARK: Default layout
 
     @Test("A cluster on one host is spread over racks only for scenarios that lose a rack or a zone")
     func usual() throws {

@@ -51,7 +51,7 @@ struct OtherFormsTests {
         #expect(try errors(text).first?.what == "a docker-compose file without a cluster")
     }
 
-    // MARK: What others render
+    // MARK: Input that other tools render
 
     @Test func charts() throws {
         let model = try ScratchModel()
@@ -117,7 +117,7 @@ struct OtherFormsTests {
         #expect(deployment.roster.names.prefix(3) == ["redis-5", "redis-4", "redis-3"])
     }
 
-    // MARK: Who decides
+    // MARK: Sources of the cluster layout
 
     /// With one StatefulSet per zone, each has servers of all shards.
     @Test func setsOfZones() throws {

@@ -91,7 +91,7 @@ struct PastedTextTests {
         #expect(first(text + "\n\n" + later) == "two views of one cluster that differ")
     }
 
-    // MARK: Answers of servers
+    // MARK: Server replies
 
     private static let pairs = [
         ("cluster-node-timeout", "2000"), ("unixsocket", ""), ("appendonly", "yes"), ("save", "3600 1 300 100"),
@@ -149,7 +149,7 @@ struct PastedTextTests {
         #expect(deployment.objects.namespaces.map(\.name) == ["x"])
     }
 
-    // MARK: Signs that look alike
+    // MARK: Lookalike characters
 
     /// The same text in its own file, in a quoted string, and as kubectl has encoded it.
     @Test(arguments: [

@@ -88,7 +88,7 @@ struct SavedFileTests {
         Data(mark) + (text.data(using: encoding) ?? Data())
     }
 
-    // MARK: Letters and lines
+    // MARK: Encodings and line endings
 
     @Test func encodings() throws {
         let text = Self.manifests
@@ -170,7 +170,7 @@ struct SavedFileTests {
                 == true)
     }
 
-    // MARK: What was pasted along
+    // MARK: Extra pasted text
 
     @Test(arguments: [
         "$ kubectl get nodes,cm,sts -o yaml\n", "kubectl get sts -o yaml\n", "My cluster\n==========\n\n",
@@ -206,7 +206,7 @@ struct SavedFileTests {
         #expect(error.contains("write --- above it where another object begins"), "\(error)")
     }
 
-    // MARK: Signs that look alike
+    // MARK: Lookalike characters
 
     @Test func lookalikes() throws {
         let changes = [
@@ -269,7 +269,7 @@ struct SavedFileTests {
         #expect(try model.errors().first?.hasPrefix("kubernetes/all.json:9:24: StatefulSet.spec.replicas") == true)
     }
 
-    // MARK: Words
+    // MARK: Keys and keywords
 
     @Test func keysAndWordsOfOurFiles() throws {
         let model = try ScratchModel(copyOf: "six-processes")

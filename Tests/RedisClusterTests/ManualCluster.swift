@@ -197,7 +197,7 @@ final class ManualCluster {
     /// connectFailedSynchronously is answered at once, inside the effects of the tick that asked.
     func answerSynchronously(_ p: Int, _ peer: PeerIndex) { handle(p, .connectFailedSynchronously(peer)) }
 
-    // MARK: Lives
+    // MARK: Starting and stopping
 
     /// `goodbye`: the kernel closes the sockets; otherwise the host vanished.
     func kill(_ p: Int, goodbye: Bool = true) {

@@ -2,7 +2,7 @@
 
 /// Commands that put a node into a situation, and that forge packets.
 extension ManualCluster {
-    // MARK: Words
+    // MARK: Arguments
 
     func node(_ command: TranscriptCommand, _ position: Int) throws -> Int {
         let number = try command.integer(position)
@@ -199,7 +199,7 @@ extension ManualCluster {
             pongSecond: UInt32((now + age) / 1000))
     }
 
-    // MARK: Showing
+    // MARK: Output
 
     /// `show 1 [peers]`, `state 1 2 3`, `ask nodes|info|slots|role|conf 1`, `in-flight`.
     func show(_ command: TranscriptCommand) throws -> [String]? {

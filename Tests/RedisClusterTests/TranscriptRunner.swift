@@ -93,7 +93,7 @@ struct TranscriptRunner {
         return ["never: \(wanted)"]
     }
 
-    // MARK: Lives
+    // MARK: Starting and stopping
 
     private func lives(_ command: TranscriptCommand, _ stage: ManualCluster) throws -> [String]? {
         switch command.name {
@@ -141,7 +141,7 @@ struct TranscriptRunner {
         return []
     }
 
-    // MARK: Commands of Redis
+    // MARK: Redis commands
 
     private func operate(_ command: TranscriptCommand, _ stage: ManualCluster) throws -> [String]? {
         switch command.name {
