@@ -156,8 +156,8 @@ reports/live.html:
 INDEXED := $(patsubst %,reports/%.json,$(filter-out live,$(REPORTS)))
 reports/README.md: $(INDEXED) $(REPORTS:%=reports/%.html)
 	$(REHEARSE) report --index $(INDEXED) -o $@
-	@printf '| [Does the simulation agree with what was recorded of real clusters?](live.html) | %s of %s sets of trials on real servers agree with the simulation. | [in Markdown](live.md) |\n' \
-		"$$(grep -c '^\*\*Held against.*: agrees' reports/live.md)" "$$(grep -c '^\*\*Held against' reports/live.md)" >> $@
+	@printf '| [Does the simulation match recordings of real clusters?](live.html) | %s of %s sets of trials on real servers agree with the simulation. | [in Markdown](live.md) |\n' \
+		"$$(grep -c '^\*\*Compared with.*: agrees' reports/live.md)" "$$(grep -c '^\*\*Compared with' reports/live.md)" >> $@
 
 ## Benchmarks the event kernel against Cimba and SimPy, the cluster model, and the overview.
 bench: bench-overview bench-watch venv-dependencies

@@ -54,7 +54,7 @@ import Testing
         #expect(before.anySlot.p50.value > 1e9)
         let changes = MaintenanceChanges([before], Advisor(model, runs: brief.replications), nil)
         let best = try #require(try changes.ofRestart())
-        #expect(best.title.hasPrefix("A readiness probe that waits"))
+        #expect(best.title.hasPrefix("Add a readiness probe that waits"))
         #expect(best.measure.before.value == before.anySlot.p50.value)
         #expect(best.measure.after.value < 0.2e9 && best.measure.effect == .better)
         #expect(best.apply.contains("readinessProbe:"))
@@ -67,9 +67,9 @@ import Testing
         #expect(row.end == .done && row.anySlot.p50.value < 0.2e9)
         let sentence = try #require(row.remains?.sentence)
         #expect(sentence.hasPrefix("Slots 10923-16383 have no replica at the end: redis-2 stays Pending until w3"))
-        #expect(sentence.contains("its volume can't leave c") && sentence.contains("anti-affinity keeps it from w6"))
+        #expect(sentence.contains("its volume is bound to c") && sentence.contains("anti-affinity keeps it off w6"))
         let best = try #require(try MaintenanceChanges([row], Advisor(model), nil).ofPendingPods())
-        #expect(best.title == "A spare worker in c")
+        #expect(best.title == "Add a spare worker like w3 in c")
         #expect(best.measure.before.value == 1 && best.measure.after.value == 0)
     }
 
@@ -80,7 +80,7 @@ import Testing
         let remains = try #require(EndState(model, zone, replications: [0, 1], effort))
         #expect(
             remains.sentence
-                == "Slots 0-5460 take no writes until w1 or w4 is back: redis-0 and its only replica redis-4 "
+                == "Slots 0-5460 refuse writes until w1 or w4 is back: redis-0 and its only replica redis-4 "
                 + "were both in zone a.")
         #expect(remains.count == 2 && remains.same == 2)
     }
@@ -107,7 +107,7 @@ import Testing
         let remains = try #require(
             EndState(model, StandardFaults(model).scenario("lost", "", steps), replications: [0], effort))
         #expect(
-            remains.sentence.hasPrefix("Slots 1000-5460 take no writes: process 0 and its only replica process 3 were"))
+            remains.sentence.hasPrefix("Slots 1000-5460 refuse writes: process 0 and its only replica process 3 were"))
         #expect(!remains.sentence.contains("likewise"), "\(remains.sentence)")
     }
 

@@ -174,7 +174,7 @@ struct JudgementTests {
         }
         let proposal = try #require(Advisor(model).proposals.first { $0.kind == .anotherWorker })
         #expect(
-            proposal.title.hasPrefix("Use idle, which is cordoned,") && proposal.apply.contains("kubectl uncordon idle")
+            proposal.title.hasPrefix("Use the cordoned worker idle") && proposal.apply.contains("kubectl uncordon idle")
         )
     }
 
@@ -217,7 +217,7 @@ struct JudgementTests {
         let effort = Effort(replications: 3, seed: 1, workers: 2)
         let (idle, busy) = (StandardFaults(model).storageOutage, StandardFaults(model.underLoad).storageOutage)
         #expect(
-            idle.name.hasSuffix("while nobody writes") && busy.name.hasSuffix("with 60 writes a second to each master"))
+            idle.name.hasSuffix("with no writes") && busy.name.hasSuffix("with 60 writes/s per master"))
         #expect(try #require(effort.settledOutcomes(model, idle)).allSatisfy { $0.anySlotOutage == 0 })
         #expect(try #require(effort.settledOutcomes(model.underLoad, busy)).allSatisfy { $0.anySlotOutage > 50e9 })
     }
@@ -257,7 +257,7 @@ struct JudgementTests {
     func roomForReplicas() throws {
         let model = try ThreeZones().load("min-replicas-to-write=1").model
         let proposal = try #require(Advisor(model).proposals.first { $0.kind == .anotherReplica })
-        #expect(proposal.title == "2 replicas for each master, on 3 more workers")
+        #expect(proposal.title == "Run 2 replicas for each master, on 3 more workers")
         #expect(proposal.apply.count { $0.hasPrefix("# add worker") } == 3)
         let machines = Situations(proposal.model).likeliest.machines.compactMap(\.self)
         #expect(Set(machines).count == 9, "\(machines)")
@@ -286,7 +286,7 @@ struct JudgementTests {
             deployment.placement = [1, 2, 3, 6, 4, 5].map { "w\($0)" }
         }
         let proposals = Advisor(model).proposals.filter { $0.kind == .anotherWorker }
-        #expect(proposals.map { $0.title.prefix(50) } == ["Two more workers, node1 and node2, in a third zone"])
+        #expect(proposals.map { $0.title.prefix(52) } == ["Add workers node1 and node2 in a third zone and move"])
         #expect(proposals.first?.apply.contains { $0.hasPrefix("kubectl cordon") && $0.contains("node2") } == true)
     }
 
@@ -298,7 +298,7 @@ struct JudgementTests {
             }
         }
         let proposal = try #require(Advisor(model).proposals.first { $0.kind == .anotherWorker })
-        #expect(proposal.title.contains(", in a third zone,"))
+        #expect(proposal.title.contains(" in a third zone and move "))
         #expect(SafetyTable(proposal.model).domains.isEmpty)
     }
 

@@ -70,7 +70,7 @@ import Testing
         simulation.recorder.keepsStory = true
         #expect(!simulation.replicate(0).missing.contains(.drain))
         let story = simulation.recorder.story
-        #expect(story.contains { $0.text.hasPrefix("eviction refused: budget") })
+        #expect(story.contains { $0.text.hasPrefix("eviction refused: PDB") })
         var terminating = 0
         for line in story {
             if line.text.hasPrefix("pod is Terminating") { terminating += 1 }

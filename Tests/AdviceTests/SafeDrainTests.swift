@@ -36,7 +36,7 @@ struct SafeDrainTests {
     @Test func theProbeIsAdvisedAndMakesEveryOrderFree() throws {
         let model = try withoutProbe()
         let probe = try proposal(.dataBeforeNext, for: model)
-        #expect(probe.title == "A readiness probe that waits for a replica's sync")
+        #expect(probe.title == "Add a readiness probe that waits for a replica's sync")
         #expect(try downtimes(probe.model).allSatisfy { $0 < 1 })
         let judged = try Advisor(model, runs: 24).judgeOnTargets(probe)
         #expect(judged.measures.contains { $0.name.hasPrefix("outage of the worst drain") && $0.effect == .better })

@@ -88,7 +88,7 @@ struct ZoneTests {
         #expect(table.machines.allSatisfy { $0.verdict.recovers })
         #expect(table.domains.map(\.verdict.shardsWithoutCopy) == [[0], [1], [2]])
         let proposal = try #require(plan.proposals.first { $0.kind == .replicasElsewhere })
-        #expect(proposal.title == "Let replicas follow masters of another zone")
+        #expect(proposal.title == "Reassign redis-app-3, redis-app-4 and redis-app-5 to masters in other zones")
         let advisor = Advisor(model, runs: 4)
         let losses = try advisor.before.losses()
         #expect(losses.fatal.isEmpty && losses.fatalDomains.count == 3)
@@ -119,7 +119,7 @@ struct ZoneTests {
             }
         }
         let proposal = try #require(Advisor(model).proposals.first { $0.kind == .anotherWorker })
-        #expect(proposal.title.contains(", in a third zone, for redis-app-"))
+        #expect(proposal.title.contains(" in a third zone and move redis-app-"))
         let table = SafetyTable(proposal.model)
         #expect(table.domains.count == 3 && (table.machines + table.domains).allSatisfy { $0.verdict.recovers })
     }

@@ -60,7 +60,7 @@ struct DriftAdviceTests {
             to: "kubernetes/empty.yaml")
         let advisor = advisor(ClusterState(try drained.read().model))
         let move = try #require(advisor.proposals.first { $0.kind == .anotherWorker })
-        #expect(move.title.hasPrefix("Use w2, which is empty, for redis-"))
+        #expect(move.title.hasPrefix("Use the empty worker w2 and move redis-"))
         #expect(ClusterState(move.model).verdict(of: .loseWorker).isSurvival)
     }
 
@@ -87,9 +87,9 @@ struct DriftAdviceTests {
         "A job that would do nothing is not simulated, and a warning says why",
         arguments: [
             ("concurrencyPolicy: Forbid", "suspend: true", "it is suspended"),
-            ("FAILBACK_DRY_RUN, value: \"false\"", "FAILBACK_DRY_RUN, value: \"true\"", "dry runs"),
+            ("FAILBACK_DRY_RUN, value: \"false\"", "FAILBACK_DRY_RUN, value: \"true\"", "dry-run mode"),
             ("\"app=redis\"", "\"app=other\"", "selector"), ("*/10 * * * *", "*/10 * * 2 *", "schedule"),
-            ("value: \"6379\"", "value: \"6380\"", "another port"),
+            ("value: \"6379\"", "value: \"6380\"", "the servers' port"),
             (
                 "kind: CronJob",
                 "kind: Pod\nmetadata: {name: exporter, labels: {app: redis}}\n"

@@ -13,7 +13,7 @@ struct DatasetTests {
         let empty = try model.read().withDataset
         #expect(empty.model.environment.process.loadsNothing)
         #expect(empty.assumed.contains { $0.subject == "dataset" && $0.text.contains("environment.process.loading") })
-        #expect(empty.guessed.contains { $0.subject == "process.loading" && $0.text.contains("taken to be empty") })
+        #expect(empty.guessed.contains { $0.subject == "process.loading" && $0.text.contains("assumed to be empty") })
         #expect(empty.model.environment.isDatasetUnknown)
         let keys = "apiVersion: rehearse/v1\nkind: Demand\nmetadata: {name: x}\nspec: {keys: 90M, keySize: 20}\n"
         try model.write(keys, to: "demand.yaml")

@@ -78,7 +78,7 @@ struct DemandReaderTests {
             ("keys: {value: 5, growth: fast}", "write 5%/month"), ("keys: -4", "as keys"),
             ("keys: 5\nvalues: [{type: strin}]", "did you mean \"string\"?"),
             ("keys: 5\nvalues: [{share: 50%}]", "shares that sum to 50%"),
-            ("keys: 5\nkeySize: {quantiles: {p50: 9, p99: 4}}", "sizes rise"),
+            ("keys: 5\nkeySize: {quantiles: {p50: 9, p99: 4}}", "sizes must increase"),
             ("keys: 5\nkeySize: 1GiB", "512 MiB"), ("keys: 5\nexpect: {latency: 5ms}", "a mapping"),
             ("keys: 5\nasOf: 2026-02-30", "write a date"), ("keys: 5\nlifetime: 5", "as lifetime"),
             ("keys: 1e999", "as keys"), ("keys: 5/s", "as keys"),

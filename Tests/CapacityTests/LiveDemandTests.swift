@@ -138,7 +138,7 @@ struct LiveDemandTests {
         let live = LiveDemand(reading)
         #expect(live.directives.filter { !$0.hasPrefix("engine") } == ["maxmemory=9000000", "hz=10"])
         #expect(live.disagreements.count == 2)
-        #expect(live.disagreements[0].contains("0, 10000000, 9000000; 9000000 is taken for all"))
+        #expect(live.disagreements[0].contains("0, 10000000, 9000000; using 9000000 for all"))
     }
 
     @Test("Masters that did not answer are reported as missing from the workload")

@@ -108,15 +108,15 @@ struct ProcessorShareTests {
         // Unlisted pods may have requested the rest of the worker.
         let alone = try Self.model("requests: {cpu: 500m}", besideOthers: false).read(Self.busy("1")).withDataset
         #expect((alone.model.environment.process.loading.mean / after.loading.mean - 1).magnitude < 0.01)
-        #expect(alone.assumed.contains { $0.text.contains("the files don't show") })
+        #expect(alone.assumed.contains { $0.text.contains("assuming that unlisted pods") })
     }
 
     @Test("busyNeighbours must be between 0 and 1, and does not apply without Kubernetes")
     func refused() throws {
         let errors = try Self.model("requests: {cpu: 500m}").errors(Self.busy("1.5"))
-        #expect(errors.first?.contains("a share of a worker's processors from 0 to 1 is needed") == true, "\(errors)")
+        #expect(errors.first?.contains("a fraction of a worker's CPUs from 0 to 1 is needed") == true, "\(errors)")
         let warnings = try ScratchModel(copyOf: "six-processes").read(Self.busy("1")).warnings
-        #expect(warnings.contains { $0.why == "the servers are bare processes" })
+        #expect(warnings.contains { $0.why == "the servers don't run on Kubernetes" })
     }
 
     @Test("A CPU limit is raised to one core, and a request as far as the worker has room")

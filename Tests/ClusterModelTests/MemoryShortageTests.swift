@@ -11,7 +11,7 @@ struct MemoryShortageTests {
         try PodsReference.simulation([(0, action)], horizon: horizon, overrides).tell(0)
     }
 
-    private func kills(_ story: Story, of p: Int) -> [Double] { story.times("is killed for want of memory", of: p) }
+    private func kills(_ story: Story, of p: Int) -> [Double] { story.times("runs out of memory and is killed", of: p) }
 
     @Test func aMomentsNeedKillsOnce() throws {
         let story = try tell(.outOfMemory(.pod("redis-app-0"), .now, duration: nil, restartAfter: nil))

@@ -10,13 +10,13 @@ struct PlaceLossTests {
     @Test(
         "Every affected master is replaced elsewhere, and no connection is reset",
         arguments: [
-            ("lose-rack", "", 2, "rack a1 loses power, with 4 servers, 2 of them masters, for good"),
-            ("lose-half-zone", "", 2, "rack a1 loses power, with 4 servers, 2 of them masters, for good"),
+            ("lose-rack", "", 2, "rack a1 loses power, with 4 servers, 2 of them masters, permanently"),
+            ("lose-half-zone", "", 2, "rack a1 loses power, with 4 servers, 2 of them masters, permanently"),
             (
                 "lose-half-zone", "cluster.zones=3", 2,
-                "4 of the 8 hosts in zone a lose power, with 4 servers, 2 of them masters, for good"
+                "4 of the 8 hosts in zone a lose power, with 4 servers, 2 of them masters, permanently"
             ),
-            ("lose-zone", "", 4, "zone a loses power, with 8 servers, 4 of them masters, for good"),
+            ("lose-zone", "", 4, "zone a loses power, with 8 servers, 4 of them masters, permanently"),
         ])
     func loss(name: String, layout: String, masters: Int, story: String) throws {
         let root = #filePath.split(separator: "/").dropLast(3).joined(separator: "/")

@@ -27,7 +27,7 @@ struct PodsForcedDeletionTests {
         let kill = Action.kill(.pod("redis-app-0"), restartAfter: nil, newAddress: false)
         let cut = Action.cutNode(.node("node1"), duration: 300 * PodsReference.second)
         let story = try afterForcing(cut, then: [(400, kill)])
-        #expect(story.times("its server runs on behind the cut", of: 0) == [60])
+        #expect(story.times("its server keeps running behind the partition", of: 0) == [60])
         #expect(try #require(story.times("AOF, which is damaged", of: 0).first) > 400)
         // A worker without power writes nothing, even if it was cut off before.
         let dead = try afterForcing(cut, then: [(5, .crashNode(.node("node1"), duration: nil)), (400, kill)])

@@ -173,7 +173,7 @@ struct PodsLifeTests {
     @Test func podsThatNeverStartAreNobodysFailure() throws {
         let simulation = try PodsReference.simulation("delete-pod", horizon: 120, ["cluster.masters=4"])
         let stuck = [
-            "redis-app-6 is Pending: no node takes it",
+            "redis-app-6 is Pending: it fits on no worker",
             "redis-app-7 is not created before redis-app-6 is Ready (OrderedReady)",
         ]
         for replication in 0..<4 {

@@ -27,9 +27,9 @@ struct PodsOperationTests {
         let later = isUncordoned ? [(at: 120.0, action: Action.uncordon(nodes))] : []
         let simulation = try PodsReference.simulation([(at: 0, action: .drain(nodes))] + later, horizon: 300)
         let story = simulation.tell(0)
-        #expect(!story.times("fits on no node").isEmpty)
+        #expect(!story.times("fits on no worker").isEmpty)
         #expect(story.outcome.missing.contains(.pod) != isUncordoned)
-        #expect(story.times("takes pods again").count == (isUncordoned ? 2 : 0))
+        #expect(story.times("is uncordoned").count == (isUncordoned ? 2 : 0))
         let ready = story.times("Running and Ready")
         #expect(ready.count == (isUncordoned ? 6 : 0) && ready.allSatisfy { $0 > 120 && $0 < 180 }, "\(ready)")
     }

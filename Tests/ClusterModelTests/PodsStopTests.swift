@@ -68,7 +68,7 @@ struct PodsStopTests {
     /// The server keeps running for the whole grace period, and is then killed.
     @Test func aShellThatStays() throws {
         let end = try end(of: 3, ContainerStop(signalReachesServer: false))
-        #expect(end.story.times("SIGTERM ends with the shell", of: 3).count == 1)
+        #expect(end.story.times("SIGTERM does not reach the server", of: 3).count == 1)
         #expect(end.exit - end.deleted > 20 && end.exit - end.deleted < 20.2)
     }
 }

@@ -13,11 +13,11 @@ struct AdviseTests {
     @Test("If the scheduler places the pods, the result covers all placements")
     func placements() throws {
         let text = try advise("models/incidents/operator-pods", "--replications", "2")
-        #expect(text.contains("The loss of some machine is fatal in 66.7 % of the placements"))
-        #expect(text.contains("This is one of 36 placements that are about as likely"))
+        #expect(text.contains("The loss of at least one worker is fatal in 66.7 % of the placements"))
+        #expect(text.contains("This is one of 36 about equally likely placements"))
         #expect(
             text.contains(
-                "2 replicas for each master: it helps Afterwards some machine is a single point of failure in "
+                "Run 2 replicas for each master: it helps Afterwards, a worker is a single point of failure in "
                     + "27.8 % of the placements")
         )
     }
@@ -25,7 +25,7 @@ struct AdviseTests {
     @Test("Writes that min-replicas-to-write refuses after a replica's loss are reported with a fix")
     func minReplicas() throws {
         let text = try advise("models/two-hosts", "--set", "min-replicas-to-write=1", "--replications", "10")
-        #expect(text.contains("if b dies a master refuses writes"))
+        #expect(text.contains("if b dies, a master refuses writes"))
         #expect(text.contains("writes are refused: a master has fewer replicas than min-replicas-to-write asks for"))
         #expect(text.contains("min-replicas-to-write 0 instead of 1: it helps"))
     }
@@ -34,7 +34,9 @@ struct AdviseTests {
     func guesses() throws {
         let text = try advise("models/two-hosts", "--replications", "20", "--set", "cluster-node-timeout=1000")
         #expect(
-            text.contains("depends on the false failovers a month. These rest on guesses (environment.disturbances)"))
+            text.contains(
+                "depends on the false failovers a month. This figure is based on estimates ("
+                    + "environment.disturbances)"))
         #expect(!text.contains("pod"), "its servers are bare processes")
     }
 
@@ -77,14 +79,14 @@ struct AdviseTests {
         let file = try scratch.write("cluster.yaml", Self.alone)
         let folder = scratch.url.appending(path: "fix").path
         let text = try advise(file, "--replications", "4", "--patch", folder)
-        #expect(text.contains("One more replica for each master: it helps"))
-        #expect(text.contains("This holds only if the scheduler puts no new pod on its master's worker"))
+        #expect(text.contains("Add a replica for each master: it helps"))
+        #expect(text.contains("This works only if the scheduler puts no new pod on its master's worker"))
         let script = try String(contentsOfFile: "\(folder)/commands.sh", encoding: .utf8)
         // A new pod may become Ready only after it has joined.
         #expect(script.contains("await_start r-3\n  add_replica r-3 ") && !script.contains("rollout status"))
         #expect(script.contains("keep_apart r-3=") && !script.contains("ADDRESS-OF-r"))
         let patch = try String(contentsOfFile: "\(folder)/patches/statefulset-r.yaml", encoding: .utf8)
-        #expect(patch.contains("replicas: 6") && !script.contains("set the same replicas"))
+        #expect(patch.contains("replicas: 6") && !script.contains("set the same replica count"))
     }
 
     @Test("Pods that never joined the cluster don't count as replicas, and the advice is to add them")
@@ -108,8 +110,8 @@ struct AdviseTests {
         let text = try advise(
             try scratch.write("cluster.yaml", manifest), try scratch.write("nodes.txt", lines.joined()),
             "--replications", "2")
-        #expect(text.contains("1. Make r-3, r-4 and r-5 replicas that can take over: it helps"), "\(text)")
-        #expect(text.contains("If n0 dies you keep the quorum but lose the slots of r-0"), "\(text)")
+        #expect(text.contains("1. Make r-3, r-4 and r-5 eligible replicas for failover: it helps"), "\(text)")
+        #expect(text.contains("If n0 dies, you keep the quorum but lose the slots of r-0"), "\(text)")
         #expect(
             text.contains("add-node \"$(kubectl get pod r-3 ") && !text.contains("kubectl scale"))
     }

@@ -71,7 +71,7 @@ struct AvailabilityCommandTests {
         (["--set", "environment.rates.workerUpgrade=100/day"], "more than one event an hour"),
         (["--set", "environment.rates.workerFalure=1/year"], "workerFailure"),
         (["--slo", "100%"], "a percentage"), (["--fail-on", "availability"], "write availability:99.95%"),
-        (["--counts", "/nonexistent"], "no counts of events"),
+        (["--counts", "/nonexistent"], "no event counts"),
     ])
     func wrongInput(options: [String], message: String) throws {
         let result = try Self.ask(Self.safe, options)

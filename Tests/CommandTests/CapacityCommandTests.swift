@@ -48,7 +48,7 @@ struct CapacityCommandTests {
         let demand = "models/two-nodes-six-pods/demand.yaml"
         let page = try Tool.run(
             "capacity", "models/two-hosts", "--demand", demand, "--replications", "2", "-o", format)
-        #expect(page.status == 3 && (format == "table" || page.output.contains("processes (masters)")))
+        #expect(page.status == 3 && (format == "table" || page.output.contains("servers (masters)")))
         let words = page.output.lowercased().split { !$0.isLetter }
         #expect(!words.contains { ["pod", "pods", "worker", "workers"].contains($0) })
     }
@@ -71,8 +71,8 @@ struct CapacityCommandTests {
         defer { try? FileManager.default.removeItem(at: file) }
         try Data(manifest.utf8).write(to: file)
         let page = try Tool.run("capacity", file.path, "--set", "demand.keys=1000", "--replications", "2")
-        #expect(page.status == 3 && page.output.contains("NOT KNOWN whether it fits"), "\(page.output)")
-        #expect(!page.output.contains("cores of worker"))
+        #expect(page.status == 3 && page.output.contains("UNKNOWN whether it fits"), "\(page.output)")
+        #expect(!page.output.contains("CPU of worker"))
     }
 
     @Test("A workload that does not fit has its own exit status")
@@ -136,7 +136,7 @@ struct CapacityCommandTests {
     func wrong() throws {
         let missing = try Tool.run("capacity", "models/six-processes")
         #expect(missing.status == 1)
-        #expect(missing.errors.contains("models/six-processes/demand.yaml:1:1: no demand"))
+        #expect(missing.errors.contains("models/six-processes/demand.yaml:1:1: no workload"))
         let unknown = try Tool.run(Self.command + ["--set", "demand.kees=4"])
         #expect(unknown.status == 1)
         #expect(unknown.errors.contains("did you mean \"keys\"?"))
@@ -160,7 +160,7 @@ struct CapacityCommandTests {
         let silent = try size("")
         #expect(silent.status == 3, "\(silent.errors)")
         #expect(
-            silent.output.contains("NOT KNOWN whether it fits: the files don't say how much memory, cores and disk"))
+            silent.output.contains("UNKNOWN whether it fits: the files don't say how much memory, cores and disk"))
         let ample = try size(", memory: 64GiB, cores: 16, disk: 1TB")
         #expect(ample.status == 0)
         #expect(ample.output.contains("memory per server") && !ample.output.contains("memory request"))

@@ -12,12 +12,12 @@ struct ChangePictureTests {
             "--no-figures", "--report", page.path)
         #expect(result.status == 0, "\(result.errors)")
         let change = try #require(try result.object()["bestChange"] as? [String: Any])
-        #expect((change["title"] as? String)?.hasPrefix("A preStop hook") == true)
+        #expect((change["title"] as? String)?.hasPrefix("Add a preStop hook") == true)
         let picture = try #require(change["picture"] as? [String: Any])
         #expect((picture["servers"] as? [Any])?.count == 6)
         let outage = try #require(change["outage"] as? Double)
         #expect((0..<1000).contains(outage))
         let text = try String(contentsOf: page, encoding: .utf8)
-        #expect(text.contains("The same with a change"))
+        #expect(text.contains("The same fault after the fix"))
     }
 }

@@ -42,12 +42,12 @@ struct CompareTests {
             (
                 "freeze: {pod: redis-app-0, for: 5s}",
                 [
-                    "kubectl get pods redis-app-0 --output wide     # says its worker; there, as root:\n",
+                    "kubectl get pods redis-app-0 --output wide     # shows its worker; on that worker, as root:\n",
                     "--label io.kubernetes.pod.name=redis-app-0)\n",
                     "pkill -STOP --ns $p '(redis|valkey)-server'; sleep 5; pkill -CONT --ns $p",
                 ]
             ),
-            ("kill: {shard: any}", ["Now do what the scenario's first step says"]),
+            ("kill: {shard: any}", ["Now carry out the first step in the scenario file"]),
         ])
     func pods(step: String, commands: [String]) throws {
         let result = try compare(Tool.twoNodes, step: step, then: "kill -9 $TOOL; cat shown")

@@ -39,14 +39,14 @@ struct DesignCommandTests {
     func cheaper(choice: String) throws {
         let menu = ["cluster.masters=3", "cluster.replicas-per-master=1", "cluster.workers=3", choice]
         let run = try Tool.shell("\(Self.capacity) --goal lose-zone:15s" + menu.map { " --set \($0)" }.joined())
-        #expect(run.status == 2 && run.output.hasPrefix("No design on the menu meets lose-zone."), "\(run)")
+        #expect(run.status == 2 && run.output.hasPrefix("No candidate design meets lose-zone."), "\(run)")
     }
 
     @Test("An unreachable goal is reported, and nothing is written")
     func unmet() throws {
         let scratch = try Scratch()
         let run = try Tool.shell("\(Self.capacity) --goal drain,lose-worker:1s --patch new", in: scratch.url)
-        #expect(run.status == 2 && run.output.hasPrefix("No design on the menu meets lose-worker."), "\(run)")
+        #expect(run.status == 2 && run.output.hasPrefix("No candidate design meets lose-worker."), "\(run)")
         #expect(!FileManager.default.fileExists(atPath: scratch.url.appending(path: "new").path))
     }
 
@@ -55,7 +55,7 @@ struct DesignCommandTests {
         let scratch = try Scratch()
         try scratch.write("my.yaml", ClusterDump().text)
         let run = try Tool.shell("\"$REHEARSE\" capacity my.yaml --goal lose-worker:15s", in: scratch.url)
-        #expect(run.status == 3 && run.output.contains("can't decide lose-worker"), "\(run)")
+        #expect(run.status == 3 && run.output.contains("not enough to decide lose-worker"), "\(run)")
     }
 
     @Test("An existing cluster gets only the change that its goal needs")

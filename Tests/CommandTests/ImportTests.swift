@@ -24,8 +24,8 @@ struct ImportTests {
         arguments: [
             (["127.0.0.1:1"], "Missing expected argument '--output"),
             (["-o", "x"], "host:port"),
-            (["127.0.0.1:1", "-o", "x", "--watch", "5ms"], "--watch is not from 1s to 1h"),
-            (["127.0.0.1:1", "-o", "x", "--probes", "1001"], "--probes 1001 is not in 0...1000"),
+            (["127.0.0.1:1", "-o", "x", "--watch", "5ms"], "--watch is out of range: use 1s to 1h"),
+            (["127.0.0.1:1", "-o", "x", "--probes", "1001"], "--probes 1001 is out of range: use 0 to 1000"),
             (["127.0.0.1:1", "-o", "x", "--namespace", "n"], "--namespace needs --kubernetes"),
         ])
     func usage(arguments: [String], words: String) throws {
@@ -73,7 +73,7 @@ struct ImportTests {
         #expect(output.contains("load: {value: \"0\", source: \"INFO commandstats"))
         #expect(output.contains("demand.yaml:0\n") && output.contains("environment.yaml:0\n"))
         #expect(output.contains("servers.yaml:0\n") && output.contains("configDifferences: {}\n"))
-        #expect(output.contains("redis.conf:0\n") && output.contains("ask for a password"))
+        #expect(output.contains("redis.conf:0\n") && output.contains("require a password"))
         #expect(output.contains("check 0\n") && output.contains("run 0\n"), "\(output) \(result.errors)")
     }
 

@@ -36,7 +36,7 @@ struct InterruptionTests {
                 "100000",
             ])
         #expect(result.status == 130 && result.output.isEmpty, "\(result.errors)")
-        #expect(result.errors.contains("nothing is known of its probability yet"))
+        #expect(result.errors.contains("its probability is still unknown"))
     }
 
     @Test("A replay prints what it has of the recordings that it is through with")

@@ -113,7 +113,7 @@ struct KubectlRoleTests {
         let untagged = (Self.objects + "\n" + Self.pods).replacing("redis:7.2", with: "redis")
         let answer = Self.nodes + "== info\nredis_version:8.8.0\n== config\n== end\n"
         let asked = try ask("check -n prod", answer: answer, objects: untagged)
-        #expect(asked.output.contains("write a tag, such as redis:8.8"), "\(asked.output)")
+        #expect(asked.output.contains("pin a tag, such as redis:8.8"), "\(asked.output)")
         let unasked = try ask("check -n prod --no-exec", answer: answer, objects: untagged)
         #expect(unasked.output.contains("has no fixed tag") && !unasked.output.contains("-rc"), "\(unasked.output)")
     }
@@ -147,7 +147,7 @@ struct KubectlRoleTests {
     func asked() throws {
         let result = try ask("advise -n prod --replications 2 --quiet", answer: Self.nodes)
         #expect(result.status == 0, "\(result.errors)")
-        #expect(result.output.contains("w1 dies you lose the quorum"), "\(result.output.prefix(600))")
+        #expect(result.output.contains("w1 dies, you lose the quorum"), "\(result.output.prefix(600))")
         #expect(!result.output.contains("Roles are assumed"))
     }
 

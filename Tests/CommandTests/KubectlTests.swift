@@ -33,7 +33,7 @@ struct KubectlTests {
     func run() throws {
         let result = try ask("kubectl rehearse run -n prod delete-master --replications 20 --quiet")
         #expect(result.status == 0, "\(result.errors)")
-        #expect(result.output.contains("delete-master: 20 replications"), "\(result.output)")
+        #expect(result.output.contains("delete-master: 20 runs"), "\(result.output)")
         #expect(result.errors.contains("going on with what may be read"), "\(result.errors)")
     }
 

@@ -91,9 +91,9 @@ struct PlaceTests {
             #expect(json["kubernetes"] as? String == rules)
             #expect((json["kubernetesReason"] as? String)?.contains("nodes'") == true)
             let text = try Tool.run("place", "-f", file).output
-            #expect(text.contains("scheduler of Kubernetes \(rules), the nearest to"))
+            #expect(text.contains("scheduler of Kubernetes \(rules), the closest match for"))
             let asked = try Tool.run("place", "-f", file, "--set", "kubernetes=1.17").output
-            #expect(asked.contains("1.17, as --set asks"))
+            #expect(asked.contains("1.17, chosen with --set"))
         }
     }
 

@@ -65,7 +65,7 @@ struct PullRequestTests {
         #expect(
             result.errors.contains("replace configmap/conf, statefulset/redis, poddisruptionbudget/redis of the dump"))
         #expect(
-            try run("check dump.yaml main.yaml pr.yaml", pr: pr).errors.contains("ConfigMap conf is described twice"))
+            try run("check dump.yaml main.yaml pr.yaml", pr: pr).errors.contains("ConfigMap conf is defined twice"))
     }
 
     @Test("The servers' reported settings don't hide a changed configuration")
@@ -82,7 +82,7 @@ struct PullRequestTests {
     @Test(
         "Changing the number of pods keeps the three masters",
         arguments: [
-            (7, 0, "3 masters with 4 replicas in all"), (5, 0, "3 masters with 2 replicas in all"),
+            (7, 0, "3 masters with 4 replicas in total"), (5, 0, "3 masters with 2 replicas in total"),
             (2, 1, "its slots and their keys would be lost"),
         ])
     func scaling(replicas: Int, status: Int, words: String) throws {

@@ -6,11 +6,11 @@ struct RecordTests {
     @Test(
         "Invalid command lines are rejected with a reason",
         arguments: [
-            (["127.0.0.1:1", "-o", "x", "--interval", "4ms"], "--interval 4ms is not from 5ms to 60s"),
-            (["127.0.0.1:1", "-o", "x", "--append", "--force"], "--append and --force exclude each other"),
+            (["127.0.0.1:1", "-o", "x", "--interval", "4ms"], "--interval 4ms is out of range: use 5ms to 60s"),
+            (["127.0.0.1:1", "-o", "x", "--append", "--force"], "--append and --force can't be used together"),
             (["127.0.0.1:1", "-o", "x", "--append", "--redact"], "--append and --redact"),
             (["127.0.0.1:1", "-o", "x", "--namespace", "n"], "--namespace needs --kubernetes"),
-            (["127.0.0.1:1", "-o", "x", "--ask-password", "--password-file", "f"], "exclude each other"),
+            (["127.0.0.1:1", "-o", "x", "--ask-password", "--password-file", "f"], "can't be used together"),
             (["127.0.0.1:99999", "-o", "x"], "127.0.0.1:99999"),
             (["127.0.0.1:1"], "Missing expected argument '--output"),
             (["-o", "x"], "host:port"),
@@ -52,7 +52,7 @@ struct RecordTests {
             """)
         let output = result.output
         #expect(output.contains("ended 0\n"), "\(output) \(result.errors)")
-        #expect(output.contains("r.jsonl: 1 node, "))
+        #expect(output.contains("r.jsonl: 1 server, "))
         #expect(output.contains(#""text":"at first""#) && output.contains(#""text":"typed""#))
         #expect(output.contains("File exists; --append continues it, --force replaces it\nagain 74\n"))
         #expect(output.contains("append 0\n") && output.contains("\n2\nforce 0\n0\n"), "\(output)")

@@ -99,10 +99,10 @@ struct ReportCommandTests {
         let damaged = try scratch.write("damaged.json", #"{"format": "rehearse.scenarios/v1", "model": 5}"#)
         for (arguments, status, words) in [
             (["report", damaged], 1, "damaged.json:1:1: damaged rehearse.scenarios/v1 result: the field model must"),
-            (["report", result], 1, "result.json:2:30: no JSON: a name in quotes is expected; give what"),
+            (["report", result], 1, "result.json:2:30: not JSON: a name in quotes is expected; pass the output"),
             (["report", "/nonexistent.json"], 1, "/nonexistent.json:1:1: can't be read"),
             (["report", result, "-o", "report.pdf"], 64, "FILE.html or FILE.md"),
-            (["report", result, "--index", "-o", "x.html"], 64, "--index is Markdown"),
+            (["report", result, "--index", "-o", "x.html"], 64, "--index writes Markdown"),
             (["report", "-", "-"], 64, "standard input can be read only once"),
             (ReportCommandTests.forecast + ["--report", "x.txt"], 64, "FILE.html or FILE.md"),
             (ReportCommandTests.forecast + ["--report", "/nonexistent/x.md"], 74, "the report can't be written"),

@@ -13,7 +13,7 @@ struct ReportTests {
         #expect((json["scenarioErrors"] as? [Any])?.isEmpty == true)
         let text = try Tool.run("check", Tool.twoNodes, "--verbose")
         #expect(text.status == 0)
-        for heading in ["Findings", "Understood", "Guessed", "Ignored"] { #expect(text.output.contains(heading)) }
+        for heading in ["Findings", "Configuration", "Estimates", "Ignored"] { #expect(text.output.contains(heading)) }
     }
 
     @Test("Every shipped model passes check, and every scenario of it runs")
@@ -90,7 +90,7 @@ struct ReportTests {
             let times = lines.compactMap { $0["time"] as? Double }
             #expect(times == times.sorted(), "seed 9, replication \(replication)")
             for (milestone, beginning) in [
-                ("firstSuspected", "suspects"), ("failed", "counts a majority"), ("promoted", "wins the election"),
+                ("firstSuspected", "suspects"), ("failed", "has a quorum"), ("promoted", "wins the election"),
             ] {
                 let line = lines.first { ($0["text"] as? String)?.hasPrefix(beginning) == true }
                 let told = try #require(line?["time"] as? Double, "\(milestone), seed 9, replication \(replication)")
@@ -153,6 +153,6 @@ struct ReportTests {
         let text = try Tool.run("timeline", Tool.sixProcesses, "--scenario", "kill-master", "--seed", "9").output
         #expect(text.contains("FAULT: process"))
         #expect(text.contains("wins the election and is master"))
-        #expect(text.contains("every slot takes writes"))
+        #expect(text.contains("every slot accepts writes"))
     }
 }

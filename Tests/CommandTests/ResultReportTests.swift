@@ -74,7 +74,7 @@ struct ResultReportTests {
         for curve in try reported.list("curves") {
             if let crossing = curve["crossing"] as? [String: Any] {
                 crossings += 1
-                #expect(reported.page.contains("one half at \(try duration(crossing["value"]))."))
+                #expect(reported.page.contains("50 % at \(try duration(crossing["value"]))."))
             }
             for point in try #require(curve["points"] as? [[String: Any]]) {
                 let promoted = try #require((point["promoted"] as? [String: Any])?["value"] as? Double)
@@ -156,7 +156,7 @@ struct ResultReportTests {
                 "milestones.healed p50 < 1min",
             ], statuses: [0, 3])
         let outage = try #require((reported.json["outage"] as? [String: Any])?["anySlot"] as? [String: Any])
-        #expect(reported.page.contains("Some slot takes no writes for \(try duration(outage["p50"]))"))
+        #expect(reported.page.contains("Write downtime is \(try duration(outage["p50"]))"))
         #expect((reported.json["command"] as? String)?.contains("--expect 'milestones.healed p50 < 1min'") == true)
         #expect(reported.page.contains("| milestones.healed p50 &lt; 1min | "))
     }
@@ -212,7 +212,7 @@ struct ResultReportTests {
     @Test("place: the probabilities, and every placement")
     func place() throws {
         let reported = try report(of: SavedResult(pinned: "place"))
-        #expect(reported.page.contains("a master shares a node with its own replica in 75.0 % of the cases"))
+        #expect(reported.page.contains("a master shares a worker with its own replica in 75.0 % of placements"))
         #expect(reported.page.contains("| 12.5 % | 1/8 | node1 node2 node2 node1 node2 node1 |"))
     }
 
@@ -252,8 +252,8 @@ struct ResultReportTests {
         let reported = try report(
             ["replay", recording, Tool.sixProcesses, "--replications", "100"], statuses: [0, 2, 3])
         let verdict = try #require(reported.json["verdict"] as? String)
-        #expect(reported.page.contains("Held against 1 recording of "))
-        #expect(reported.page.contains(": \(verdict), as "))
+        #expect(reported.page.contains("Compared with 1 recording of "))
+        #expect(reported.page.contains(": \(verdict), because "))
         let files = try #require((reported.json["inputs"] as? [String: Any])?["files"] as? [[String: String]])
         let sum = try Tool.shell("sha256sum \(recording) | cut -d' ' -f1").output.trimmingCharacters(in: .newlines)
         #expect(files.last == ["path": recording, "sha256": sum])

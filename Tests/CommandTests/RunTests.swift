@@ -88,7 +88,7 @@ struct RunTests {
     @Test("A recovery that leaves a master without a replica says so")
     func withoutReplica() throws {
         let text = try run("--replications", "5").output
-        #expect(text.contains("but then some master has no replica  100.0 %"), "\(text)")
+        #expect(text.contains("but then a master has no replica     100.0 %"), "\(text)")
         let story = try Tool.run("timeline", Tool.sixProcesses, "--scenario", "kill-master").output
         #expect(!story.contains("all is well") && story.contains(" has no replica in sync."), "\(story.suffix(400))")
         let back = try Tool.run(
@@ -162,7 +162,7 @@ struct RunTests {
         #expect(!text.output.contains("its timeout is 300 ms"))
         #expect(try Tool.run(command + ["-o", "wide"]).output.contains("its timeout is 300 ms"))
         let changed = try Tool.run(command + ["--set", "cluster-node-timeout=15000"]).output
-        #expect(changed.contains("[x] no") && changed.contains("which --set has changed"))
+        #expect(changed.contains("[x] no") && changed.contains("This forecast changes them with --set"))
         let observed = try #require(try Tool.run(command + ["-o", "json"]).object()["observed"] as? [String: Any])
         let value = try #require((observed["values"] as? [[String: Any]])?.first)
         #expect(value["quantity"] as? String == "outage.anySlot" && value["seen"] as? Double == 8793)

@@ -55,7 +55,7 @@ struct SharedWorkTests {
     @Test("Invalid parts are rejected")
     func refusedParts() throws {
         for (part, words) in [
-            ("3/2", "there is no part 3 of 2"), ("/2", "is set: write --part 1/2"), ("x", "is not NUMBER/COUNT"),
+            ("3/2", "there is no part 3 of 2"), ("/2", "is set: use --part 1/2"), ("x", "use NUMBER/COUNT"),
         ] {
             let refused = try Tool.run(SharedWorkTests.sweep + ["--part", part])
             #expect(refused.status == 64 && refused.errors.contains(words), "\(refused.errors)")

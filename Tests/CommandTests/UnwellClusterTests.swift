@@ -56,8 +56,8 @@ struct UnwellClusterTests {
                 """)
         #expect(result.output.hasSuffix("record 0\n"))
         #expect(
-            result.errors.contains(":7: connection refused; what this node sees is not recorded"), "\(result.errors)")
-        #expect(result.errors.contains("r.jsonl: 1 of 2 nodes, "), "\(result.errors)")
+            result.errors.contains(":7: connection refused; this server's view is not recorded"), "\(result.errors)")
+        #expect(result.errors.contains("r.jsonl: 1 of 2 servers, "), "\(result.errors)")
     }
 
     @Test(
@@ -73,7 +73,7 @@ struct UnwellClusterTests {
             grep -c 'random keys' mine/demand.yaml
             """)
         #expect(result.output == "import 0\n0\n", "\(result.output) \(result.errors)")
-        #expect(result.errors.contains("sizes of keys and values are guessed"), "\(result.errors)")
+        #expect(result.errors.contains("key and value sizes are estimated"), "\(result.errors)")
     }
 
     @Test("record, import and capacity reject a Sentinel")
@@ -89,6 +89,6 @@ struct UnwellClusterTests {
             "$REHEARSE" capacity '\(model)' --from $HOST:26379; echo "$?"
             """)
         #expect(result.output == "69\n69\n69\n", "\(result.output) \(result.errors)")
-        #expect(result.errors.ranges(of: "a Sentinel is there, which has no data").count == 3, "\(result.errors)")
+        #expect(result.errors.ranges(of: "this is a Sentinel, which has no data").count == 3, "\(result.errors)")
     }
 }

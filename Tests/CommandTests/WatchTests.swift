@@ -7,12 +7,12 @@ struct WatchTests {
         "Invalid command lines are rejected with a reason",
         arguments: [
             ([], "host:port"),
-            (["127.0.0.1:1", "--web.listen-address", ":9720"], "write HOST:PORT"),
-            (["127.0.0.1:1", "--web.listen-address", "127.0.0.1"], "write HOST:PORT"),
+            (["127.0.0.1:1", "--web.listen-address", ":9720"], "use HOST:PORT"),
+            (["127.0.0.1:1", "--web.listen-address", "127.0.0.1"], "use HOST:PORT"),
             (["127.0.0.1:1", "--ask-password"], "use --password-file"),
             (["127.0.0.1:1", "--textfile", "x.txt"], "end in .prom"),
             (["127.0.0.1:1", "--once", "--web.listen-address", "127.0.0.1:9720"], "--once starts no web server"),
-            (["127.0.0.1:1", "--calm", "10ms"], "--calm is not from 1s to 1h"),
+            (["127.0.0.1:1", "--calm", "10ms"], "--calm is out of range: use 1s to 1h"),
             (["127.0.0.1:1", "--keep-for", "1s"], "--keep-for"), (["127.0.0.1:1", "--keep-size", "0"], "--keep-size"),
             (["127.0.0.1:1", "--namespace", "n"], "--namespace needs --kubernetes"),
         ])
@@ -27,8 +27,8 @@ struct WatchTests {
         let scratch = try Scratch()
         for (text, words) in [
             ("tls_server_config:\n  cert_file: a\n", "web.yml:1:1: tls_server_config needs cert_file and key_file"),
-            ("http_server_config:\n  http2: true\n", "web.yml:1:1: http_server_config is not known here"),
-            ("basic_auth_users: [a]\n", "web.yml:1:19: a mapping is expected"),
+            ("http_server_config:\n  http2: true\n", "web.yml:1:1: http_server_config is not supported"),
+            ("basic_auth_users: [a]\n", "web.yml:1:19: expected a mapping"),
             ("a: [\n", "this is not valid YAML"),
         ] {
             let file = try scratch.write("web.yml", text)

@@ -71,8 +71,8 @@ struct ZoneCommandTests {
         let scratch = try Scratch()
         try Self.write(into: scratch)
         let text = try words("place", scratch.url.path)
-        #expect(text.contains("no shard and no majority is on one node."))
-        #expect(text.contains("But a whole zone can be lost too: a takes redis-0 and redis-4. Let redis-4"))
+        #expect(text.contains("no worker holds a whole shard or a majority of the masters."))
+        #expect(text.contains("But a whole zone can be lost too: a holds redis-0 and redis-4. Let redis-4"))
         try Self.write(into: scratch, placed: false)
         let json = try Tool.run("place", scratch.url.path, "-o", "json").object()
         let probabilities = try #require(json["probabilities"] as? [String: [String: Any]])
@@ -89,9 +89,9 @@ struct ZoneCommandTests {
         let json = try Tool.run("advise", scratch.url.path, "--replications", "2", "--quiet", "-o", "json").object()
         let answer = try #require(json["answer"] as? String)
         let expected =
-            "Losing any one machine is survived only if every master has a replica on another one. Losing a whole zone "
-            + "is not: if zone a dies you keep the quorum but lose the slots of redis-0. "
-            + "If every master has a replica, first: let replicas follow masters of another zone."
+            "Losing any one worker is survived only if every master has a replica on another worker. "
+            + "Losing a whole zone is fatal: if zone a dies, you keep the quorum but lose the slots of redis-0. "
+            + "If every master has a replica, first: reassign redis-4 and redis-5 to masters in other zones."
         #expect(answer == expected)
         #expect(json["dangerousZones"] as? [String] == ["zone a"] && json["survivesAnyZone"] as? Double == 0)
         let first = try #require((json["proposals"] as? [[String: Any]])?.first)

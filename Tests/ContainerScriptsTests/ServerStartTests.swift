@@ -78,7 +78,7 @@ struct ServerStartTests {
     @Test(
         arguments: [
             (["bash", "-c", "/opt/run.sh"], "/opt/run.sh", nil), (["sh", "-c", "/opt/run.sh"], "/opt/run.sh", "sh"),
-            ([], "the image's own command", nil), (["/s/circle.sh"], "a circle of scripts", "sh"),
+            ([], "the image's own command", nil), (["/s/circle.sh"], "a cycle of scripts", "sh"),
             (["bash", "-c", "export A=1\n/opt/entry.sh /opt/run.sh\n"], "/opt/entry.sh /opt/run.sh", nil),
         ] as [([String], String, String?)])
     func unseenServers(command: [String], unseen: String, keeper: String?) {

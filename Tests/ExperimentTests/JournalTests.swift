@@ -95,7 +95,7 @@ struct JournalTests {
         let error = try #require(throws: JournalError.self) {
             try run(path, [.mean(.figure(.fatalMachines)), .mean(.figure(.serversAway))])
         }
-        #expect(error.why == "its version did not count serversAway and fatalMachines")
+        #expect(error.why == "the version that wrote it did not record serversAway and fatalMachines")
         let (continued, whole) = (try run(path).result, try run(JournalTests.file()).result)
         #expect(continued.isComplete && continued.findings.map(\.estimates) == whole.findings.map(\.estimates))
     }
@@ -162,7 +162,7 @@ struct JournalTests {
         }
         try Data(lines.joined(separator: [0x0A]) + [0x0A]).write(to: URL(filePath: path))
         let error = try #require(throws: JournalError.self) { try run(path) }
-        #expect(error.why == "it holds 13 replications of alternative 0, and the plan has 12 at most")
+        #expect(error.why == "it contains 13 runs of alternative 0, and the plan has 12 at most")
     }
 
     @Test("A second writer is refused")

@@ -53,7 +53,7 @@ struct PartTests {
         for number in [3, 1] { #expect(try run(number, of: 3)) }
         #expect(try !run(2, of: 3, stopAfter: 2))
         let unfinished = #expect(throws: JournalError.self) { try PartMerger(PartPile([1, 2, 3].map(file))) }
-        #expect("\(try #require(unfinished))".contains("2.jsonl:1:1: can't be joined: it has 2 of 5 replications"))
+        #expect("\(try #require(unfinished))".contains("2.jsonl:1:1: can't be joined: it has 2 of 5 runs"))
         #expect(try run(2, of: 3))
         let merger = try PartMerger(PartPile([3, 1, 2, 1].map(file)))
         try merger.write(to: folder + "/joined")
@@ -64,6 +64,6 @@ struct PartTests {
         try FileManager.default.removeItem(atPath: file(1))
         _ = try run(1, of: 3, digest: "other")
         let strange = #expect(throws: JournalError.self) { try PartMerger(PartPile([2, 1, 3].map(file))) }
-        #expect("\(try #require(strange))".contains("another question"))
+        #expect("\(try #require(strange))".contains("a different study"))
     }
 }

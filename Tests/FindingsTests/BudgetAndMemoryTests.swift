@@ -22,7 +22,7 @@ struct BudgetAndMemoryTests {
     ])
     func budgetThatAllowsTooMuch(_ rule: String, _ allowed: Int?) throws {
         let expected = allowed.map {
-            "it allows \($0) of 6 pods to be evicted at once: a drain may take a master and all its replicas"
+            "it allows \($0) of 6 pods to be evicted at once: a drain may evict a master and all its replicas"
         }
         #expect(try finding("loose-budget", model(budget: rule))?.sentence == expected)
     }

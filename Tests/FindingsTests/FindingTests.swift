@@ -22,14 +22,16 @@ struct FindingTests {
             "one of the 2 workers always holds at least 2 of the 3 masters",
             "a master can share a worker with its only replica (such as redis-app-0 and redis-app-3): with "
                 + "probability 75.0 %",
-            "preferred anti-affinity over kubernetes.io/hostname can't be satisfied: 6 pods, 2 places",
-            "the only server for all volumes is node master, the control plane's machine", "appendonly on NFS",
-            "no PodDisruptionBudget", "MOVED then sends it to pod addresses", "save points are on",
+            "preferred anti-affinity on kubernetes.io/hostname can't be satisfied: 6 pods, 2 domains",
+            "the only NFS server for all volumes is node master, the control plane node", "appendonly on NFS",
+            "no PodDisruptionBudget", "MOVED then redirects it to pod addresses", "save points are on",
             "no readiness probe",
         ] {
             #expect(has(findings, expected), "\(expected)")
         }
-        for absent in ["fits no volume", "this one claim", "tail", "stays Pending", "terminationGracePeriodSeconds"] {
+        for absent in [
+            "matches no PersistentVolume", "this one claim", "tail", "stays Pending", "terminationGracePeriodSeconds",
+        ] {
             #expect(!has(findings, absent), "\(absent)")
         }
         let order = findings.map { Finding.Severity.allCases.firstIndex(of: $0.severity) ?? 0 }
@@ -52,7 +54,7 @@ struct FindingTests {
                     + "lost with it",
                 "node/node2 it holds redis-app-1 and its only replica, redis-app-4: slots 5461-10922 are "
                     + "lost with it",
-                "node/node2 it holds too many masters: when it is lost, nothing is promoted "
+                "node/node2 it holds too many masters: if it is lost, no replica is promoted "
                     + "(it has 2 of the 3)",
             ])
         // The finding about the scheduler's possible placements would repeat the same fact.
@@ -97,7 +99,10 @@ struct FindingTests {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         try model.replace("storage: 200M", by: "storage: 200Mi", in: "kubernetes/redis.yaml")
         let findings = try findings(model)
-        #expect(has(findings, "it fits no volume: it asks for 209715200 bytes and the largest volume has 200000000"))
+        #expect(
+            has(
+                findings,
+                "it matches no PersistentVolume: it requests 209715200 bytes and the largest volume has 200000000"))
         #expect(
             has(findings, "it stays Pending, and under OrderedReady redis-app-1 and all later pods are never created"))
     }
@@ -119,7 +124,7 @@ struct FindingTests {
         try model.replace(
             "        accessModes:", by: "        storageClassName: local-sdd\n        accessModes:",
             in: "kubernetes/redis.yaml")
-        #expect(!has(try findings(model), "claims ask for it"))
+        #expect(!has(try findings(model), "claims request it"))
         try model.write(
             "kind: StorageClass\nmetadata: {name: local-ssd}\nprovisioner: rancher.io/local-path\n",
             to: "kubernetes/class.yaml")
@@ -224,7 +229,7 @@ struct FindingTests {
         ("min-replicas-to-write=1", "leaves no replica to spare"),
         ("cluster-replica-no-failover=yes", "no replica ever starts"), ("appendonly=no", "nothing is persisted"),
         ("cluster.replicas-per-master=0", "no master has a replica"), ("cluster.masters=2", "no majority to promote"),
-        ("hz=5", "every 200 ms instead of 100"),
+        ("hz=5", "every 200 ms instead of every 100 ms"),
     ])
     func ofTheConfiguration(override: String, sentence: String) throws {
         let model = try ScratchModel(copyOf: "six-processes")
@@ -236,7 +241,7 @@ struct FindingTests {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         try model.replace(
             "terminationGracePeriodSeconds: 20", by: "terminationGracePeriodSeconds: 5", in: "kubernetes/redis.yaml")
-        #expect(has(try findings(model), "terminationGracePeriodSeconds is 5 and shutdown-timeout 10"))
+        #expect(has(try findings(model), "terminationGracePeriodSeconds is 5 and shutdown-timeout is 10"))
     }
 
     @Test func ofALivenessProbe() throws {
@@ -249,7 +254,7 @@ struct FindingTests {
         #expect(has(try findings(model), "its liveness probe waits forever for an answer"))
         let current = try findings(model, ["kubernetes=current"])
         #expect(has(current, "if a server does not answer for 7s, the kubelet restarts its container"))
-        #expect(has(current, "NFS may block its servers for 105s while it waits for a lost client"))
+        #expect(has(current, "NFS may block its servers for 105s while it waits for a lost NFS client"))
     }
 
     /// Hand-written Nodes often have no labels, but each kubelet sets this one.
@@ -259,7 +264,7 @@ struct FindingTests {
         let text = try String(contentsOfFile: "\(model.path)/\(file)", encoding: .utf8)
         try model.write(text.replacingOccurrences(of: "kubernetes.io/hostname", with: "example.org/x"), to: file)
         let findings = try findings(model)
-        #expect(!has(findings, "does not keep any pods apart") && has(findings, "6 pods, 2 places"))
+        #expect(!has(findings, "does not keep any pods apart") && has(findings, "6 pods, 2 domains"))
     }
 
     @Test func ofTwoHosts() throws {
@@ -283,7 +288,9 @@ struct FindingTests {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         let larger = try model.read(["cluster.masters=4"]).model
         let warnings = PodsThatWait.warnings(of: larger, path: "here").map(\.description)
-        #expect(warnings.count == 1 && warnings[0].hasPrefix("here:1:1: 2 of 8 pods never start, redis-app-6 first"))
+        #expect(
+            warnings.count == 1
+                && warnings[0].hasPrefix("here:1:1: 2 of 8 pods never start, beginning with redis-app-6"))
         #expect(PodsThatWait.warnings(of: try model.read().model, path: "here").isEmpty)
     }
 
@@ -301,7 +308,7 @@ struct FindingTests {
     }
 
     @Test func ofOneHost() throws {
-        #expect(has(try findings(ScratchModel(copyOf: "six-processes")), "all processes run on this host"))
-        #expect(!has(try findings(ScratchModel(copyOf: "two-hosts")), "all processes run on this host"))
+        #expect(has(try findings(ScratchModel(copyOf: "six-processes")), "all servers run on this host"))
+        #expect(!has(try findings(ScratchModel(copyOf: "two-hosts")), "all servers run on this host"))
     }
 }

@@ -19,9 +19,9 @@ struct PodFindingTests {
                 + "spec: {maxUnavailable: 1, selector: {matchLabels: {app: redis}}}\n"
         }
         let one = try SmallManifests.model(container: Self.server, objects: [budgets[0]])
-        #expect(try told(one, "budgets cover the same pods") == nil)
+        #expect(try told(one, "PodDisruptionBudgets cover the same pods") == nil)
         let two = try SmallManifests.model(container: Self.server, objects: budgets)
-        let finding = try told(two, "2 budgets cover the same pods")
+        let finding = try told(two, "2 PodDisruptionBudgets cover the same pods")
         #expect(finding?.severity == .problem && finding?.object == "poddisruptionbudget/a")
     }
 
@@ -91,7 +91,7 @@ struct PodFindingTests {
     @Test func probesThatWantMoreThanLife() throws {
         let probe = "exec: {command: [sh, -c, 'redis-cli cluster info | grep cluster_state:ok']}"
         let model = try SmallManifests.model(container: "\(Self.server), livenessProbe: {\(probe)}")
-        #expect(try told(model, "its liveness probe asks for cluster_state")?.severity == .problem)
+        #expect(try told(model, "its liveness probe checks cluster_state")?.severity == .problem)
     }
 
     @Test func aLimitBelowACore() throws {

@@ -74,7 +74,7 @@ struct LiveSurvivalTests {
             (survival(mute.whole()), "CONFIG GET"), (survival(unplaced.whole()), "the worker of 10.0.0.4:6379"),
             (survival(whole + [restarted.server(4)]), "the worker of 10.0.0.4:6379"),
             (survival(whole, .pods(listedAt: nil, zones: [:])), "kubectl"),
-            (survival(cluster.whole(without: [4])), "10.0.0.4:6379 runs"),
+            (survival(cluster.whole(without: [4])), "10.0.0.4:6379 is running"),
             (survival(whole + [cluster.status(4, ["write_error": "unknown"])]), "INFO"),
             (survival(pods.whole(), .addresses), "--kubernetes"),
             (survival(whole + SmallCluster.nodes.map { cluster.silence($0, .timeout) }), "no server answers"),
@@ -98,7 +98,7 @@ struct LiveSurvivalTests {
         #expect(ratios(known.zones) == ["east": 0, "west": 1] && known.doubt == nil)
         let partly = survival(cluster.whole(), .pods(listedAt: 0, zones: ["a": "east", "c": "west"]))
         #expect(partly.zones.isEmpty && partly.workers.count == 3)
-        #expect(partly.doubt == "the zone of some worker is unknown")
+        #expect(partly.doubt == "the zone of a worker is unknown")
     }
 
     @Test("A forecast lowers a ratio only while it is current, and never raises one")

@@ -301,7 +301,7 @@ struct FollowerTests {
         #expect(
             world.problems == [
                 "CLUSTER NODES: 1:1: node id nonsense: 40 hexadecimal digits are expected",
-                "CLUSTER NODES: no line says myself",
+                "CLUSTER NODES: no line has the myself flag",
             ])
     }
 

@@ -48,7 +48,7 @@ struct FoundConfigurationTests {
         #expect(configuration.differences(in: servers[0].configuration) == ["cluster-node-timeout": "15000"])
         #expect(configuration.differences(in: servers[1].configuration).isEmpty)
         let absurd = FoundConfiguration([Self.server(["cluster-node-timeout": "999999999999"])], engine: .redis70)
-        #expect(absurd.lines.isEmpty && absurd.remarks.first?.contains("left out") == true)
+        #expect(absurd.lines.isEmpty && absurd.remarks.first?.contains("is omitted") == true)
     }
 
     @Test("If CONFIG GET is denied, INFO supplies some of the settings")

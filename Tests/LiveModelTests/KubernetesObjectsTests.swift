@@ -54,7 +54,7 @@ struct KubernetesObjectsTests {
             #expect(text.contains("masterauth replaced-by-rehearse"))
             #expect(!text.contains("\"other\"") && !text.contains("managedFields"))
             #expect(objects.addresses == ["10.1.0.7"])
-            #expect(objects.problems.count == 1 && objects.problems[0].contains("goes without persistentvolumes"))
+            #expect(objects.problems.count == 1 && objects.problems[0].contains("will not include persistentvolumes"))
         }
     }
 
@@ -64,7 +64,7 @@ struct KubernetesObjectsTests {
             let objects = try KubernetesObjects.read(selector: "app=redis", namespace: "prod", kubectl: kubectl)
             #expect(objects.addresses == ["10.1.0.7"])
             #expect(objects.text(members: [], password: nil)?.contains("ConfigMap\"") == false)
-            #expect(objects.problems.map { $0.contains("goes without configmaps") } == [true, false])
+            #expect(objects.problems.map { $0.contains("will not include configmaps") } == [true, false])
         }
     }
 

@@ -32,16 +32,16 @@ struct BadModelTests {
     static let environment: [BadModel] = [
         BadModel(
             "unknown key", "six-processes", "environment.yaml", "  storage: local", "  storge: local",
-            "environment.yaml:14:3: unknown key \"storge\" in spec: a misspelt key would silently change nothing; "
+            "environment.yaml:14:3: unknown key \"storge\" in spec: it may be misspelt, and would have no effect; "
                 + "did you mean \"storage\"?"),
         BadModel(
             "unknown key in a section", "six-processes", "environment.yaml", "    tickCost:", "    tick-costs:",
-            "environment.yaml:28:5: unknown key \"tick-costs\" in the process section: a misspelt key would silently "
-                + "change nothing; did you mean \"tickCost\"?"),
+            "environment.yaml:28:5: unknown key \"tick-costs\" in the process section: it may be misspelt, and would "
+                + "have no effect; did you mean \"tickCost\"?"),
         BadModel(
             "a number without a unit", "six-on-nfs", "environment.yaml", "{constant: 200us,", "{constant: 200,",
             "environment.yaml:34:21: \"200\" as nfs.rtt value: a time needs its unit; write 200ms or 200s, "
-                + "whichever is meant"
+                + "whichever you mean"
         ),
         BadModel(
             "an unknown unit", "six-on-nfs", "environment.yaml", "{constant: 200us,", "{constant: 200sek,",
@@ -56,25 +56,25 @@ struct BadModelTests {
         BadModel(
             "quantiles upside down", "six-processes", "environment.yaml", "{lognormal: {p50: 40us, p99: 150us},",
             "{lognormal: {p50: 40us, p99: 15us},",
-            "environment.yaml:23:29: network.withinHost: p50 40us: lies above p99 15us; write arguments that fit "
+            "environment.yaml:23:29: network.withinHost: p50 40us: is above p99 15us; use arguments that are valid for "
                 + "the distribution"
         ),
         BadModel(
             "an unknown distribution", "six-processes", "environment.yaml", "{lognormal: {p50: 40us, p99: 150us},",
             "{normal: {p50: 40us, p99: 150us},",
-            "environment.yaml:23:18: unknown key \"normal\" in network.withinHost, a distribution: a misspelt key "
-                + "would "
-                + "silently change nothing; write one of the known keys: source, constant, uniform, exponential, "
+            "environment.yaml:23:18: unknown key \"normal\" in network.withinHost, a distribution: it may be misspelt, "
+                + "and would "
+                + "have no effect; write one of the known keys: source, constant, uniform, exponential, "
                 + "lognormal, gamma, weibull, "
                 + "quantiles"),
         BadModel(
             "a duplicate key", "six-processes", "environment.yaml", "  storage: local",
             "  storage: local\n  engine: redis:7.0",
-            "environment.yaml:15:3: the key \"engine\" appears twice in one mapping: only one of them could count; "
+            "environment.yaml:15:3: the key \"engine\" appears twice in one mapping: keys must be unique; "
                 + "delete or rename one"),
         BadModel(
             "a tab", "six-processes", "environment.yaml", "    masters: 3", "     \tmasters: 3",
-            "environment.yaml:10:6: a tab in the indentation: YAML is indented by spaces only; replace the tab by "
+            "environment.yaml:10:6: a tab in the indentation: YAML must be indented with spaces; replace the tab with "
                 + "spaces"
         ),
         BadModel(
@@ -85,7 +85,7 @@ struct BadModelTests {
         BadModel(
             "a process on no host", "six-processes", "environment.yaml", "[0, 1, 2, 3, 4, 5]", "[0, 1, 2, 3, 4]",
             "environment.yaml:13:7: process 5 is on no host: the hosts' lists must cover all 6 processes; add it to a "
-                + "host's processes, or leave all lists out to have them spread by rule"),
+                + "host's processes, or omit all lists to spread the processes automatically"),
         BadModel(
             "a process that isn't there", "six-processes", "environment.yaml", "[0, 1, 2, 3, 4, 5]",
             "[0, 1, 2, 3, 4, 5, 6]",
@@ -115,7 +115,7 @@ struct BadModelTests {
             "a word for a number", "two-nodes-six-pods", "kubernetes/redis.yaml", "replicas: 6", "replicas: six",
             "kubernetes/redis.yaml:10:13: StatefulSet.spec.replicas is \"six\": a whole number from 0 to 5000 is "
                 + "needed; "
-                + "write such a number"),
+                + "write a number in that range"),
         BadModel(
             "a quantity", "two-nodes-six-pods", "kubernetes/redis.yaml", "storage: 200M", "storage: 200MB",
             "kubernetes/redis.yaml:69:22: StatefulSet.spec.volumeClaimTemplates[].spec.resources.requests.storage is "
@@ -124,16 +124,18 @@ struct BadModelTests {
             "an access mode", "two-nodes-six-pods", "kubernetes/redis.yaml", "[\"ReadWriteMany\"]",
             "[\"ReadWriteManny\"]",
             "kubernetes/redis.yaml:66:23: StatefulSet.spec.volumeClaimTemplates[].spec.accessModes[] is "
-                + "\"ReadWriteManny\": Kubernetes knows ReadWriteOnce, ReadOnlyMany, ReadWriteMany, ReadWriteOncePod; "
+                + "\"ReadWriteManny\": Kubernetes accepts ReadWriteOnce, ReadOnlyMany, ReadWriteMany, "
+                + "ReadWriteOncePod; "
                 + "did you mean \"ReadWriteMany\"?"),
         BadModel(
             "an object twice", "two-nodes-six-pods", "kubernetes/redis-pv.yaml", "redis-nfs-pv2", "redis-nfs-pv1",
-            "kubernetes/redis-pv.yaml:14:1: PersistentVolume redis-nfs-pv1 is described twice: a cluster has only "
+            "kubernetes/redis-pv.yaml:14:1: PersistentVolume redis-nfs-pv1 is defined twice: a cluster can have only "
                 + "one, and "
-                + "kubernetes/redis-pv.yaml:1 describes it too; delete one of the two"),
+                + "kubernetes/redis-pv.yaml:1 also defines it; delete one of the two"),
         BadModel(
             "no kind", "two-nodes-six-pods", "kubernetes/redis-headless-service.yaml", "kind: Service", "kid: Service",
-            "kubernetes/redis-headless-service.yaml:1:1: an object without a kind: nothing says what it describes; add "
+            "kubernetes/redis-headless-service.yaml:1:1: an object without a kind: every Kubernetes object needs "
+                + "one; add "
                 + "kind: StatefulSet, Node, Service, ..."),
         BadModel(
             "a directive in the ConfigMap", "two-nodes-six-pods", "kubernetes/redis-configmap.yaml", "appendonly yes",
@@ -149,7 +151,7 @@ struct BadModelTests {
             "an open quote in the ConfigMap", "two-nodes-six-pods", "kubernetes/redis-configmap.yaml",
             "dir /var/lib/redis",
             "dir \"/var/lib/redis",
-            "kubernetes/redis-configmap.yaml:12:5: a quote that is not closed, or text attached to one: "
+            "kubernetes/redis-configmap.yaml:12:5: an unclosed quote, or text directly after a quote: "
                 + "redis-server would "
                 + "not start; close the quote and leave a space after it"),
         BadModel(
@@ -157,7 +159,7 @@ struct BadModelTests {
             "cluster-enabled no",
             "kubernetes/redis-configmap.yaml:9:5: 6 standalone servers, not a Redis Cluster: cluster-enabled is not "
                 + "yes in StatefulSet redis-app, and Rehearse simulates only Redis Cluster; if it is meant to be a "
-                + "cluster, write cluster-enabled yes, or name the servers' redis.conf on the command line"),
+                + "cluster, write cluster-enabled yes, or pass the servers' redis.conf on the command line"),
         BadModel(
             "numbers that contradict", "two-nodes-six-pods", "environment.yaml", "masters: 3", "masters: 4",
             "environment.yaml:16:14: 4 masters with 1 replica each: that is 8 pods, and StatefulSet redis-app has "
@@ -175,19 +177,21 @@ struct BadModelTests {
         BadModel(
             "an unknown verb", "six-processes", "scenarios/kill-master.yaml", "kill: {role: master}",
             "kil: {role: master}",
-            "scenarios/kill-master.yaml:9:7: unknown key \"kil\" in a step: a misspelt key would silently change "
-                + "nothing; "
+            "scenarios/kill-master.yaml:9:7: unknown key \"kil\" in a step: it may be misspelt, and would have no "
+                + "effect; "
                 + "did you mean \"kill\"?"),
         BadModel(
             "no verb", "six-processes", "scenarios/kill-master.yaml", "      kill: {role: master}\n", "",
-            "scenarios/kill-master.yaml:8:7: a step with no verb: each step does one thing; add one of delete, kill, "
+            "scenarios/kill-master.yaml:8:7: a step with no verb: a step must have exactly one verb; "
+                + "add one of delete, kill, "
                 + "terminate, freeze, crash, cut, partition, nfs, link, failover, loseVolume, rollout, drain, "
                 + "uncordon, preStop, create, replicate, forget, reset, meet, moveSlots, outOfMemory, outOfService, "
                 + "rollingRestart, fillDisk, upgrade"),
         BadModel(
             "two verbs", "six-processes", "scenarios/kill-master.yaml", "      kill: {role: master}",
             "      kill: {role: master}\n      freeze: {role: replica}",
-            "scenarios/kill-master.yaml:8:7: a step with kill and freeze: each step does one thing; write a step "
+            "scenarios/kill-master.yaml:8:7: a step with kill and freeze: a step must have exactly one verb; "
+                + "write a step "
                 + "for each, "
                 + "with the same at:"),
         BadModel(
@@ -206,7 +210,8 @@ struct BadModelTests {
         ),
         BadModel(
             "Kubernetes' verb without Kubernetes", "six-processes", "scenarios/kill-master.yaml", "kill:", "delete:",
-            "scenarios/kill-master.yaml:9:7: delete in a model of bare processes: only Kubernetes has pods to delete; "
+            "scenarios/kill-master.yaml:9:7: delete in a model without Kubernetes: only Kubernetes has pods to "
+                + "delete; "
                 + "write kill (SIGKILL) or terminate (SIGTERM)"),
         BadModel(
             "storage that isn't there", "six-processes", "scenarios/kill-master.yaml", "kill: {role: master}",
@@ -229,7 +234,8 @@ struct BadModelTests {
         BadModel(
             "a parameter without a default, which is one mistake", "six-processes", "scenarios/freeze-master.yaml",
             "default: forever, ", "",
-            "scenarios/freeze-master.yaml:8:10: no \"default\" in the parameter for: a scenario runs without --set; "
+            "scenarios/freeze-master.yaml:8:10: no \"default\" in the parameter for: a scenario must be able to run "
+                + "without --set; "
                 + "add default: ..."),
         BadModel(
             "an unused parameter", "six-processes", "scenarios/freeze-master.yaml", "for: $for}", "for: 5s}",
@@ -238,12 +244,12 @@ struct BadModelTests {
         BadModel(
             "another name than the file's", "six-processes", "scenarios/kill-master.yaml", "name: kill-master",
             "name: kill-a-master",
-            "scenarios/kill-master.yaml:1:1: the name kill-a-master: a scenario is run by the name of its file, "
+            "scenarios/kill-master.yaml:1:1: the name kill-a-master: it must match the name of the file, "
                 + "kill-master; write name: kill-master, or rename the file"),
         BadModel(
             "an end before the last step", "two-nodes-six-pods", "scenarios/master-returns.yaml", "atMost: 10min",
             "atMost: 5s",
-            "scenarios/master-returns.yaml:18:19: \"5s\" as atMost: observation would end before the last step has "
+            "scenarios/master-returns.yaml:18:19: \"5s\" as atMost: the run would end before the last step has "
                 + "happened; write more than 15s"),
     ]
 

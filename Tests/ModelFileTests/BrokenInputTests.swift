@@ -28,8 +28,8 @@ struct BrokenInputTests {
     @Test func emptyDirectory() throws {
         #expect(
             try ScratchModel().errors() == [
-                ".:1:1: no model: there are neither manifests nor environment.yaml nor CLUSTER NODES; put there what "
-                    + "kubectl get -o yaml prints, or redis-cli cluster nodes"
+                ".:1:1: no model: there are no manifests, no environment.yaml and no CLUSTER NODES output; "
+                    + "add the output of kubectl get -o yaml or of redis-cli cluster nodes"
             ])
     }
 
@@ -53,7 +53,7 @@ struct BrokenInputTests {
         let model = try ScratchModel()
         try model.write(Data([0xFF, 0xFE, 0x61, 0x00, 0x0A, 0x00, 0x62, 0x00, 0x00, 0xDC]), to: "environment.yaml")
         #expect(
-            try model.errors().first?.hasPrefix("environment.yaml:2:2: UTF-16 text with a broken letter") == true)
+            try model.errors().first?.hasPrefix("environment.yaml:2:2: UTF-16 text with an invalid character") == true)
     }
 
     @Test(arguments: ["[", "{a: ", "- ", "? "])
@@ -76,7 +76,7 @@ struct BrokenInputTests {
             text += "a\(level): &a\(level)\(items)\n"
         }
         let error = try firstError(text)
-        #expect(error.contains("values, counting what aliases repeat"), "\(error)")
+        #expect(error.contains("values after expanding aliases"), "\(error)")
     }
 
     @Test(arguments: ["? *a\n: 1\n", "*a : 1\n", "x: {*a : 1}\n", "[x]: 1\n", "x: {? {k: 1} : 1}\n"])
@@ -154,7 +154,7 @@ struct BrokenInputTests {
         #expect(try model.errors() == [])
         try model.replace("engine: !!str redis:7.0", by: "engine: !secret redis:7.0", in: "environment.yaml")
         let error = try #require(try model.errors().first)
-        #expect(error.contains("the tag !secret: it asks for a conversion") && error.hasPrefix("environment.yaml:"))
+        #expect(error.contains("the tag !secret: this tag is not supported") && error.hasPrefix("environment.yaml:"))
     }
 
     /// The parser's own messages are not meant for users.
@@ -196,7 +196,7 @@ struct BrokenInputTests {
             atPath: "\(model.path)/scenarios/x.yaml", withIntermediateDirectories: true)
         #expect(
             try model.errors() == [
-                "scenarios/x.yaml:1:1: not a regular file: only files of text can be read; replace it by a file"
+                "scenarios/x.yaml:1:1: not a regular file: only text files can be read; replace it with a file"
             ])
     }
 

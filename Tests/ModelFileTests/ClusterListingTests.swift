@@ -133,7 +133,7 @@ struct ClusterListingTests {
         var lines = Self.six
         lines[3] = lines[3].replacing(" master ", with: " master,fail ")
         let warnings = try Self.read(lines).warnings
-        #expect(warnings.contains { $0.what == "10.0.0.3:6379: it owns slots and does not answer" })
+        #expect(warnings.contains { $0.what == "10.0.0.3:6379: it owns slots and does not respond" })
     }
 
     @Test func replicasOfReplicasFollowTheirMaster() throws {

@@ -147,7 +147,7 @@ struct ClusterStateInputTests {
     @Test(arguments: ["a-N.b.c.use1.cache.amazonaws.com:6379@1122", "192.0.2.N:6379@16379,a.redis.cache.windows.net"])
     func managedService(_ pattern: String) throws {
         let loaded = try read(Six.listing { pattern.replacing("N", with: "\($0 + 1)") })
-        #expect(loaded.configurationOrigins == [.unknown] && loaded.warns("by its own rules"))
+        #expect(loaded.configurationOrigins == [.unknown] && loaded.warns("with its own logic"))
     }
 
     // MARK: Slots

@@ -170,7 +170,10 @@ struct CreationTests {
         #expect(try load(map, job("\(Self.create) \(Self.all) --cluster-replicas 1")).model.shape.masters == 3)
         let unused = try load(map)
         #expect(unused.model.shape.masters == 6)
-        #expect(unused.assumed.contains { $0.text.contains("as make of ConfigMap s, which nothing here runs, says") })
+        #expect(
+            unused.assumed.contains {
+                $0.text.contains("according to make of ConfigMap s, which nothing in the manifests runs")
+            })
     }
 
     @Test func othersServers() throws {

@@ -28,7 +28,7 @@ struct DeploymentChoiceTests {
             """, to: "kubernetes/another.yaml")
         #expect(
             try model.errors() == [
-                "environment.yaml:13:18: 2 StatefulSets redis-app: each is in a namespace of its own; write one of "
+                "environment.yaml:13:18: 2 StatefulSets redis-app: they are in different namespaces; write one of "
                     + "another/redis-app, default/redis-app"
             ])
         try model.replace("statefulSet: redis-app", by: "statefulSet: default/redis-app", in: "environment.yaml")
@@ -77,7 +77,7 @@ struct DeploymentChoiceTests {
               nfs: {server: 192.168.56.102, path: /films}
             """, to: "kubernetes/a-films.yaml")
         #expect(try deployment(model).nfsServerNode == "master")
-        #expect(try model.read().findings.contains { $0.sentence.hasPrefix("the only server for all") })
+        #expect(try model.read().findings.contains { $0.sentence.hasPrefix("the only NFS server for all") })
     }
 
     /// Placements that were found by sampling are reported as such.

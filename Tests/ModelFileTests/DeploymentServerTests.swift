@@ -149,7 +149,7 @@ struct DeploymentServerTests {
     @Test func othersAreNoServers() throws {
         let loaded = try model(Self.others + Self.names.map { Self.deployment($0) }).read()
         #expect(try deployment(loaded).roster.names == Self.names)
-        #expect(loaded.findings.contains { $0.sentence.hasPrefix("pods name claims that are not among") })
+        #expect(loaded.findings.contains { $0.sentence.hasPrefix("pods use claims that are not among") })
         let error = try model(Self.others).errors()
         #expect(error.first?.contains("not a Redis Cluster") == true, "\(error)")
         // A StatefulSet takes precedence if it could be the servers.

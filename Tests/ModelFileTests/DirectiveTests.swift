@@ -68,23 +68,23 @@ struct DirectiveTests {
     @Test(arguments: [
         (
             "shutdown-timeout 5", ServerVersion(.redis, 6, 2),
-            "redis-server 6.2 would not start with it: Redis knows it since 7.0;"
+            "redis-server 6.2 would not start with it: Redis has supported it since 7.0;"
         ),
         (
             "gopher-enabled no", ServerVersion(.redis, 7, 0),
-            "redis-server 7.0 would not start with it: Redis knew it up to 6.2;"
+            "redis-server 7.0 would not start with it: Redis supported it up to 6.2;"
         ),
         (
             "cluster-databases 2", ServerVersion(.redis, 7, 2),
-            "redis-server 7.2 would not start with it: Valkey knows it since 9.0;"
+            "redis-server 7.2 would not start with it: Valkey has supported it since 9.0;"
         ),
         (
             "lookahead 16", ServerVersion(.valkey, 9, 1),
-            "valkey-server 9.1 would not start with it: Redis knows it since 8.4;"
+            "valkey-server 9.1 would not start with it: Redis has supported it since 8.4;"
         ),
         (
             "hash-max-listpack-entries 5", ServerVersion(.redis, 6, 2),
-            "redis-server 6.2 would not start with it; write hash-max-ziplist-entries, its name there"
+            "redis-server 6.2 would not start with it; write hash-max-ziplist-entries, its name in that version"
         ),
         (
             "repl-diskless-load flush-before-load", ServerVersion(.redis, 8, 6),
@@ -92,7 +92,7 @@ struct DirectiveTests {
         ),
         (
             "array-slice-size 4096", ServerVersion(.redis, 8, 2),
-            "redis-server 8.2 would not start with it: Redis knows it since 8.8;"
+            "redis-server 8.2 would not start with it: Redis has supported it since 8.8;"
         ),
         ("cluster-message-gossip-perc 0", ServerVersion(.valkey, 9, 1), "it must be from 1 to 100"),
         ("port 6379 # the usual one", ServerVersion(.redis, 7, 0), "put the comment on a line of its own"),
@@ -104,7 +104,7 @@ struct DirectiveTests {
             "repl-diskless-load flush-before-load", ServerVersion(.valkey, 8, 0),
             "the server takes disabled, on-empty-db, swapdb"
         ),
-        ("cluster-node-timeout 0", ServerVersion(.redis, 7, 0), "redis-server starts with it, but"),
+        ("cluster-node-timeout 0", ServerVersion(.redis, 7, 0), "redis-server accepts it, but"),
         ("cluster-node-timeout 05", ServerVersion(.redis, 7, 0), "a whole number without a unit"),
     ])
     func whatVersionsRefuse(line: String, version: ServerVersion, why: String) {

@@ -118,7 +118,7 @@ struct EngineTests {
         return (
             loaded.model.engine, loaded.assumed.filter { $0.subject == "engine" }.map(\.text),
             loaded.warnings.filter { $0.what.hasPrefix("image") }.map(\.why),
-            loaded.findings.map(\.sentence).filter { $0.contains("its image holds") }
+            loaded.findings.map(\.sentence).filter { $0.contains("its image contains") }
         )
     }
 
@@ -132,26 +132,28 @@ struct EngineTests {
         let newest = try #require(Engine.newest(of: .redis))
         #expect(newer.engine == newest && newer.assumed == [] && newer.findings == [])
         #expect(newer.warnings.count == 1)
-        #expect(newer.warnings[0].hasSuffix("\(newest.rawValue), the nearest to the image's 19.2"))
+        #expect(newer.warnings[0].hasSuffix("\(newest.rawValue), the closest to the image's 19.2"))
         let untold = try said("valkey/valkey")
         #expect(untold.engine == Engine.newest(of: .valkey) && untold.assumed == [] && untold.findings == [])
-        #expect(untold.warnings.count == 1 && untold.warnings[0].hasPrefix("it names no version"))
+        #expect(untold.warnings.count == 1 && untold.warnings[0].hasPrefix("it has no version tag"))
         let latest = try said("redis:latest")
         #expect(latest.engine == newest && latest.warnings.count == 1)
         let stack = try said("redis/redis-stack-server")
         #expect(stack.engine == .redis74 && stack.warnings == [])
-        #expect(stack.assumed == ["redis:7.4, as the name of Redis Stack, which ended with 7.4, says"])
+        #expect(stack.assumed == ["redis:7.4, according to the Redis Stack image name (its last version is 7.4)"])
         #expect(try said("redis/redis-stack-server:6.2.6-v17").engine == .early("redis:6.2.6"))
         let other = try said("eqalpha/keydb:x86_64_v6.3.4")
         #expect(other.engine == .redis62 && other.warnings.count == 1)
-        #expect(other.warnings[0].hasPrefix("KeyDB is another product"))
+        #expect(other.warnings[0].hasPrefix("KeyDB is a different product"))
     }
 
     @Test func whatElseTellsTheVersion() throws {
         let labels = "app: redis, app.kubernetes.io/name: redis-cluster, app.kubernetes.io/version: 7.0.15"
         #expect(try said("registry/team/cache:2024-11", labels: labels).engine == .redis70)
         #expect(
-            try said("redis:7", labels: labels).assumed == ["redis:7.0, as label app.kubernetes.io/version 7.0.15 says"]
+            try said("redis:7", labels: labels).assumed == [
+                "redis:7.0, according to label app.kubernetes.io/version 7.0.15"
+            ]
         )
         let variable = "command: [redis-server, --cluster-enabled yes], env: [{name: REDIS_VERSION, value: 7.2.5}]"
         #expect(try said("redis@sha256:0a", container: variable).engine == .early("redis:7.2.5"))
@@ -173,7 +175,7 @@ struct EngineTests {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         try model.replace("image: redis\n", by: "image: redis:7.2.4-alpine\n", in: "kubernetes/redis.yaml")
         let told = try ModelReader.read(directory: model.path)
-        let warning = "its image holds redis 7.2.4, and the forecasts follow redis:7.0"
+        let warning = "its image contains redis 7.2.4, but the forecasts simulate redis:7.0"
         #expect(told.model.engine == .redis70)
         #expect(told.findings.contains { $0.sentence.contains(warning) })
         try model.replace("  engine: redis:7.0\n", by: "", in: "environment.yaml")
@@ -181,9 +183,9 @@ struct EngineTests {
         #expect(untold.model.engine == .early("redis:7.2.4"))
         #expect(
             untold.assumed.contains {
-                $0.text == "redis:7.2.7, the rules of releases up to that one, as image redis:7.2.4-alpine says"
+                $0.text == "redis:7.2.7, which covers releases up to that one, according to image redis:7.2.4-alpine"
             })
-        #expect(!untold.findings.contains { $0.sentence.contains("its image holds") })
+        #expect(!untold.findings.contains { $0.sentence.contains("its image contains") })
     }
 
     @Test(arguments: [

@@ -137,6 +137,6 @@ struct HostLayoutTests {
         }
         #expect(unknown?.description.contains("no rack z9: the model has a1, a2") == true)
         let none = #expect(throws: ModelError.self) { try ShippedModels.read("two-hosts").scenario(named: "lose-rack") }
-        #expect(none?.description.contains("add --set cluster.racks-per-zone=2, or rack: to each host") == true)
+        #expect(none?.description.contains("add --set cluster.racks-per-zone=2, or add rack: to each host") == true)
     }
 }

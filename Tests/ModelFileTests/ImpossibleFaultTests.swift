@@ -24,7 +24,7 @@ struct ImpossibleFaultTests {
         Case(
             step: "kill: {replicasOf: {role: master}}", error: "replicasOf in a cluster without replicas",
             overrides: ["cluster.replicas-per-master=0"]),
-        Case(step: "uncordon: {node: a}", error: "uncordon in a model of bare processes"),
+        Case(step: "uncordon: {node: a}", error: "uncordon in a model without Kubernetes"),
         Case(step: "kill: {successorOf: first}", error: "no earlier step is called first"),
         Case(
             step: "kill: {successorOf: first}", error: "successorOf in a cluster without replicas",
@@ -33,10 +33,10 @@ struct ImpossibleFaultTests {
 
     /// Steps that refer to the one before them.
     @Test(arguments: [
-        ("kill: {role: replica}", "kill: {successorOf: first}", "successorOf a step that hits replicas"),
-        ("kill: {process: 4}", "kill: {successorOf: first}", "successorOf a step that hits replicas"),
-        ("kill: {replicasOf: {process: 0}}", "kill: {successorOf: first}", "successorOf a step that hits replicas"),
-        ("partition: [node/a, node/b]", "kill: {successorOf: first}", "successorOf a step that hits no server"),
+        ("kill: {role: replica}", "kill: {successorOf: first}", "successorOf a step that targets replicas"),
+        ("kill: {process: 4}", "kill: {successorOf: first}", "successorOf a step that targets replicas"),
+        ("kill: {replicasOf: {process: 0}}", "kill: {successorOf: first}", "successorOf a step that targets replicas"),
+        ("partition: [node/a, node/b]", "kill: {successorOf: first}", "successorOf a step that targets no server"),
         ("kill: {role: master}", "failover: {successorOf: first}", "failover of a master"),
         ("kill: {role: master}", "kill: {successorOf: first}", nil),
         ("kill: {process: 0}", "freeze: {replicasOf: {successorOf: first}, for: 5s}", nil),

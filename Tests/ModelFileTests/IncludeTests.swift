@@ -60,8 +60,8 @@ struct IncludeTests {
         let model = try model(["redis.conf": "include \(path)", "other.conf": "appendonly yes"])
         #expect(
             try warnings(model) == [
-                "redis.conf:1:9: include \(path): the file is not among the model's, and what it sets is not known; "
-                    + "put a copy of it beside this one"
+                "redis.conf:1:9: include \(path): the file is not part of the model, so its settings are unknown; "
+                    + "put a copy of it next to this file"
             ])
         #expect(try !model.read().model.conf.appendOnly)
     }
@@ -70,7 +70,8 @@ struct IncludeTests {
         let model = try model(["redis.conf": "include a.conf", "a.conf": "port 1\n include redis.conf"])
         #expect(
             try model.errors() == [
-                "a.conf:2:10: include redis.conf: the file includes itself, and redis-server would never have read it; "
+                "a.conf:2:10: include redis.conf: the file includes itself, so redis-server would never finish "
+                    + "reading it; "
                     + "delete the line"
             ])
     }

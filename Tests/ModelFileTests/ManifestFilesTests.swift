@@ -107,9 +107,9 @@ struct ManifestFilesTests {
             "resources: [../base]\npatches: [{path: patch.yaml}]\n", to: "kubernetes/prod/kustomization.yaml")
         #expect(
             try model.errors() == [
-                "kubernetes/prod/kustomization.yaml:1:1: a kustomization that is not rendered: it changes the "
+                "kubernetes/prod/kustomization.yaml:1:1: a kustomization that is not rendered: it modifies the "
                     + "manifests "
-                    + "that it names; run kubectl kustomize kubernetes/prod > kubernetes/prod.yaml"
+                    + "that it lists; run kubectl kustomize kubernetes/prod > kubernetes/prod.yaml"
             ])
         try model.write(set.replacingOccurrences(of: "replicas: 6", with: "replicas: 8"), to: "kubernetes/prod.yaml")
         #expect(try pods(model).count == 8)
@@ -123,7 +123,7 @@ struct ManifestFilesTests {
             "apiVersion: example.org/v1\nkind: RedisCluster\n"
                 + "metadata: {name: cache, namespace: data}\nspec: {clusterSize: 3}\n", to: "kubernetes/redis.yaml")
         let error = try #require(try model.errors().first)
-        #expect(error.hasPrefix("kubernetes/redis.yaml:1:1: RedisCluster and no servers"), "\(error)")
+        #expect(error.hasPrefix("kubernetes/redis.yaml:1:1: RedisCluster without its servers"), "\(error)")
         #expect(error.contains("sts,deploy,pdb -n data -o yaml > kubernetes/cluster.yaml"))
     }
     /// The advice must not overwrite the file that needs the additional one.
@@ -134,6 +134,6 @@ struct ManifestFilesTests {
                 + "metadata: {name: cache, namespace: data}\nspec: {clusterSize: 3}\n", to: "cluster.yaml")
         let error = #expect(throws: ModelError.self) { try ModelReader.read(["\(model.path)/cluster.yaml"]) }
         let text = "\(try #require(error?.diagnostics.first))"
-        #expect(text.contains("-o yaml > \(model.path)/objects.yaml, and name that file as well"), "\(text)")
+        #expect(text.contains("-o yaml > \(model.path)/objects.yaml, and pass that file as well"), "\(text)")
     }
 }

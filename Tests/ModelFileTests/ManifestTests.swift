@@ -122,7 +122,7 @@ struct ManifestTests {
             try model.errors() == [
                 "kubernetes:1:1: it is unclear which StatefulSet runs Redis: it could be any of redis-app, "
                     + "redis-too; add --set environment.redis.statefulSet=NAME, or write "
-                    + "redis: {statefulSet: NAME} under spec in environment.yaml; [NAME, NAME] for those that are "
+                    + "redis: {statefulSet: NAME} under spec in environment.yaml; use [NAME, NAME] if several form "
                     + "one cluster"
             ])
     }
@@ -166,6 +166,6 @@ struct ManifestTests {
             in: "kubernetes/redis.yaml")
         let loaded = try model.read()
         #expect(loaded.model.conf.nodeTimeout == 6000 && loaded.model.conf.appendOnly)
-        #expect(loaded.findings.contains { $0.sentence.hasPrefix("a shell stays the container's first process") })
+        #expect(loaded.findings.contains { $0.sentence.hasPrefix("a shell remains PID 1 of the container") })
     }
 }

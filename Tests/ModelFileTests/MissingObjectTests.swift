@@ -95,8 +95,8 @@ struct MissingObjectTests {
         let nodes = try deployment(loaded).objects.nodes
         #expect(nodes.count == count && Set(nodes.map(\.zone)) == Set(zones))
         #expect(PodsThatWait.warnings(of: loaded.model, path: "").isEmpty)
-        let warning = try #require(loaded.warnings.first { $0.what == "no Node object says which workers there are" })
-        #expect(warning.why.hasPrefix("\(count) equal workers are assumed"))
+        let warning = try #require(loaded.warnings.first { $0.what == "no Node objects describe the workers" })
+        #expect(warning.why.hasPrefix("\(count) identical workers are assumed"))
         #expect(warning.instead.hasPrefix("run kubectl get nodes -o yaml > "))
     }
 
@@ -104,7 +104,7 @@ struct MissingObjectTests {
         let loaded = try model((1...3).map { "kind: Node\nmetadata: {name: w\($0)}\n" }).read()
         #expect(PodsThatWait.warnings(of: loaded.model, path: "").isEmpty)
         #expect(
-            loaded.findings.contains { $0.sentence.hasPrefix("what w1, w2, w3 can hold is not among") })
+            loaded.findings.contains { $0.sentence.hasPrefix("the capacity of w1, w2, w3 is not in") })
     }
 
     /// Manifests that are applied with `-n`, and a listing of the running objects.
@@ -112,7 +112,10 @@ struct MissingObjectTests {
         let loaded = try model((0..<6).map { Self.pod($0, on: "w\($0 % 3)", ", namespace: prod") }).read()
         let deployment = try deployment(loaded)
         #expect(deployment.roster.namespace == "prod" && deployment.placement?.first == "w0")
-        #expect(loaded.assumed.contains { $0.text == "objects without one are in prod, where their pods are" })
+        #expect(
+            loaded.assumed.contains {
+                $0.text == "objects without a namespace are assumed to be in prod, like their pods"
+            })
     }
 
     /// The pods' controller is not a Kubernetes StatefulSet, or is not in the listing.
@@ -132,7 +135,7 @@ struct MissingObjectTests {
             set.replicas == 6 && set.volumeClaimTemplates.map(\.name) == ["data"]
                 && set.template.labels["app"] == "redis")
         #expect(try deployment(loaded).placement == ["w0", "w1", "w2", "w0", "w1", "w2"])
-        #expect(loaded.assumed.contains { $0.text.hasPrefix("InstanceSet redis, which makes them, is not among") })
+        #expect(loaded.assumed.contains { $0.text.hasPrefix("InstanceSet redis, which creates them, is not among") })
     }
 
     @Test func podsThatNobodyOwns() throws {

@@ -44,7 +44,7 @@ struct NamedCountsTests {
         for files in [[manifests, "\(model.path)/mine/valkey.conf"], [model.path, "\(model.path)/mine/valkey.conf"]] {
             let loaded = try ModelReader.read(files)
             #expect(loaded.model.conf.nodeTimeout == 2000)
-            #expect(loaded.assumed.contains { $0.text.contains("since it is named") })
+            #expect(loaded.assumed.contains { $0.text.contains("because it is on the command line") })
         }
     }
 

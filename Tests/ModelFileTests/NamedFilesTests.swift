@@ -55,19 +55,22 @@ struct NamedFilesTests {
         ("name: {{ .Values.name }}\nkind: Pod\n", "a template that is not rendered"),
         (
             "NOAUTH Authentication required.\n",
-            "what redis-cli received instead of an answer: NOAUTH Authentication required."
+            "an error message from redis-cli: NOAUTH Authentication required."
         ),
         (
             "Error from server (Forbidden): nodes is forbidden: User \"dev\" cannot list resource \"nodes\"\n",
-            "what kubectl received instead of an answer: Error from server (Forbidden): nodes is forbidden: User "
+            "an error message from kubectl: Error from server (Forbidden): nodes is forbidden: User "
                 + "\"dev\" cannot list resource \"nodes\""
         ),
         (
             "No resources found in default namespace.\n",
-            "what kubectl received instead of an answer: No resources found in default namespace."
+            "an error message from kubectl: No resources found in default namespace."
         ),
-        ("NAME     READY   STATUS    RESTARTS   AGE\nredis-0  1/1     Running   0          3d\n", "a table for people"),
-        ("apiVersion: v1\nitems:\n- apiVersion: v1\n  kind: Pod\n", "a listing without its end"),
+        (
+            "NAME     READY   STATUS    RESTARTS   AGE\nredis-0  1/1     Running   0          3d\n",
+            "kubectl's table output"
+        ),
+        ("apiVersion: v1\nitems:\n- apiVersion: v1\n  kind: Pod\n", "a truncated listing"),
     ])
     func saysWhatAFileIsNot(text: String, what: String) throws {
         let model = try ScratchModel()

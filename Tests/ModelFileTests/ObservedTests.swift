@@ -41,7 +41,7 @@ struct ObservedTests {
             errors: ["9:70: \"2\" as seen: a time needs its unit"]),
         Case(
             observed: value("{quantity: milestones.failed, seen: 2s, range: 1s, note: n}"),
-            errors: ["\"1s\" as range: its two ends are needed"]),
+            errors: ["\"1s\" as range: a low and a high end are needed"]),
         Case(
             observed: value("{quantity: milestones.failed, seen: 2s, range: 3s..4s, note: n}"),
             errors: ["\"3s..4s\" as range: 2s is not in it"]),
@@ -50,17 +50,19 @@ struct ObservedTests {
             errors: ["\"0\" as trials: a whole number from 1"]),
         Case(
             observed: value("{quantity: elections, seen: 2s, range: 1..3, note: n}"),
-            errors: ["\"2s\" as seen: elections is counted, without a unit"]),
+            errors: ["\"2s\" as seen: elections is a count, without a unit"]),
         Case(
             observed: value("{quantity: promoted, seen: maybe, note: n}"),
-            errors: ["\"maybe\" as seen: promoted happened or did not; write yes, no, or 2 of 9"]),
+            errors: ["\"maybe\" as seen: promoted either happened or did not; write yes, no, or 2 of 9"]),
         Case(
             observed: value("{quantity: promoted, seen: yes, range: 1s..2s, note: n}"),
-            errors: ["a range of a yes or no"]),
-        Case(observed: value("{quantity: promoted, seen: 9 of 2, note: n}"), errors: ["\"9 of 2\" beside \"9 of 2\""]),
+            errors: ["a range for a yes/no observation"]),
+        Case(
+            observed: value("{quantity: promoted, seen: 9 of 2, note: n}"),
+            errors: ["\"9 of 2\" together with \"9 of 2\""]),
         Case(
             observed: value("{quantity: promoted, seen: 2 of 9, trials: 9, note: n}"),
-            errors: ["\"9\" beside \"2 of 9\""]),
+            errors: ["\"9\" together with \"2 of 9\""]),
     ]
 
     private func model(_ observed: String) throws -> ScratchModel {

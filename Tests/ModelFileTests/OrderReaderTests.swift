@@ -44,12 +44,18 @@ struct OrderReaderTests {
     }
 
     @Test(arguments: [
-        ("replicate: {role: master, of: process/1}", "replicate sent to a master: it refuses as long as it has slots"),
+        (
+            "replicate: {role: master, of: process/1}",
+            "replicate sent to a master: a master refuses this while it has slots"
+        ),
         ("replicate: {process: 4}", "no \"of\" in replicate"),
-        ("replicate: {process: 4, of: process/5}", "\"process/5\", which is a replica: only a master can be followed"),
+        (
+            "replicate: {process: 4, of: process/5}",
+            "\"process/5\", which is a replica: only a master can have replicas"
+        ),
         ("replicate: {process: 4, of: all}", "\"all\" as of: one server is needed"),
-        ("forget: {process: 4, by: process/4}", "forget by itself: no server can forget itself"),
-        ("reset: {process: 0}", "reset of a master: it refuses as long as it has keys"),
+        ("forget: {process: 4, by: process/4}", "forget sent to the server itself: no server can forget itself"),
+        ("reset: {process: 0}", "reset of a master: a master refuses this while it has keys"),
         ("meet: {process: 4, with: process/4}", "process 4 on both sides"),
         ("outOfMemory: {process: 0, for: 5min}", "a duration (for) on a single OOM kill"),
         ("moveSlots: {from: process/0}", "no \"to\" in moveSlots"),

@@ -69,7 +69,7 @@ struct OtherFormsTests {
             "apiVersion: template.openshift.io/v1\nkind: Template\nobjects: [{kind: StatefulSet}]\n"
         let error = try #require(try errors(template).first)
         #expect(
-            error.what == "a Template of OpenShift that is not processed"
+            error.what == "an OpenShift Template that is not processed"
                 && error.instead.contains("oc process --local"))
         let sets = (1...3).map { number in
             """
@@ -95,7 +95,7 @@ struct OtherFormsTests {
 
     @Test(arguments: [
         ([0x1F, 0x8B, 8, 0], "a gzip file", "zcat"), (Array("PK\u{3}\u{4}".utf8), "a zip file", "unzip"),
-        (Array("REDIS0011".utf8), "a snapshot of Redis (RDB)", "redis.conf"),
+        (Array("REDIS0011".utf8), "a Redis snapshot (RDB)", "redis.conf"),
     ])
     func packed(bytes: [UInt8], what: String, command: String) throws {
         let model = try ScratchModel()

@@ -70,7 +70,8 @@ struct OtherTopologyTests {
         let model = try ScratchModel()
         try model.write(Self.workload("cache", 6, container), to: "kubernetes/all.yaml")
         let loaded = try model.read()
-        #expect(loaded.configurationOrigins == [.unknown] && loaded.warns("nothing says that these servers are"))
+        #expect(
+            loaded.configurationOrigins == [.unknown] && loaded.warns("the files don't show that these servers are"))
     }
 
     // MARK: Compose files

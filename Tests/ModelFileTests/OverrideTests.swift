@@ -136,13 +136,13 @@ struct OverrideTests {
         ),
         (
             "environment.nfs.rt=5ms",
-            "--set environment.nfs.rt=5ms: unknown key \"rt\" in the nfs section: a misspelt key "
-                + "would silently change nothing; did you mean \"rtt\"?"
+            "--set environment.nfs.rt=5ms: unknown key \"rt\" in the nfs section: it may be misspelt, "
+                + "and would have no effect; did you mean \"rtt\"?"
         ),
         (
             "environment.nfs.rtt=5",
             "--set environment.nfs.rtt=5: \"5\" as nfs.rtt: a time needs its unit; write 5ms or 5s, "
-                + "whichever is meant"
+                + "whichever you mean"
         ),
         (
             "environment.nfs.rtt=normal(1ms)",
@@ -153,13 +153,13 @@ struct OverrideTests {
         ),
         (
             "environment.load=-1",
-            "--set environment.load=-1: \"-1\" as load: a number of writes per second and master from 0 to "
-                + "1000000 is needed; write such a number"
+            "--set environment.load=-1: \"-1\" as load: a number of writes per second per master from 0 to "
+                + "1000000 is needed; write a number in that range"
         ),
         (
             "environment.engine.x=1",
-            "--set environment.engine.x=1: the path engine.x: it goes through a value that is not a mapping; name "
-                + "the value itself"
+            "--set environment.engine.x=1: the path engine.x: it goes through a value that is not a mapping; use "
+                + "the path of the value itself"
         ),
         (
             "cluster.masters=0",
@@ -168,8 +168,8 @@ struct OverrideTests {
         ),
         (
             "kubernetes=1.17",
-            "--set kubernetes=1.17: a Kubernetes version in a model without manifests: its processes run "
-                + "on bare hosts; leave it out, or add kubernetes/ with the manifests"
+            "--set kubernetes=1.17: a Kubernetes version in a model without manifests: its servers run "
+                + "directly on hosts; leave it out, or add kubernetes/ with the manifests"
         ),
     ])
     func refuses(override: String, expected: String) throws {

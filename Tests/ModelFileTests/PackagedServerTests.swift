@@ -31,7 +31,7 @@ struct PackagedServerTests {
                 "the manifests don't show what /opt/run.sh does; its configuration is assumed to be redis.conf "
                     + "of ConfigMap conf, which the pods mount"
             ])
-        #expect(!loaded.findings.contains { $0.sentence.hasPrefix("a shell stays the container's first process") })
+        #expect(!loaded.findings.contains { $0.sentence.hasPrefix("a shell remains PID 1 of the container") })
     }
 
     /// Manifests are not refused just because nothing in them looks like a redis.conf.
@@ -56,7 +56,7 @@ struct PackagedServerTests {
             container: "command: [sh, /conf/start.sh], \(Self.data)", pod: Self.volumes, objects: [files])
         let loaded = try model.read()
         #expect(loaded.model.conf.nodeTimeout == 6000 && loaded.model.conf.appendOnly && loaded.model.conf.port == 6379)
-        #expect(loaded.assumed.contains { $0.text == "--port $PORT is left out: its value is known in the pods only" })
+        #expect(loaded.assumed.contains { $0.text == "--port $PORT is ignored: its value is known only at run time" })
         #expect(try notes(model) == [])
     }
 
@@ -127,7 +127,7 @@ struct PackagedServerTests {
             container: "command: [redis-server, /made/redis.conf], volumeMounts: [{name: data, mountPath: /data}]",
             pod: Self.volumes, objects: [Self.conf])
         #expect(try model.read().model.conf.nodeTimeout == 4000)
-        #expect(try notes(model).first?.hasPrefix("the manifests don't show what is in /made/redis.conf;") == true)
+        #expect(try notes(model).first?.hasPrefix("the manifests don't show the contents of /made/redis.conf;") == true)
     }
 
     /// The start script writes the file. Values that can't be determined are left out.
@@ -137,7 +137,7 @@ struct PackagedServerTests {
             + "cluster-announce-ip $POD_IP\\nEOF\\nexec redis-server /data/redis.conf"
         let loaded = try SmallManifests.model(container: "command: [sh, -c, \"\(script)\"], \(Self.data)").read()
         #expect(loaded.model.conf.nodeTimeout == 5000)
-        #expect(loaded.assumed.contains { $0.text == "port $PORT is left out: its value is known in the pods only" })
+        #expect(loaded.assumed.contains { $0.text == "port $PORT is ignored: its value is known only at run time" })
         #expect(!loaded.assumed.contains { $0.text.contains("cluster-announce-ip") })
         #expect(!loaded.findings.contains { $0.sentence.hasPrefix("the manifests don't show") })
     }
@@ -173,6 +173,6 @@ struct PackagedServerTests {
         let loaded = try model.read()
         #expect(loaded.model.conf.nodeTimeout == 3000 && loaded.model.conf.appendOnly)
         let warnings = loaded.warnings.map(model.relative).filter { $0.contains("include") }
-        #expect(warnings.count == 1 && warnings[0].contains("include /gone.conf: the file is not among the model's"))
+        #expect(warnings.count == 1 && warnings[0].contains("include /gone.conf: the file is not part of the model"))
     }
 }

@@ -83,7 +83,7 @@ struct PastedTextTests {
         let other = text.replacing("10.0.0.", with: "10.0.1.").replacing("111111", with: "aaaaaa")
             .replacing("222222", with: "bbbbbb").replacing("333333", with: "cccccc").replacing("444444", with: "dddddd")
             .replacing("555555", with: "eeeeee").replacing("666666", with: "ffffff")
-        #expect(first(text + "\n" + other) == "a second cluster in one text")
+        #expect(first(text + "\n" + other) == "a second cluster in one file")
         let later = text.replacing("myself,master", with: "master,fail").replacing("slave 111", with: "master 111")
             .replacing(
                 " master 1111111111111111111111111111111111111111 0 0 4 connected",

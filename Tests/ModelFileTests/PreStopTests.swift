@@ -169,8 +169,9 @@ struct PreStopTests {
         #expect(hook == [])
         #expect(
             problem
-                == "problem: its preStop hook hands nothing over: the server asks for a password, and redis-cli "
-                + "is given none there (NOAUTH); export REDISCLI_AUTH=\"$PASS\" before the hook's first redis-cli")
+                == "problem: its preStop hook can't trigger a failover: the server requires a password, and the "
+                + "hook's redis-cli has none (NOAUTH); "
+                + "export REDISCLI_AUTH=\"$PASS\" before the hook's first redis-cli")
     }
 
     /// Only whether a Secret's value is empty matters, not its content.
@@ -202,7 +203,7 @@ struct PreStopTests {
     @Test func encryptedServers() throws {
         let conf = "port 0\ntls-port 6379"
         #expect(
-            try hook("redis-cli -h x cluster failover", conf: conf).problem?.contains("takes TLS connections only")
+            try hook("redis-cli -h x cluster failover", conf: conf).problem?.contains("accepts only TLS connections")
                 == true)
         #expect(try hook("redis-cli --tls -h x cluster failover", conf: conf).hook == [.failover(.plain)])
     }
@@ -218,7 +219,8 @@ struct PreStopTests {
 
     @Test func hooksThatLeaveNoTime() throws {
         let found = try read("{sleep: {seconds: 25}}").findings
-        #expect(found.contains { $0.contains("is 30, of which its preStop hook sleeps 25, and shutdown-timeout 10") })
+        #expect(
+            found.contains { $0.contains("is 30, of which its preStop hook sleeps 25 s, and shutdown-timeout is 10") })
         #expect(try !read("{sleep: {seconds: 25}}", grace: 60).findings.contains { $0.contains("shutdown-timeout") })
     }
 
@@ -235,7 +237,7 @@ struct PreStopTests {
         let loaded = try model.read()
         guard case .kubernetes(let deployment) = loaded.model.deployment else { return }
         #expect(deployment.stops[0].signalReachesServer == reaches)
-        let isSaid = loaded.findings.contains { $0.sentence.hasPrefix("a shell stays the container's first process") }
+        let isSaid = loaded.findings.contains { $0.sentence.hasPrefix("a shell remains PID 1 of the container") }
         #expect(isSaid != reaches)
     }
 }

@@ -56,7 +56,8 @@ struct ProbeTests {
                     terminationGraceSeconds: 9, demand: .answer, waitsForAnswer: false))
         #expect(
             loaded.understood.first { $0.subject == "liveness probe" }?.text
-                == "from 7 s on every 5 s it asks for any answer within 6 s; 4 failures in a row stop the container")
+                == "initialDelay 7 s, period 5 s, timeout 6 s; accepts any reply; 4 failures in a row stop the "
+                + "container")
     }
 
     @Test func whatTheManifestsDoNotShow() throws {
@@ -66,6 +67,6 @@ struct ProbeTests {
             loaded.assumed.contains { $0.text.hasPrefix("its livenessProbe runs health, which the manifests don't") })
         let (other, asked) = try read("httpGet: {path: /, port: 80}")
         #expect(asked.demand == .nothing)
-        #expect(other.assumed.contains { $0.text.hasPrefix("its livenessProbe asks by HTTP") })
+        #expect(other.assumed.contains { $0.text.hasPrefix("its livenessProbe uses HTTP") })
     }
 }

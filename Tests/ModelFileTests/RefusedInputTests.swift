@@ -18,7 +18,7 @@ struct RefusedInputTests {
         BadModel(
             "an address for one who stays away", "six-processes", "scenarios/kill-master.yaml", "{role: master}",
             "{role: master, newAddress: true}",
-            "scenarios/kill-master.yaml:9:40: newAddress without restartAfter: a process that stays away has no "
+            "scenarios/kill-master.yaml:9:40: newAddress without restartAfter: a server that is not restarted has no "
                 + "address; add restartAfter: 3s"),
         BadModel(
             "an address for a pod", "two-nodes-six-pods", "scenarios/delete-pod.yaml", "delete: {pod: $pod}",
@@ -29,7 +29,7 @@ struct RefusedInputTests {
             "two steps of one name", "six-processes", "scenarios/kill-master.yaml", "      kill: {role: master}",
             "      as: it\n      kill: {role: master}\n    - at: 1s\n      as: it\n      kill: {role: master}",
             "scenarios/kill-master.yaml:12:11: a second step called it: sameAs could mean either; give each step a "
-                + "label of its own"),
+                + "unique label"),
     ]
 
     static let environment: [BadModel] = [
@@ -40,13 +40,13 @@ struct RefusedInputTests {
                 + "argument once"),
         BadModel(
             "more than a day", "six-on-nfs", "environment.yaml", "{constant: 200us,", "{constant: 25h,",
-            "environment.yaml:34:21: \"25h\" as nfs.rtt value: durations of an environment are a day at most; write "
-                + "24h or less"),
+            "environment.yaml:34:21: \"25h\" as nfs.rtt value: a duration in the environment can't exceed 1 day; "
+                + "write 24h or less"),
         BadModel(
             "a tail of years", "six-on-nfs", "environment.yaml", "{constant: 200us,",
             "{lognormal: {p50: 1us, p99: 20h},",
-            "environment.yaml:34:22: nfs.rtt: lognormal(p50 1us, p99 72000s): one in a million would be longer than "
-                + "30 days; write a distribution with a lighter tail"),
+            "environment.yaml:34:22: nfs.rtt: lognormal(p50 1us, p99 72000s): 1 in a million samples would be "
+                + "longer than 30 days; write a distribution with a lighter tail"),
         BadModel(
             "a write in three years", "six-processes", "environment.yaml", "load: {value: 0,", "load: {value: 1e-8,",
             "environment.yaml:36:9: a load of 1e-08: that is less than one write in 1000 s; write 0, or 0.001 or more"),
@@ -58,17 +58,18 @@ struct RefusedInputTests {
         BadModel(
             "storage beside manifests", "two-nodes-six-pods", "environment.yaml", "  engine: redis:7.0",
             "  engine: redis:7.0\n  storage: nfs",
-            "environment.yaml:10:12: storage in a model with manifests: the volumes are those of the manifests; delete "
+            "environment.yaml:10:12: storage in a model with manifests: the manifests define the volumes; delete "
                 + "the line"),
         BadModel(
             "a release without manifests", "six-processes", "environment.yaml", "  engine: redis:7.0",
             "  engine: redis:7.0\n  kubernetes: {version: \"1.17\"}",
-            "environment.yaml:9:25: a Kubernetes version in a model without manifests: its processes run on bare "
+            "environment.yaml:9:25: a Kubernetes version in a model without manifests: its servers run directly on "
                 + "hosts; leave it out, or add kubernetes/ with the manifests"),
         BadModel(
             "pods without manifests", "six-processes", "environment.yaml", "  engine: redis:7.0",
             "  engine: redis:7.0\n  kubernetes: {placement: {redis-0: host}}",
-            "environment.yaml:9:37: a placement of pods in a model without manifests: its processes run on bare hosts; "
+            "environment.yaml:9:37: a placement of pods in a model without manifests: its servers run directly on "
+                + "hosts; "
                 + "list processes under hosts, or add kubernetes/ with the manifests"),
         BadModel(
             "one pod of six", "two-nodes-six-pods", "environment.yaml", "    version: \"1.17\"\n",
@@ -121,7 +122,7 @@ struct RefusedInputTests {
             try model.errors()
                 == [
                     "scenarios/kill-master.yml:1:1: a second scenario kill-master: ./scenarios/kill-master.yaml "
-                        + "has that name already; rename one of the two files"
+                        + "already has that name; rename one of the two files"
                 ].map { $0.replacingOccurrences(of: "./", with: "") })
     }
 

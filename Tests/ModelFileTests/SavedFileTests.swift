@@ -74,7 +74,7 @@ struct SavedFileTests {
         let set = try #require(deployment.objects.statefulSets.first, sourceLocation: sourceLocation)
         #expect(set.replicas == 6 && deployment.roster.names.count == 6, note, sourceLocation: sourceLocation)
         #expect(set.template.spec.terminationGraceSeconds == 20, note, sourceLocation: sourceLocation)
-        let ordinary = "nothing in the files says it"
+        let ordinary = "the files don't specify this"
         #expect(
             loaded.warnings.filter { !$0.description.contains(ordinary) }.map(\.description) == [], note,
             sourceLocation: sourceLocation)
@@ -117,8 +117,8 @@ struct SavedFileTests {
         #expect(
             try model.errors() == [
                 "kubernetes/all.yaml:5:10: bytes that are not UTF-8 (the first is 246): the file is saved in an older "
-                    + "code page, and the characters can't be identified; save the file as UTF-8, or write these "
-                    + "letters in comments only"
+                    + "code page, and the characters can't be identified; save the file as UTF-8, or use these "
+                    + "characters only in comments"
             ])
     }
 
@@ -148,8 +148,8 @@ struct SavedFileTests {
         try model.write(text, to: "kubernetes/all.yaml")
         #expect(
             try model.errors().map { $0.prefix { $0 != ";" } } == [
-                "kubernetes/all.yaml:33:2: tabs mixed with spaces: how deep the line is indented, and so what it "
-                    + "belongs to, differs from editor to editor"
+                "kubernetes/all.yaml:33:2: tabs mixed with spaces: the line's indentation depends on the tab "
+                    + "width, so its nesting is ambiguous"
             ])
     }
 
@@ -235,8 +235,8 @@ struct SavedFileTests {
         try model.write(text, to: "kubernetes/all.yaml")
         let loaded = try model.read()
         #expect(loaded.model.conf.nodeTimeout == 7000 && loaded.model.conf.directory == "/data")
-        let remarks = loaded.warnings.map(model.relative).filter { $0.contains("looks like") }
-        let why = "it is read as what it looks like, but redis-server and shells treat it as a letter"
+        let remarks = loaded.warnings.map(model.relative).filter { $0.contains("resembles") }
+        let why = "Rehearse reads it as the ASCII character that it resembles, but redis-server and shells don't"
         #expect(remarks.count == 2)
         #expect(
             remarks.first?.hasPrefix(
@@ -305,8 +305,8 @@ struct SavedFileTests {
         try model.replace("  storage: local", by: "  storage: local\n  Storage: nfs", in: "environment.yaml")
         #expect(
             try model.errors() == [
-                "environment.yaml:15:3: the key \"Storage\" beside \"storage\" in spec: both mean the same, and only "
-                    + "one could count; delete one"
+                "environment.yaml:15:3: the key \"Storage\" together with \"storage\" in spec: both are spellings "
+                    + "of the same key; delete one"
             ])
     }
 

@@ -24,7 +24,7 @@ struct ServerFilesTests {
         let model = try SmallManifests.model(
             container: "\(Self.server)], volumeMounts: [\(mount)]", pod: volume.isEmpty ? "" : "volumes: [\(volume)]")
         #expect(try model.deployment().files == [ServerFiles(identity: identity, dataset: dataset)])
-        let said = try model.read().findings.first { $0.sentence.contains("with a new id") }
+        let said = try model.read().findings.first { $0.sentence.contains("with a new node ID") }
         #expect(said?.severity == (identity < .worker ? .problem : identity < .volume ? .warning : nil))
     }
 

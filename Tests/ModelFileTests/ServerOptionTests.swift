@@ -105,7 +105,7 @@ struct ServerOptionTests {
 
     @Test func severalOptionsInOneWord() throws {
         let errors = try model("redis-server, /conf/redis.conf, --appendonly yes --hz 20").errors()
-        #expect(errors.count == 1 && errors[0].hasSuffix("make each option an argument of its own"), "\(errors)")
+        #expect(errors.count == 1 && errors[0].hasSuffix("pass each option as a separate argument"), "\(errors)")
     }
 
     @Test func includedFiles() throws {

@@ -74,7 +74,7 @@ struct SeveralSetsTests {
             by: "metadata: {name: redis-shard-1}\nspec:\n  replicas: 3",
             in: "kubernetes/redis.yaml")
         let uneven = try model.read().model.shape
-        #expect(uneven.pairing == [0, 1, 2, 1] && uneven.spoken == "3 masters with 4 replicas in all")
+        #expect(uneven.pairing == [0, 1, 2, 1] && uneven.spoken == "3 masters with 4 replicas in total")
     }
 
     /// One StatefulSet for each server.
@@ -101,7 +101,7 @@ struct SeveralSetsTests {
         }
         let loaded = try servers({ "s\($0)" }, labels).read()
         #expect(try pods(loaded) == (0..<6).map { "s\($0)-0" } && loaded.model.shape.pairing == [0, 1, 2])
-        #expect(!loaded.warnings.contains { $0.why == "nothing in the files says it" })
+        #expect(!loaded.warnings.contains { $0.why == "the files don't specify this" })
         #expect(loaded.assumed.contains { $0.text.contains("as shard-index and node-index tell") })
         // After a failover, the pods' labels identify the master.
         let roles = (0..<6).map { index in
@@ -136,7 +136,8 @@ struct SeveralSetsTests {
         try model.write(header + "  redis: {statefulSet: redis-shard-1}\n", to: "environment.yaml")
         let part = try model.read()
         #expect(try pods(part) == ["redis-shard-1-0", "redis-shard-1-1"])
-        #expect(part.warnings.first?.what == "a part of the StatefulSets redis-shard-0, redis-shard-1, redis-shard-2")
+        #expect(
+            part.warnings.first?.what == "only some of the StatefulSets redis-shard-0, redis-shard-1, redis-shard-2")
         try model.write(header + "  redis: {statefulSet: [redis-shard-1, redis-shard-1]}\n", to: "environment.yaml")
         #expect(try model.errors().first?.contains("StatefulSet redis-shard-1 twice") == true)
         try model.write(header + "  redis: {statefulSet: []}\n", to: "environment.yaml")
@@ -151,7 +152,8 @@ struct SeveralSetsTests {
         let shards = try ScratchModel(copyOf: "three-shards")
         let deeper = try shards.read(["cluster.replicas-per-master=2"])
         #expect(try pods(deeper).last == "redis-shard-2-2" && deeper.model.shape.pairing == [0, 1, 2, 0, 1, 2])
-        #expect(try shards.errors(["cluster.masters=4"]).first?.contains("nothing says which of these grow") == true)
+        #expect(
+            try shards.errors(["cluster.masters=4"]).first?.contains("it is unclear which of them to scale") == true)
     }
 
     /// Standalone servers have similar names too, and so do two separate clusters.

@@ -93,7 +93,10 @@ struct UnhealthyDumpTests {
     func staleFollows() throws {
         let model = try model()
         try model.write(Self.environment("cluster: {follows: [1, 2, 0]}"), to: "environment.yaml")
-        #expect(try model.read().warnings.contains { $0.what.hasPrefix("CLUSTER NODES has other pairs") })
+        #expect(
+            try model.read().warnings.contains {
+                $0.what.hasPrefix("CLUSTER NODES pairs replicas and masters differently")
+            })
     }
 
     @Test("A written placement hides no pod that is down, unless it moves that pod", arguments: ["w2", "w3"])
@@ -102,7 +105,7 @@ struct UnhealthyDumpTests {
         try model.write(Self.environment("kubernetes: {placement: {redis-3: \(worker)}}"), to: "environment.yaml")
         let (loaded, isMoved) = (try model.read(), worker != Self.workers[3])
         #expect(fatal(loaded) == (isMoved ? [] : ["w1"]))
-        #expect(loaded.warnings.contains { $0.what.hasSuffix("another placement: redis-3 is on w2") } == isMoved)
+        #expect(loaded.warnings.contains { $0.what.hasSuffix("a different placement: redis-3 is on w2") } == isMoved)
     }
 
     @Test("A written placement starts no pod that is absent")
@@ -165,7 +168,7 @@ struct UnhealthyDumpTests {
     func failedMaster(_ flags: String, workers: [String]) throws {
         let loaded = try model(Self.listing([1: flags])).read()
         #expect(fatal(loaded) == workers)
-        #expect(problem(of: "pod/redis-1", loaded).hasSuffix("these slots take no writes now"))
+        #expect(problem(of: "pod/redis-1", loaded).hasSuffix("these slots are down now"))
     }
 
     @Test("A master with slots and without a pod is refused", arguments: ["master", "master,fail"])

@@ -17,7 +17,7 @@ struct WarningTests {
     @Test func ineffectiveSettings() throws {
         #expect(
             try warnings("six-processes", "maxmemory=1gb") == [
-                "--set maxmemory=1gb: changes nothing: maxmemory is a directive that the model doesn't follow; "
+                "--set maxmemory=1gb: changes nothing: maxmemory is a directive that Rehearse doesn't simulate; "
                     + "leave it out"
             ])
         #expect(try warnings("six-processes", "environment.nfs.rtt=5ms").first?.contains("local disks") == true)
@@ -47,7 +47,7 @@ struct WarningTests {
         #expect(loaded.model.conf.nodeTimeout == 9000)
         #expect(
             loaded.warnings.map(\.description) == [
-                "--set cluster-node-timeout=2000: set twice: the last one counts, --set cluster-node-timeout=9000; "
+                "--set cluster-node-timeout=2000: set twice: the last value is used, --set cluster-node-timeout=9000; "
                     + "leave one out"
             ])
     }

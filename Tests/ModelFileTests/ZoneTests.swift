@@ -83,7 +83,7 @@ struct ZoneTests {
             ("crash: {zone: b}", "no zone b: the model has eu-1a, eu-1b, eu-1c; did you mean \"eu-1b\"?"),
             ("crash: {rack: x9y}", "no rack x9y: the model has r0, r1; write one of the known racks: r0, r1"),
             ("crash: {topology: example.org/row=1}", "no node has the label \"example.org/row\""),
-            ("crash: {topology: r1}", "a label of the nodes and its value are needed"),
+            ("crash: {topology: r1}", "a node label and its value are needed"),
             ("crash: {zone: eu-1a, node: w2}", "crash with zone and node: a step has one target"),
         ])
     func refusals(step: String, error: String) throws {
@@ -136,7 +136,8 @@ struct ZoneTests {
                 == "it holds redis-0 and its only replica, redis-4: slots 0-5460 are lost with it")
         #expect(
             problems.first?.advice
-                == "let redis-4 follow redis-1 and redis-5 follow redis-0 instead (rehearse advise has the commands)")
+                == "let redis-4 follow redis-1 and redis-5 follow redis-0 instead "
+                + "(rehearse advise prints the commands)")
     }
 
     @Test("A zone with the majority of the masters is named too, with the failover that fixes it")

@@ -53,7 +53,7 @@ struct FormatTests {
         arguments: [
             ("", "r:1: the file is empty: a recording starts with its header"),
             ("{}\n", "r:1: not a recording: line 1 must contain \"format\":\"rehearse.recording\""),
-            ("hello\n", "r:1: no JSON: no JSON value starts here (at byte 1)"),
+            ("hello\n", "r:1: invalid JSON: no JSON value starts here (at byte 1)"),
             (header + "{\"kind\":\"note\"}\n", "r:2: at is missing"),
             (
                 header + "{\"kind\":\"nope\"}\n",
@@ -64,10 +64,10 @@ struct FormatTests {
                 header + "{\"kind\":\"note\",\"at\":-9223372036854775808,\"text\":\"\"}\n",
                 "r:2: at: -9223372036854775808 µs is more than a century"
             ),
-            (header + "\n{\"kind\":\n", "r:3: no JSON: the JSON ends too early (at byte 9)"),
+            (header + "\n{\"kind\":\n", "r:3: invalid JSON: the JSON ends too early (at byte 9)"),
             (
                 header.replacing("\"version\":1", with: "\"version\":2"),
-                "r:1: version 2 of the format: only 1 can be read; use a newer rehearse"
+                "r:1: format version 2: only version 1 can be read; use a newer rehearse"
             ),
             (
                 header
@@ -79,7 +79,10 @@ struct FormatTests {
                 header + "{\"kind\":\"view\",\"after\":1,\"before\":1,\"observer\":\"x\",\"nodes\":[\"y\"]}\n",
                 "r:2: nodes: line 1:1: node id y: 40 hexadecimal digits are expected"
             ),
-            (String(repeating: "[", count: 100) + "\n", "r:1: no JSON: JSON nested deeper than 32 levels (at byte 33)"),
+            (
+                String(repeating: "[", count: 100) + "\n",
+                "r:1: invalid JSON: JSON nested deeper than 32 levels (at byte 33)"
+            ),
         ])
     func errors(text: String, message: String) {
         let error = #expect(throws: RecordingError.self) { try RecordingReader.read(Array(text.utf8), file: "r") }

@@ -24,7 +24,7 @@ struct StrangerTests {
                 #"web server, not a Redis server: it answers "HTTP/1.1 400 Bad Request""#
             ),
             ("<!DOCTYPE HTML>\n<html>", #"web server, not a Redis server: it answers "<!DOCTYPE HTML>""#),
-            ("\u{15}\u{3}\u{3}\u{0}\u{2}\u{2}F", "speaks TLS: --tls is needed"),
+            ("\u{15}\u{3}\u{3}\u{0}\u{2}\u{2}F", "uses TLS: add --tls"),
         ])
     func others(answer: String, words: String) async throws {
         let server = try ScriptedServer([.awaitRequest(endingWith: "3"), .send(answer), .awaitClose])
@@ -42,7 +42,7 @@ struct StrangerTests {
         let patience = Duration.seconds(86_400)
         let failure = await Self.failure(
             at: server.address, ConnectionOptions(replyTimeout: patience, tls: try TLS(verification: .none)))
-        #expect(failure.contains("does not use TLS: leave out --tls"), "\(failure)")
+        #expect(failure.contains("does not use TLS: remove --tls"), "\(failure)")
         let web = try ScriptedServer([.awaitBytes, .send("HTTP/1.1 400 Bad Request\r\n\r\n"), .awaitClose])
         #expect(
             await Self.failure(at: web.address, ConnectionOptions(tls: try TLS(verification: .none)))

@@ -89,9 +89,9 @@ struct ClusterViewTests {
                 "07c37dfeb235213a872192d90877d0cd55635b91 h:1@2 master - 0 1 4 connected [3->-ab]",
                 "2:73: slot in migration"
             ),
-            ("vars currentEpoch", "2:6: vars is followed by pairs"),
+            ("vars currentEpoch", "2:6: vars must be followed by pairs"),
             ("vars currentEpoch many", "2:19: many: a whole number"),
-            (good, "2:1: node 07c37dfeb235213a872192d90877d0cd55635b91 has a line"),
+            (good, "2:1: node 07c37dfeb235213a872192d90877d0cd55635b91 is listed twice"),
         ])
     func errors(_ line: String, _ expected: String) {
         let error = #expect(throws: ClusterViewError.self) { try ClusterView(parsing: Self.good + "\n" + line) }

@@ -63,7 +63,7 @@ struct AcceptanceTests {
         let found = try Reconstruction(recorder.record(0), base: base)
         #expect(found.model.engine == engine ?? base.engine)
         let caveat =
-            "\(product) \(version) has no rules of its own here; those of \(found.model.engine.rawValue) apply"
+            "\(product) \(version) is not modelled separately; the rules of \(found.model.engine.rawValue) apply"
         #expect(found.caveats == (isNearest ? [caveat] : []))
     }
 
@@ -173,7 +173,7 @@ struct AcceptanceTests {
             recording.mapping(except: observer) { line in
                 if line.id == victim { line.flags.subtract(.failing) }
             })
-        #expect(try #require(hasty.violation).expected.contains("a majority"))
+        #expect(try #require(hasty.violation).expected.contains("a quorum"))
     }
 
     @Test("Recordings without a healthy beginning are refused with a reason")

@@ -44,7 +44,7 @@ struct ManualFailoverTests {
             return .view(seen)
         }
         let replay = try AcceptanceTests.replay(recording)
-        #expect(replay.scenario.obstacles.contains { $0.contains("takes part later") })
+        #expect(replay.scenario.obstacles.contains { $0.contains("joined later") })
         #expect(Judgement([replay], Agreement([replay])).verdict == .tooLittleData)
     }
 }

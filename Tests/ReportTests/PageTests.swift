@@ -10,12 +10,12 @@ struct PageTests {
     func order() throws {
         let page = try HTMLPage(ReportBuilder.reports(of: [Samples.forecast()]), gnuplot: nil).text()
         let parts = [
-            "What of small?", "Some slot takes no writes for 7.00 s (95 %: 6.90 to 7.10 s)", "What repeats it",
+            "What of small?", "Write downtime is 7.00 s (95 %: 6.90 to 7.10 s)", "What repeats it",
             "rehearse run small", "00ff", "What is assumed", "One number behind this is a guess",
             "environment.nfs.commit", "environment.nfs.lease", "What is not modelled", "Memory.",
-            "How far this was validated", "Not validated against your cluster.", "How it ends",
-            "Write downtime: at least one slot refuses writes for", "a pod is stuck", "What happens when",
-            "Where the servers are", "What the answer depends on",
+            "How far this was validated", "Not validated against your cluster.", "Outcome",
+            "Write downtime: at least one slot refuses writes for", "a pod is stuck", "Failover stages",
+            "Server placement", "Sensitivity",
         ]
         var rest = page[...]
         for part in parts {
@@ -55,12 +55,12 @@ struct PageTests {
     @Test("A replay beside a forecast is its validation")
     func validation() throws {
         let reports = ReportBuilder.reports(of: [try Samples.forecast(), try Samples.result(Samples.replay)])
-        let statement = "Held against 1 recording of redis:7.0: agrees, as no stage is off."
+        let statement = "Compared with 1 recording of redis:7.0: agrees, because no stage is off."
         #expect(reports[0].validation.first == statement)
         #expect(reports[1].answer.first == statement)
         #expect(
             reports[1].answer.contains(
-                "Of 90 transitions 91.0 % came within the predicted 90 % range, 95 %: 84.0 to 95.0 %."))
+                "Of 90 transitions, 91.0 % fell within the predicted 90 % range, 95 %: 84.0 to 95.0 %."))
         #expect(reports[0].validation.count == 3 && reports[1].validation.count == 1)
     }
 
@@ -182,8 +182,8 @@ struct PageTests {
     func index() throws {
         let text = ReportIndex([try Samples.forecast(), try Samples.result(Samples.replay, name: "a/live run.json")])
             .text
-        #expect(text.contains("| [What of small?](result.html) | Some slot takes no writes for 7.00 s"))
-        #expect(text.contains("(live-run.html) | Held against 1 recording"))
+        #expect(text.contains("| [What of small?](result.html) | Write downtime is 7.00 s"))
+        #expect(text.contains("(live-run.html) | Compared with 1 recording"))
     }
 }
 
@@ -209,16 +209,16 @@ struct TruthfulPageTests {
             "\"milestones\": {\"firstSuspected\": 5100, \"failed\": 6000, \"promoted\": 7000}",
             with: "\"milestones\": {\"firstSuspected\": 5100}"
         ).replacing("\"unserved\": []", with: "\"unserved\": [[200, 9640]]")
-        let cases = try #require(try figures(text).first { $0.title.hasPrefix("Two cases") })
+        let cases = try #require(try figures(text).first { $0.title.hasPrefix("Stages of two") })
         #expect(ends(cases.chart).values.max() == 9.64)
-        #expect((cases.numbers?.rows ?? []).contains { $0[1] == "every slot takes writes again" && $0[2] == "9.64 s" })
+        #expect((cases.numbers?.rows ?? []).contains { $0[1] == "all slots accept writes again" && $0[2] == "9.64 s" })
     }
 
     @Test("Workers without a server have no column")
     func emptyMachines() throws {
         let text = try Samples.forecastText().replacing(
             "\"workers\": [", with: "\"workers\": [{\"name\": \"control\", \"servers\": []}, ")
-        let map = try #require(try figures(text).first { $0.title.hasPrefix("Machines") })
+        let map = try #require(try figures(text).first { $0.title.lowercased().contains("shard placement") })
         #expect(map.chart.x.ticks?.map(\.text) == ["node1"])
     }
 
@@ -286,8 +286,9 @@ struct TruthfulPageTests {
         let report = ReportBuilder.reports(of: [try Samples.result(text)])[0]
         #expect(
             report.answer == [
-                "No replica is promoted in any of these cases (95 %: at most 1.3 %). Some slot takes no writes for up "
-                    + "to 57.68 s in half of the cases (for=60s, load=60; 95 %: 57.68 to 57.68 s), and not at all with "
+                "No replica is promoted in any of these cases (95 %: at most 1.3 %). "
+                    + "At least one slot refuses writes for up "
+                    + "to 57.68 s in half of the runs (for=60s, load=60; 95 %: 57.68 to 57.68 s), and not at all with "
                     + "for=2s or with load=0.", "Varied: for (how long it hangs).",
             ])
     }
@@ -298,11 +299,11 @@ struct TruthfulPageTests {
             ("elections mean", "count", "Elections started on average: 2 in every case."),
             (
                 "longestStall p99", "ms",
-                "The longest that a server stands still for storage (p99): 2.0 ms in every case."
+                "Longest time that a server is blocked on storage (p99): 2.0 ms in every case."
             ),
             (
                 "milestones.failed p50", "ms",
-                "Time until a majority marks it as FAIL in half of the cases: 2.0 ms in every case."
+                "Time until a majority marks it as FAIL in half of the runs: 2.0 ms in every case."
             ),
             ("P(elections > 1)", "count", "P(elections > 1) is 2 in every case."),
         ])
@@ -353,9 +354,9 @@ struct DamagedResultTests {
             }
         }
         #expect(fault("{\n  \"ä\": x}").map { [$0.line, $0.column] } == [2, 8])
-        #expect(fault("")?.what == "no JSON")
-        #expect(fault("[]")?.what == "no result")
-        #expect(fault(#"{"format": "other"}"#)?.what == "no result")
+        #expect(fault("")?.what == "not JSON")
+        #expect(fault("[]")?.what == "not a result file")
+        #expect(fault(#"{"format": "other"}"#)?.what == "not a result file")
     }
 
     @Test("No damage to a result's values crashes a report", arguments: [0, 1, 2, 3])

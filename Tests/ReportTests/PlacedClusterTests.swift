@@ -18,17 +18,17 @@ struct PlacedClusterTests {
     func losses() throws {
         let apart = try cluster(replicaOfA: "w1").losing(["w0"])
         #expect(apart.scene.slots.map(\.master) == ["a1", "b0", "c0"])
-        #expect(apart.verdict == "Every slot takes writes.")
+        #expect(apart.verdict == "Every slot accepts writes.")
         let together = try cluster(replicaOfA: "w0").losing(["w0"])
         #expect(together.scene.slots.map(\.reply) == ["no copy is left", "CLUSTERDOWN", "CLUSTERDOWN"])
-        #expect(together.verdict.hasPrefix("No copy is left of slots 0-99. The others refuse writes"))
+        #expect(together.verdict.hasPrefix("Slots 0-99 have no copy left. The others refuse writes"))
     }
 
     @Test("Without a majority no replica is elected")
     func quorum() throws {
         let left = try cluster(replicaOfA: "w2").losing(["w0", "w1"])
         #expect(left.scene.slots.map(\.reply) == ["no election", "no copy is left", "CLUSTERDOWN"])
-        #expect(left.verdict.contains("1 master of 3 left, but 2 must agree"))
+        #expect(left.verdict.contains("1 master of 3 left, but the quorum is 2"))
     }
 
     @Test("place draws the placement, and omits workers without pods")

@@ -75,8 +75,8 @@ struct ResultCodingTests {
     @Test(
         "Results of earlier releases still open",
         arguments: [
-            ("run-6bb59b6", "Some slot takes no writes for"), ("restart-6bb59b6", "The master comes back same address"),
-            ("maintenance-6bb59b6", "Write downtime"), ("tradeoff-6bb59b6", "false failovers a month"),
+            ("run-6bb59b6", "Write downtime is "), ("restart-6bb59b6", "The master comes back same address"),
+            ("maintenance-6bb59b6", "Write downtime"), ("tradeoff-6bb59b6", "false failovers per month"),
             ("advise-6bb59b6", "it helps"), ("place-6bb59b6", "master beside own replica"),
             ("capacity-6bb59b6", "First to fill"), ("run-1b18934c", "Observed in a real incident"),
             ("overview-1b18934c", "if host a dies, all writes stop"), ("diff-1b18934c", "1 event gets WORSE"),

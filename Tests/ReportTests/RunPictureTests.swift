@@ -52,8 +52,8 @@ struct RunPictureTests {
     @Test("Without downtime, the picture shows a moment at which a server is down")
     func restart() throws {
         let pictures = try pictures([Self.death, #"{"time": 3000, "server": "a0", "state": "running"}"#])
-        #expect(pictures.map(\.title) == ["Before the fault", "3.00 s after it"])
-        #expect(pictures[1].scene.away == [0] && pictures[1].text == "The median case: every slot takes writes.")
+        #expect(pictures.map(\.title) == ["Before the fault", "3.00 s after the fault"])
+        #expect(pictures[1].scene.away == [0] && pictures[1].text == "The median run: every slot accepts writes.")
     }
 
     @Test("After a recovery, the pictures show the worst period, and the same moment with the change")
@@ -66,11 +66,12 @@ struct RunPictureTests {
         let pictures = try pictures(
             changes, changed: [Self.death, Self.slots(0, "0-8191", nil), Self.slots(100, "0-8191", "a0")])
         #expect(pictures.map(\.scene.unserved) == [[], [0], []])
-        #expect(pictures.map(\.title) == ["Before the fault", "6.00 s after it", "The same with a change"])
-        #expect(pictures[1].text == "The median case: slots 0-8191 take no writes.")
+        #expect(
+            pictures.map(\.title) == ["Before the fault", "6.00 s after the fault", "The same fault after the fix"])
+        #expect(pictures[1].text == "The median run: slots 0-8191 accept no writes.")
         #expect(
             pictures[2].text
-                == "A hook. Some slot takes no writes for 100 ms instead of 7.00 s. The notes below say how.")
+                == "A hook. Write downtime is 100 ms instead of 7.00 s. See the notes below.")
     }
 
     @Test("Without a recovery, the picture shows the end, and the downtime is longer than the horizon")
@@ -78,9 +79,9 @@ struct RunPictureTests {
         let pictures = try pictures(
             [Self.death, Self.slots(0, "0-8191", nil), Self.slots(9000, "8192-16383", nil)],
             changed: [Self.death, Self.slots(0, "0-8191", "b0")], outage: nil)
-        #expect(pictures.map(\.title)[1] == "What is left 60 s after it")
-        #expect(pictures[1].text == "The median case: no slot takes writes.")
-        #expect(pictures[2].text.contains("for 100 ms instead of longer than 60 s"))
+        #expect(pictures.map(\.title)[1] == "Final state, 60 s after the fault")
+        #expect(pictures[1].text == "The median run: no slot accepts writes.")
+        #expect(pictures[2].text.contains("is 100 ms instead of longer than 60 s"))
     }
 
     @Test("If a server is still missing at the end, the picture shows the end")
@@ -88,7 +89,7 @@ struct RunPictureTests {
         let changes = [Self.death, Self.slots(0, "0-8191", nil), Self.slots(7000, "0-8191", "b0")]
         let pictures = try pictures(
             changes, remains: RunResult.Remains(sentence: "a0 is not back.", count: 8, of: 8))
-        #expect(pictures.map(\.title) == ["Before the fault", "What is left 60 s after it"])
+        #expect(pictures.map(\.title) == ["Before the fault", "Final state, 60 s after the fault"])
     }
 
     @Test("A fault without visible effects has no pictures")
@@ -110,9 +111,9 @@ struct RunPictureTests {
         #expect(
             closing == [
                 .line(
-                    "1 number behind this is a guess: rehearse check FILE --verbose (FILE stands for the "
+                    "1 input is an estimate: rehearse check FILE --verbose (FILE stands for the "
                         + "piped input: save it as a file)"),
-                .line("One case, step by step: rehearse timeline FILE --scenario kill --seed 1"),
+                .line("One run, step by step: rehearse timeline FILE --scenario kill --seed 1"),
             ])
     }
 }

@@ -64,13 +64,13 @@ struct StoryTests {
             reel.moments.map(\.clock) == ["Before", "0.000 s", "5.000 s", "6.000 s", "7.000 s", "7.001 s", "60.000 s"])
         #expect(
             reel.moments.map { $0.chapter?.title } == [
-                nil, "the fault", "first suspicion", "declared failed", "a1 is master", "every slot takes writes",
+                nil, "the fault", "first PFAIL", "flagged FAIL", "a1 is master", "every slot accepts writes",
                 "the end",
             ])
-        #expect(reel.moments[1].lines.map(\.text) == ["FAULT: a0 killed", "Slots 0-8191 take no writes any more."])
-        #expect(reel.moments[5].lines.map(\.text) == ["Every slot takes writes again."])
+        #expect(reel.moments[1].lines.map(\.text) == ["FAULT: a0 killed", "Slots 0-8191 accept no writes any more."])
+        #expect(reel.moments[5].lines.map(\.text) == ["Every slot accepts writes again."])
         let notes = reel.moments[2].cues.filter { $0.trait.name == "note" }.map(\.trait.value)
-        #expect(notes == ["down, 1 suspects it", "suspects a0"])
+        #expect(notes == ["down, PFAIL on 1 server", "suspects a0"])
         #expect(reel.ending.servers.map(\.isMaster) == [true, true, true, false])
         #expect(reel.ending.slots[0].master == "a1")
     }
@@ -105,11 +105,11 @@ struct StoryTests {
             return String(try #require(page.firstMatch(of: /<h1 class="headline">(.*?)<\/h1>/)).1)
         }
         let text = SampleStory.text()
-        #expect(try headline(text) == "a0 killed: some slots take no writes for 7.00 s, until a1 takes over")
+        #expect(try headline(text) == "a0 killed: some slots refuse writes for 7.00 s, until a1 takes over")
         let lost = text.replacing("\"recovered\": true", with: "\"recovered\": false")
             .replacing("\"master\": \"a1\"", with: "\"master\": null")
             .replacing("a0 killed", with: "w0 loses power, with a0, b1 on it, for good")
-        #expect(try headline(lost) == "w0 loses power: slots 0-8191 take no writes any more")
+        #expect(try headline(lost) == "w0 loses power: slots 0-8191 accept no writes any more")
     }
 
     @Test("Names are escaped in the picture, the list and the data, and the markup is well formed")
@@ -193,14 +193,14 @@ struct StoryPlayerTests {
             "</body>", with: script)
         let visit = try visit(open)
         let seen = try #require(visit.document.firstMatch(of: /<pre id="seen">([^<]*)</)).1
-        let well = "running Master, running Replica, running Replica, Every slot takes writes"
-        let down = "down Master, running Replica, running Replica, Slots 0-8191 take no writes"
+        let well = "running Master, running Replica, running Replica, Every slot accepts writes"
+        let down = "down Master, running Replica, running Replica, Slots 0-8191 accept no writes"
         let after = "down Master, running Master, running Replica"
         #expect(
             seen.split(separator: "\n").map(String.init) == [
                 "ArrowRight, 0.000 s, \(down)", "ArrowRight, 5.000 s, \(down)", "ArrowLeft, 0.000 s, \(down)",
-                "End, 60.000 s, \(after), Every slot takes writes", "Home, Before, \(well)",
-                "link, 7.000 s, \(after), Slots 0-8191 take no writes", "back, 6.000 s, \(down)",
+                "End, 60.000 s, \(after), Every slot accepts writes", "Home, Before, \(well)",
+                "link, 7.000 s, \(after), Slots 0-8191 accept no writes", "back, 6.000 s, \(down)",
                 " , 6.000 s, \(down)", " , 6.000 s, \(down)", "Pause, fits",
             ])
     }

@@ -37,7 +37,7 @@ struct AliasTests {
             text += "a\(level): &a\(level)" + String(repeating: "\n  - *a\(level - 1)", count: 10) + "\n"
         }
         let error = #expect(throws: Diagnostic.self) { try documents(text + last) }
-        #expect(error?.what.contains("counting what aliases repeat") == true)
+        #expect(error?.what.contains("after expanding aliases") == true)
     }
 
     @Test func emojiAsJSONHasThem() throws {

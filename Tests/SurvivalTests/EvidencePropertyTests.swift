@@ -93,7 +93,9 @@ struct EvidencePropertyTests {
         if !rule.isSurvival { #expect(try assessment.judge(.loseWorker, within: 3600e9).verdict == rule) }
         let losses = MachineLosses(state, assessment.knownResults(of: .loseWorker))
         let advice = MachineLossesText(losses: losses, table: SafetyTable(state)).verdict
-        #expect(rule.isSurvival || !advice.hasPrefix("The loss of any one machine is survived."), "\(advice)")
+        for place in ["worker", "host"] {
+            #expect(rule.isSurvival || !advice.hasPrefix("The loss of any one \(place) is survived."), "\(advice)")
+        }
         if rule.harm != nil { #expect(loaded.findings.contains { $0.severity == .problem }, "\(rule)") }
         // The simulation is a second opinion on the rules.
         for result in assessment.knownResults(of: .loseWorker) where evidence == .all && result.verdict.isSurvival {
